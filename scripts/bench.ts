@@ -6,7 +6,7 @@ import {parseArgs} from 'node:util';
 import {execa} from 'execa';
 import {loadConfig} from '../src/config/load.ts';
 import {openLab} from '../src/lab/handle.ts';
-import {collect} from '../src/probes/collect.ts';
+import {collect} from '../src/monitor/collect.ts';
 import {lookProbes} from '../src/probes/registry.ts';
 import {openTransport} from '../src/transport/open-transport.ts';
 import {consoleFigures} from './bench/console-figures.ts';

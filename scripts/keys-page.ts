@@ -2,11 +2,11 @@
 
 import {writeFileSync} from 'node:fs';
 import path from 'node:path';
+import {type Scope, scopes} from '../src/core/command.ts';
+import type {Language} from '../src/core/message.ts';
 import {commandTable} from '../src/keys/command-table.ts';
 import {keyName} from '../src/keys/key-press.ts';
-import {type Scope, scopes} from '../src/model/command.ts';
-import type {Language} from '../src/model/message.ts';
-import {uiText} from '../src/model/ui-text.ts';
+import {uiText} from '../src/text/console.ts';
 
 export const keysPagePath = path.join(import.meta.dirname, '..', 'docs', 'keys.md');
 

@@ -39,51 +39,76 @@ const asynchronous = {pattern: /\basync\b|\bawait\b/, why: 'async'};
 const react = ['ink', 'react'];
 
 const rooms: Readonly<Record<string, Room>> = {
-  model: {rooms: [], packages: ['zod'], noNode: io, banned: [clock, timers]},
+  core: {rooms: [], packages: ['zod'], noNode: io, banned: [clock, timers]},
+  text: {rooms: ['core'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
   config: {
-    rooms: ['model'],
+    rooms: ['core', 'text'],
     packages: ['yaml', 'zod'],
     noNode: ['net', 'child_process', 'dns', 'http', 'https', 'tls'],
   },
   transport: {
-    rooms: ['model'],
+    rooms: ['core', 'text'],
     types: ['config'],
     packages: ['ssh2', 'execa', 'mysql2', 'mysql2/promise', 'ioredis', 'ssh-config'],
   },
   // Facts of the cluster, each decided once from what was read.
-  cluster: {rooms: ['model'], types: ['config'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
+  cluster: {
+    rooms: ['core', 'text'],
+    types: ['config'],
+    packages: [],
+    noNode: ['*'],
+    banned: [clock, timers, asynchronous],
+  },
   probes: {
-    rooms: ['model', 'cluster'],
+    rooms: ['core', 'text', 'cluster'],
     types: ['config', 'transport'],
     packages: ['fast-xml-parser', 'zod'],
     noNode: ['fs', 'fs/promises', 'net', 'child_process'],
   },
   actions: {
-    rooms: ['model', 'cluster'],
+    rooms: ['core', 'text', 'cluster'],
     types: ['config'],
     packages: ['eta'],
     noNode: io.filter((name) => name !== 'fs'),
     banned: [clock, timers, asynchronous],
   },
-  run: {rooms: ['model', 'transport'], types: ['config'], packages: ['execa', 'diff', 'zod', 'env-paths']},
-  state: {rooms: ['model'], packages: []},
-  keys: {rooms: ['model'], packages: [], noNode: ['*']},
+  incidents: {
+    rooms: ['core', 'text', 'cluster'],
+    types: ['config'],
+    packages: [],
+    noNode: ['*'],
+    banned: [clock, timers, asynchronous],
+  },
+  monitor: {
+    rooms: ['core', 'text', 'cluster', 'probes', 'incidents'],
+    types: ['config', 'transport'],
+    packages: [],
+    noNode: io,
+  },
+  operate: {rooms: ['core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
+  runner: {rooms: ['core', 'text', 'transport'], types: ['config'], packages: ['execa', 'diff', 'zod', 'env-paths']},
+  state: {rooms: ['core', 'text', 'monitor'], packages: []},
+  keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
-    rooms: ['model', 'state', 'keys'],
+    rooms: ['core', 'text', 'state', 'keys'],
     packages: [...react, 'string-width'],
     noNode: ['*'],
     banned: [clock, timers, {pattern: /\bawait\b/, why: 'await'}, {pattern: /\bprocess\./, why: 'process'}],
   },
-  lab: {rooms: ['model', 'config'], packages: ['execa', 'yaml', 'zod']},
+  lab: {rooms: ['core', 'text', 'config'], packages: ['execa', 'yaml', 'zod']},
   cli: {
     rooms: [
-      'model',
+      'core',
+      'text',
       'config',
       'transport',
       'cluster',
       'probes',
       'actions',
-      'run',
+      'runner',
+      'monitor',
+      'operate',
+      'incidents',
       'state',
       'keys',
       'lab',
@@ -93,16 +118,19 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   web: {
     rooms: [
-      'model',
+      'core',
+      'text',
       'config',
       'transport',
       'cluster',
       'probes',
       'actions',
-      'run',
+      'runner',
+      'monitor',
+      'operate',
+      'incidents',
       'state',
       'keys',
-      'cli',
       'version.ts',
     ],
     packages: [
@@ -200,7 +228,7 @@ function complaint(room: string, rule: Room, one: Import): string | undefined {
 }
 
 /**
- * What the pages in the browser (`web/`) may take from the program: pure parts of the model, so that a finding is told in the very
+ * What the pages in the browser (`web/`) may take from the program: pure parts of core and text, so that a finding is told in the very
  * same words as in the terminal, and types of the services.
  */
 const browserPackages = [
@@ -224,11 +252,11 @@ function browserComplaint(one: Import): string | undefined {
   if (path.startsWith(`${web}/`)) return undefined;
   const room = relative(src, path).split('/')[0] ?? '';
   if (room === 'web') return one.typeOnly ? undefined : says;
-  if (room !== 'model') return says;
+  if (room !== 'core' && room !== 'text') return says;
   return one.typeOnly || reachesOnlyPure(path) ? undefined : `${says}, which needs node or zod`;
 }
 
-/** Whether that file of the model, and all that it imports with values, can run in a browser. */
+/** Whether that file of core and text, and all that it imports with values, can run in a browser. */
 function reachesOnlyPure(path: string, seen = new Set<string>()): boolean {
   if (seen.has(path)) return true;
   seen.add(path);
@@ -238,7 +266,7 @@ function reachesOnlyPure(path: string, seen = new Set<string>()): boolean {
 }
 
 describe('the layout', () => {
-  it('lets the browser take pure parts of the model and types of the services, nothing else', () => {
+  it('lets the browser take pure parts of core and text and types of the services, nothing else', () => {
     const files = sources(web);
     expect(files.length).toBeGreaterThan(0);
     expect(files.flatMap(importsOf).flatMap((one) => browserComplaint(one) ?? [])).toEqual([]);
@@ -284,7 +312,7 @@ describe('the layout', () => {
   });
 
   it.each([
-    ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['model/service.ts']],
+    ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['core/service.ts']],
     ['who holds the address', /\.vipOn !==? null/, ['cluster/keepalived.ts', 'probes/keepalived/']],
     ['who writes the heartbeat of Slurm', /heartbeat\??\.index\]/, ['cluster/slurm.ts', 'probes/slurm/', 'views/']],
   ])('decides %s in one place', (_, pattern, homes) => {
@@ -300,7 +328,7 @@ describe('the layout', () => {
     const makers = sources(src)
       .filter((path) => /new Permit\(/.test(readFileSync(path, 'utf8')))
       .map((path) => relative(src, path));
-    expect(makers).toEqual(['run/permit.ts']);
+    expect(makers).toEqual(['runner/permit.ts']);
   });
 
   it('has no file named after a drawer', () => {

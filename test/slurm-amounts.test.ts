@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {memoryWord, timeWord} from '../src/model/slurm-job.ts';
+import {memoryWord, timeWord} from '../src/core/slurm-job.ts';
 
 const few = {seed: 18, numRuns: 200};
 

@@ -10,11 +10,11 @@ import {chooseScreen} from '../../src/cli/console/terminal.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {replayDeps} from '../../src/cli/replay.ts';
 import {loadConfig} from '../../src/config/load.ts';
-import type {Reading} from '../../src/model/reading.ts';
-import {emptySnapshot, type PerHostProbe, type Snapshot} from '../../src/model/snapshot.ts';
-import {judge} from '../../src/probes/judge.ts';
+import type {Reading} from '../../src/core/reading.ts';
+import {emptySnapshot, type PerHostProbe, type Snapshot} from '../../src/core/snapshot.ts';
+import {judge} from '../../src/monitor/judge.ts';
+import {type PollTask, startPoller} from '../../src/monitor/poller.ts';
 import type {ConsoleDeps} from '../../src/state/console-deps.ts';
-import {type PollTask, startPoller} from '../../src/state/poller.ts';
 
 const setting = (name: string): string => {
   const value = process.env[name];

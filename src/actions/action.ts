@@ -1,10 +1,10 @@
 // What an action and a phase are: pure functions from a snapshot and the configuration to a plan, or to a refusal that may be overridden.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../model/finding.ts';
-import type {PlanResult, Stage, Step} from '../model/plan.ts';
-import type {PastOperation, RunProgress} from '../model/run-event.ts';
-import type {ProbeId, Snapshot} from '../model/snapshot.ts';
+import type {Finding} from '../core/finding.ts';
+import type {PlanResult, Stage, Step} from '../core/plan.ts';
+import type {PastOperation, RunProgress} from '../core/run-event.ts';
+import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 
 export type ActionContext<Input> = {
   readonly snapshot: Snapshot;

@@ -1,9 +1,9 @@
 // align-primary: brings the virtual address and the control of Slurm onto one controller, when somebody wants them there
 // (docs/services.md#slurm-takeover).
 
-import type {Plan, PlanResult} from '../model/plan.ts';
-import type {HostName} from '../model/service.ts';
-import type {ProbeId} from '../model/snapshot.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import type {HostName} from '../core/service.ts';
+import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext} from './action.ts';
 import {vipView} from './keepalived/candidates.ts';
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';

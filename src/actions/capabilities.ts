@@ -1,9 +1,9 @@
 // The one table of what differs between versions of the programs that the phases set up. A phase asks for a capability by name and never
 // for a distribution; another release is right as soon as its versions are known.
 
-import type {SurveyFacts} from '../model/facts.ts';
-import {isAtLeast, shownVersion} from '../model/package-version.ts';
-import type {ServiceId} from '../model/service.ts';
+import type {SurveyFacts} from '../core/facts.ts';
+import {isAtLeast, shownVersion} from '../core/package-version.ts';
+import type {ServiceId} from '../core/service.ts';
 
 /** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
 const packagesOf = {

@@ -1,7 +1,7 @@
 // One table of the supported distributions: package names, unit names, and the versions that their archives have.
 
-import type {SurveyFacts} from '../model/facts.ts';
-import {isAtLeast} from '../model/package-version.ts';
+import type {SurveyFacts} from '../core/facts.ts';
+import {isAtLeast} from '../core/package-version.ts';
 import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
 
 /** Groups of packages that phases ask for by meaning. */

@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import type {CanaryService, CanaryWay, DrillSpec, Predictions, StreamSpec} from '../model/drill/drill.ts';
-import type {Finding} from '../model/finding.ts';
-import type {PlanResult, Step} from '../model/plan.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import {type ProbeId, readingOf, type Snapshot} from '../model/snapshot.ts';
+import type {CanaryService, CanaryWay, DrillSpec, Predictions, StreamSpec} from '../core/drill/drill.ts';
+import type {Finding} from '../core/finding.ts';
+import type {PlanResult, Step} from '../core/plan.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {type ProbeId, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
 import {aimsOf, drillById} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/faults.ts';

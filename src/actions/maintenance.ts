@@ -1,11 +1,11 @@
 // maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
 
 import type {ControllerConfig} from '../config/schema.ts';
-import type {Finding} from '../model/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../model/plan.ts';
-import {seenValue} from '../model/reading.ts';
-import type {HostName} from '../model/service.ts';
-import {type ProbeId, readingOf} from '../model/snapshot.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
+import {seenValue} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import type {ActionContext} from './action.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {moveStages, moveSteps} from './keepalived/failover-vip.ts';

@@ -1,6 +1,6 @@
 // What can be done about databases and volumes beside bringing them back, and about Slurm's nodes and jobs, as data.
 
-import type {ActionOffer} from '../model/action-offer.ts';
+import type {ActionOffer} from '../core/action-offer.ts';
 
 export const storageOffers = [
   {

@@ -2,7 +2,7 @@
 //
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
-import type {ActionOffer} from '../model/action-offer.ts';
+import type {ActionOffer} from '../core/action-offer.ts';
 import {drillIds} from './drills/catalogue.ts';
 import {storageOffers} from './offers-storage.ts';
 

@@ -1,11 +1,11 @@
 // What earlier operations say against a new one: too soon after the last, or a bad end that nobody has acknowledged; and acknowledge.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput} from '../model/action-offer.ts';
-import type {Finding} from '../model/finding.ts';
-import type {Plan, PlanResult} from '../model/plan.ts';
-import type {Instant} from '../model/reading.ts';
-import {endedBadly, isSettled, type PastOperation} from '../model/run-event.ts';
+import type {ActionInput} from '../core/action-offer.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import type {Instant} from '../core/reading.ts';
+import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
 import {type ActionContext, weigh} from './action.ts';
 
 // Which operations stand in each other's way for a while, and for how long: cooldowns by class (docs/services.md#cooldowns).

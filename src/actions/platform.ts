@@ -2,11 +2,11 @@
 
 import {isController} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import type {SurveyFacts} from '../model/facts.ts';
-import type {Finding} from '../model/finding.ts';
-import {seenValue} from '../model/reading.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import {readingOf, type Snapshot} from '../model/snapshot.ts';
+import type {SurveyFacts} from '../core/facts.ts';
+import type {Finding} from '../core/finding.ts';
+import {seenValue} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import {type Capability, can, tooOld} from './capabilities.ts';
 import {type Distribution, distributionOf, supportedTitles} from './distribution.ts';
 

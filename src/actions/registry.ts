@@ -1,11 +1,11 @@
 // How each action is planned: what must be known beforehand, what its input must be, and the pure function that plans it.
 
-import type {ActionInput, ActionValue} from '../model/action-offer.ts';
-import {HpchaError} from '../model/error.ts';
-import type {PlanResult} from '../model/plan.ts';
-import {services} from '../model/service.ts';
-import {parseJobId} from '../model/slurm-job.ts';
-import type {ProbeId} from '../model/snapshot.ts';
+import type {ActionInput, ActionValue} from '../core/action-offer.ts';
+import {HpchaError} from '../core/error.ts';
+import type {PlanResult} from '../core/plan.ts';
+import {services} from '../core/service.ts';
+import {parseJobId} from '../core/slurm-job.ts';
+import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext} from './action.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
 import {type DrillInput, drillNeeds, planDrill} from './drill.ts';

@@ -2,8 +2,8 @@
 
 import {Eta} from 'eta/core';
 import type {ClusterConfig} from '../config/schema.ts';
-import {quote} from '../model/quoting.ts';
-import type {SecretForm, SecretRef, Text} from '../model/secret.ts';
+import {quote} from '../core/quoting.ts';
+import type {SecretForm, SecretRef, Text} from '../core/secret.ts';
 import {templateText} from './templates.ts';
 
 // Private-use characters: no configuration file contains them, and a value that does is refused below.

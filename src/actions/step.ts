@@ -1,8 +1,8 @@
 // Makes steps and checks: fills in what most of them share, and gives each an id that two plans of one state agree on.
 
-import type {Check, ExecOperation, Operation} from '../model/operation.ts';
-import type {Step} from '../model/plan.ts';
-import type {HostName} from '../model/service.ts';
+import type {Check, ExecOperation, Operation} from '../core/operation.ts';
+import type {Step} from '../core/plan.ts';
+import type {HostName} from '../core/service.ts';
 
 /** Milliseconds; generous, because a step that is given up too early ends as `unknown`. */
 export const timeouts = {

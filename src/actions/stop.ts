@@ -1,10 +1,10 @@
 // Stop: everything, or one service, in the order in which nothing loses what it knows. `start` brings it back.
 
 import {controllersOf} from '../config/order.ts';
-import {type Finding, sortFindings} from '../model/finding.ts';
-import type {Plan, PlanResult, Step} from '../model/plan.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import {type ProbeId, readingOf} from '../model/snapshot.ts';
+import {type Finding, sortFindings} from '../core/finding.ts';
+import type {Plan, PlanResult, Step} from '../core/plan.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
 import {stopGluster} from './glusterfs/leave.ts';
 import {stopKeepalived} from './keepalived/leave.ts';

@@ -2,9 +2,9 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../model/finding.ts';
-import type {Plan, PlanResult} from '../model/plan.ts';
-import {type ProbeId, readingOf} from '../model/snapshot.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
 import {backupScenario, glusterScenario, mariadbScenario, redisScenario, slurmScenario} from './test/data-scenarios.ts';
 import {keepalivedScenario} from './test/keepalived-scenario.ts';

@@ -1,9 +1,9 @@
 // Undo: the ways back that a run's own plan names, in reverse order, for exactly the steps that changed something.
 
-import type {ActionInput} from '../model/action-offer.ts';
-import type {Finding, FindingParams} from '../model/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../model/plan.ts';
-import type {RunProgress} from '../model/run-event.ts';
+import type {ActionInput} from '../core/action-offer.ts';
+import type {Finding, FindingParams} from '../core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
+import type {RunProgress} from '../core/run-event.ts';
 import type {ActionContext} from './action.ts';
 
 /** Reach is all that is asked: what a step finds it looks at itself, every operation does. */

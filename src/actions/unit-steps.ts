@@ -1,9 +1,9 @@
 // Steps that stop a unit, hold it down, and let it up again; and what stopping a service adds to a plan.
 
-import type {Finding} from '../model/finding.ts';
-import type {Check} from '../model/operation.ts';
-import type {Stage, Step} from '../model/plan.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Check} from '../core/operation.ts';
+import type {Stage, Step} from '../core/plan.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
 import {check, step} from './step.ts';
 
 export type UnitStops = {

@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../config/schema.ts';
-import type {Argv} from '../model/argv.ts';
-import type {Check} from '../model/operation.ts';
-import type {Stage, Step} from '../model/plan.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import type {Snapshot} from '../model/snapshot.ts';
+import type {Argv} from '../core/argv.ts';
+import type {Check} from '../core/operation.ts';
+import type {Stage, Step} from '../core/plan.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';

@@ -3,9 +3,9 @@
 import type {Command} from 'commander';
 import {offers} from '../actions/offers.ts';
 import {nearestWord} from '../config/nearest.ts';
-import type {ActionField, ActionInput, ActionOffer, ActionValue} from '../model/action-offer.ts';
-import {flagOf} from '../model/action-offer.ts';
-import {HpchaError} from '../model/error.ts';
+import type {ActionField, ActionInput, ActionOffer, ActionValue} from '../core/action-offer.ts';
+import {flagOf} from '../core/action-offer.ts';
+import {HpchaError} from '../core/error.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
 

@@ -1,7 +1,7 @@
 // A flag that takes one value, given twice, is an error: commander by itself takes the last one and says nothing.
 
 import type {Command, Option} from 'commander';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {readOptions} from './options.ts';
 
 /**

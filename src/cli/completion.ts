@@ -4,9 +4,9 @@ import {Argument, type Command} from 'commander';
 import {offerOf} from '../actions/offers.ts';
 import {phases} from '../actions/setup.ts';
 import {findConfig} from '../config/find-config.ts';
-import {type ActionField, flagOf} from '../model/action-offer.ts';
-import {isHpchaError} from '../model/error.ts';
-import {services} from '../model/service.ts';
+import {type ActionField, flagOf} from '../core/action-offer.ts';
+import {isHpchaError} from '../core/error.ts';
+import {services} from '../core/service.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 

@@ -2,7 +2,7 @@
 
 import type {Fate, Feature, Reason} from '../config/legacy/rules.ts';
 import type {Translation} from '../config/legacy/translate.ts';
-import type {Language} from '../model/message.ts';
+import type {Language} from '../core/message.ts';
 
 type Words = {
   readonly head: (keys: number) => string;

@@ -3,23 +3,26 @@
 import {chmod, mkdir, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import type {LoadedConfig} from '../config/load.ts';
-import {withStanding} from '../model/drill/report.ts';
-import {HpchaError} from '../model/error.ts';
-import type {Plan, PlanResult} from '../model/plan.ts';
-import type {Secret} from '../model/secret.ts';
-import {judge} from '../probes/judge.ts';
-import {readStanding, StandingDrills} from '../run/drill/drill-store.ts';
-import {previewPlan} from '../run/preview.ts';
-import {stateDirectory} from '../run/record/run-directory.ts';
-import {actorText, currentActor} from '../run/run-request.ts';
+import {withStanding} from '../core/drill/report.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import type {Secret} from '../core/secret.ts';
+import {ExchangeLog} from '../monitor/exchange-log.ts';
+import {judge} from '../monitor/judge.ts';
+import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
+import {type Poller, startPoller} from '../monitor/poller.ts';
+import {type ActionRequest, askAction} from '../operate/plan-action.ts';
+import {startRun} from '../operate/start-run.ts';
+import {readStanding, StandingDrills} from '../runner/drill/drill-store.ts';
+import {previewPlan} from '../runner/preview.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
+import {actorText, currentActor} from '../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
-import {type Poller, startPoller} from '../state/poller.ts';
 import type {Transport} from '../transport/host.ts';
 import {completeLine, readLine} from './console/command-line.ts';
 import {type ConsoleMemory, openMemory} from './console/console-memory.ts';
 import {attachRun, cancelRun, listRuns} from './console/console-runs.ts';
-import {ExchangeLog} from './console/exchange-log.ts';
 import {
   type ConsoleRecorder,
   type OpenCluster,
@@ -29,7 +32,6 @@ import {
   wallClock,
 } from './console/open-cluster.ts';
 import {runPlainConsole} from './console/plain-console.ts';
-import {initialSnapshot, pollTasks, watchChanges} from './console/poll-tasks.ts';
 import {type ConsoleSite, runConsole} from './console/run-console.ts';
 import {chooseScreen, mayRing, screenFlags} from './console/terminal.ts';
 import type {CliIo} from './io.ts';
@@ -37,8 +39,6 @@ import {followLogs} from './logs.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {freshProgram} from './own-program.ts';
 import {ToldOnce} from './run/first-password.ts';
-import {type ActionRequest, askAction} from './run/planned-actions.ts';
-import {startRun} from './run/start-run.ts';
 
 // Keeps a screen for a ticket: its text, and beside it what was known at that moment as JSON, both for their owner alone.
 

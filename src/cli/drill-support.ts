@@ -5,16 +5,16 @@ import {closeSync, mkdtempSync, openSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import type {ClusterConfig} from '../config/schema.ts';
-import {isHpchaError} from '../model/error.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import {judge} from '../probes/judge.ts';
-import {lookTwice} from '../probes/look-twice.ts';
+import {isHpchaError} from '../core/error.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import {judge} from '../monitor/judge.ts';
+import {lookTwice} from '../monitor/read-twice.ts';
+import {askAction} from '../operate/plan-action.ts';
 import {lookProbes} from '../probes/registry.ts';
-import type {DrillSupport, Power} from '../run/drill/drill-deps.ts';
-import {ownCommand} from '../run/spawn-runner.ts';
+import type {DrillSupport, Power} from '../runner/drill/drill-deps.ts';
+import {ownCommand} from '../runner/spawn-runner.ts';
 import type {Transport} from '../transport/host.ts';
 import {existingProgram} from './own-program.ts';
-import {askAction} from './run/planned-actions.ts';
 
 // The lab's power for drills, and its supervisor: what a controller without power cannot do for itself, this machine does.
 

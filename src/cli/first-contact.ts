@@ -2,10 +2,10 @@
 
 import {setTimeout as delay} from 'node:timers/promises';
 import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
-import {type HpchaError as Failure, HpchaError, isHpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
-import {Secret} from '../model/secret.ts';
-import type {HostName} from '../model/service.ts';
+import {type HpchaError as Failure, HpchaError, isHpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {Secret} from '../core/secret.ts';
+import type {HostName} from '../core/service.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
 import {type OwnKey, ownKey} from '../transport/own-key.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';

@@ -1,16 +1,16 @@
 // The command `health`: the web services on every controller, each with status, latency and version; its exit code is the verdict.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {HpchaError} from '../model/error.ts';
-import type {WebFacts, WebServiceFacts} from '../model/facts.ts';
-import {exitCodeOf, type Level, rollUp} from '../model/finding.ts';
-import type {Language} from '../model/message.ts';
-import {findingText} from '../model/messages.ts';
-import {readingOf, type Snapshot} from '../model/snapshot.ts';
-import type {Judgement} from '../model/verdict.ts';
-import {type WebService, webServices} from '../model/web/services.ts';
-import {lookTwice} from '../probes/look-twice.ts';
+import {HpchaError} from '../core/error.ts';
+import type {WebFacts, WebServiceFacts} from '../core/facts.ts';
+import {exitCodeOf, type Level, rollUp} from '../core/finding.ts';
+import type {Language} from '../core/message.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
+import {type WebService, webServices} from '../core/web/services.ts';
+import {lookTwice} from '../monitor/read-twice.ts';
 import {probesOf} from '../probes/registry.ts';
+import {findingText} from '../text/findings.ts';
 import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
 import type {StatusDeps} from './status.ts';
 

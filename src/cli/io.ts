@@ -2,7 +2,7 @@
 
 import {createInterface} from 'node:readline/promises';
 import {Writable} from 'node:stream';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 export type CliIo = {
   readonly stdout: (text: string) => void;

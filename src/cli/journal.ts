@@ -1,11 +1,11 @@
 // The command `journal`: what was done to this cluster, by whom and why, from every copy; and whether a copy was rewritten.
 
 import {operationClasses} from '../actions/past-runs.ts';
-import {planWords} from '../model/plan-words.ts';
-import {endedBadly, isSettled, type PastOperation} from '../model/run-event.ts';
-import {type AuditLine, type AuditProblem, mergeAudit, verifyAudit} from '../run/audit/chain.ts';
-import {asPast, readAudit} from '../run/audit/copies.ts';
-import {stateDirectory} from '../run/record/run-directory.ts';
+import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
+import {type AuditLine, type AuditProblem, mergeAudit, verifyAudit} from '../runner/audit/chain.ts';
+import {asPast, readAudit} from '../runner/audit/copies.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
+import {planWords} from '../text/plans.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {tableLines} from './run/plan-text.ts';

@@ -3,9 +3,9 @@
 import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
 import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
-import type {Language} from '../model/message.ts';
-import {planWords} from '../model/plan-words.ts';
-import {Secret} from '../model/secret.ts';
+import type {Language} from '../core/message.ts';
+import {Secret} from '../core/secret.ts';
+import {planWords} from '../text/plans.ts';
 import type {CliIo} from './io.ts';
 
 export function tellWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {

@@ -2,10 +2,10 @@
 
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
-import {HpchaError, toHpchaError} from '../model/error.ts';
-import {type LogLine, priorityNames} from '../model/facts/host.ts';
-import {formatClock} from '../model/quantity.ts';
-import type {HostName} from '../model/service.ts';
+import {HpchaError, toHpchaError} from '../core/error.ts';
+import {type LogLine, priorityNames} from '../core/facts/host.ts';
+import {formatClock} from '../core/quantity.ts';
+import type {HostName} from '../core/service.ts';
 import {logLook, logSpans, parseLogLine} from '../probes/streams.ts';
 import type {Stop} from '../state/console-deps.ts';
 import {type LogFilter, type LogSpan, matcherOf, logSpans as spanNames} from '../state/logs.ts';

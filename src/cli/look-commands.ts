@@ -3,7 +3,7 @@
 import {type Command, InvalidArgumentError, Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
 import {nearestWord} from '../config/nearest.ts';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import type {CliIo} from './io.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
 import type {StatusDeps} from './status.ts';

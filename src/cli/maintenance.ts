@@ -2,10 +2,10 @@
 
 import {partingEffects} from '../actions/maintenance/effects.ts';
 import {maintenanceNeeds} from '../actions/maintenance.ts';
-import {HpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
-import {findingText} from '../model/messages.ts';
-import {collect} from '../probes/collect.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {collect} from '../monitor/collect.ts';
+import {findingText} from '../text/findings.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';

@@ -1,6 +1,6 @@
 // The process behind the hidden word `__vantage`: a drill's watcher on a controller.
 
-import {runVantage} from '../run/drill/observer-program.ts';
+import {runVantage} from '../runner/drill/observer-program.ts';
 import type {CliIo} from './io.ts';
 
 /** Ends by SIGTERM (`systemctl stop`), by its time, or when nobody reads it any more; its journal stays where the order says. */

@@ -2,9 +2,9 @@
 
 import type {Command} from 'commander';
 import * as z from 'zod';
-import {themeNames} from '../model/command.ts';
-import {HpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
+import {themeNames} from '../core/command.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
 import type {CliIo} from './io.ts';
 
 /** The flags that every command knows, wherever they stand, and the command's own beside them. */

@@ -5,7 +5,7 @@ import {createHash} from 'node:crypto';
 import {accessSync, constants, existsSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join} from 'node:path';
 import {isSea} from 'node:sea';
-import {stateDirectory} from '../run/record/run-directory.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
 
 export type Program = {readonly path: string} | {readonly path: null; readonly why: string};
 

@@ -1,9 +1,9 @@
 // Prints the one error type the same way everywhere: a sentence, where, what to do; or as JSON.
 
-import {type ErrorCode, isHpchaError, toHpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
-import {planWords} from '../model/plan-words.ts';
-import {runWords} from './run/run-words.ts';
+import {type ErrorCode, isHpchaError, toHpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {planWords} from '../text/plans.ts';
+import {runWords} from '../text/runs.ts';
 
 // Exit codes that never collide: 0–3 verdicts and run results, sysexits for errors, 128+n for signals.
 

@@ -1,9 +1,10 @@
 // The command line: words and flags to functions. Everything heavy is imported only by the command that needs it.
 
 import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
-import {themeNames} from '../model/command.ts';
-import {HpchaError} from '../model/error.ts';
-import {planWords} from '../model/plan-words.ts';
+import {themeNames} from '../core/command.ts';
+import {HpchaError} from '../core/error.ts';
+import {planWords} from '../text/plans.ts';
+import {runWords} from '../text/runs.ts';
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
 import {refuseChangesInWatch, refuseRepeatedValues, refuseSpareWords} from './argument-checks.ts';
@@ -14,7 +15,6 @@ import {addLookCommands, addReplayCommands} from './look-commands.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
 import {languageOfArguments, makeBind} from './options.ts';
 import {describeError, exitCodeHelp} from './print-error.ts';
-import {runWords} from './run/run-words.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';

@@ -3,13 +3,11 @@
 import {readFile} from 'node:fs/promises';
 import {constants, gunzipSync} from 'node:zlib';
 import * as z from 'zod';
-import {HpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
-import {planWords} from '../model/plan-words.ts';
-import {formatClock} from '../model/quantity.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import {uiText} from '../model/ui-text.ts';
-import type {Judgement, VipPlace} from '../model/verdict.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {formatClock} from '../core/quantity.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Judgement, VipPlace} from '../core/verdict.ts';
 import type {ConsoleSummary} from '../state/console-deps.ts';
 import type {ConsoleEvent} from '../state/console-event.ts';
 import type {CellSummary, FeedEntry} from '../state/feed.ts';
@@ -22,6 +20,8 @@ import {
   withDelta,
 } from '../state/recording.ts';
 import {type RecordedEvent, type Recording, ReplayPlayer} from '../state/replay-player.ts';
+import {uiText} from '../text/console.ts';
+import {planWords} from '../text/plans.ts';
 
 /** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
 const largest = 512 * 1024 * 1024;
@@ -79,6 +79,7 @@ const headSchema = z.object({
   at: z.number(),
   zoneOffsetMinutes: z.number(),
   summary: z.custom<ConsoleSummary>(isA<ConsoleSummary>(summary)),
+  config: z.string().optional(),
 });
 const deltaSchema: z.ZodType<Delta> = z.lazy(() =>
   z.union([

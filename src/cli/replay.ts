@@ -2,10 +2,10 @@
 
 import {readdir, stat} from 'node:fs/promises';
 import {join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
-import type {Instant} from '../model/reading.ts';
-import type {RunEvent} from '../model/run-event.ts';
-import {stateDirectory} from '../run/record/run-directory.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Instant} from '../core/reading.ts';
+import type {RunEvent} from '../core/run-event.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
 import type {ConsoleDeps, ReplaySource, Stop} from '../state/console-deps.ts';
 import type {ConsoleEvent} from '../state/console-event.ts';
 import type {ReplayControl} from '../state/replay.ts';

@@ -2,10 +2,10 @@
 
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
-import {HpchaError} from '../model/error.ts';
-import {recordOrphan, releaseOrphan} from '../run/lock/release-lock.ts';
-import {type Holder, holders, holderText, seeLocks} from '../run/lock/see-locks.ts';
-import {readMeta, runState, stateDirectory} from '../run/record/run-directory.ts';
+import {HpchaError} from '../core/error.ts';
+import {recordOrphan, releaseOrphan} from '../runner/lock/release-lock.ts';
+import {type Holder, holders, holderText, seeLocks} from '../runner/lock/see-locks.ts';
+import {readMeta, runState, stateDirectory} from '../runner/record/run-directory.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
 import {sudoAnswer} from './loaded-config.ts';

@@ -1,12 +1,11 @@
 // The commands `runs list|show|attach|cancel|release`: what was run, watching it, asking it to stop, letting go of its lock.
 
-import {HpchaError} from '../model/error.ts';
-import type {Language} from '../model/message.ts';
-import type {Plan} from '../model/plan.ts';
-import {planWords} from '../model/plan-words.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../model/run-event.ts';
-import {systemClock} from '../run/clock.ts';
-import {followJournal} from '../run/record/journal.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import type {Plan} from '../core/plan.ts';
+import {foldRunEvent, noProgress, type RunProgress, runJson} from '../core/run-event.ts';
+import {systemClock} from '../runner/clock.ts';
+import {followJournal} from '../runner/record/journal.ts';
 import {
   findRun,
   listMetas,
@@ -14,12 +13,13 @@ import {
   requestCancel,
   runState,
   stateDirectory,
-} from '../run/record/run-directory.ts';
-import {actorText, currentActor} from '../run/run-request.ts';
+} from '../runner/record/run-directory.ts';
+import {actorText, currentActor} from '../runner/run-request.ts';
+import {planWords} from '../text/plans.ts';
+import {runWords} from '../text/runs.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
-import {attachRun, linesOf, runJson} from './run/follow-run.ts';
-import {runWords} from './run/run-words.ts';
+import {attachRun, linesOf} from './run/follow-run.ts';
 
 export async function runRunsList(io: CliIo, options: CommandOptions): Promise<number> {
   const metas = await listMetas(stateDirectory(io.env));

@@ -1,7 +1,7 @@
 // `helper NAME` without the rest of the command line: starting a helper is half a second of a processor's time, most of it loading.
 
 import type {Command} from 'commander';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 

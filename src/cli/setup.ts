@@ -1,6 +1,6 @@
 // The command `setup`: everything, on all controllers, from one place; base is phase 0, multihead is phases 1–7.
 
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {runWithFirstContact} from './first-contact.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';

@@ -1,12 +1,12 @@
 // `status` as text: the verdict first, then services × controllers, then the findings, worst first, each with its remedy.
 
 import stringWidth from 'string-width';
-import type {CellLevel, Finding, FindingLevel} from '../model/finding.ts';
-import type {Language} from '../model/message.ts';
-import {findingText} from '../model/messages.ts';
-import {services as allServices, type ServiceId} from '../model/service.ts';
-import {uiText} from '../model/ui-text.ts';
-import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../model/verdict.ts';
+import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
+import type {Language} from '../core/message.ts';
+import {services as allServices, type ServiceId} from '../core/service.ts';
+import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../core/verdict.ts';
+import {uiText} from '../text/console.ts';
+import {findingText} from '../text/findings.ts';
 
 // The facts of one service as a small table: a line a fact, a column a controller.
 

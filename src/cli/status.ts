@@ -1,19 +1,19 @@
 // The command `status`: one look at the cluster, judged; its exit code is the verdict.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {withStanding} from '../model/drill/report.ts';
-import {HpchaError} from '../model/error.ts';
-import {exitCodeOf} from '../model/finding.ts';
-import type {Language} from '../model/message.ts';
-import type {Instant} from '../model/reading.ts';
-import {type ServiceId, services} from '../model/service.ts';
-import {lookTwice} from '../probes/look-twice.ts';
+import {withStanding} from '../core/drill/report.ts';
+import {HpchaError} from '../core/error.ts';
+import {exitCodeOf} from '../core/finding.ts';
+import type {Language} from '../core/message.ts';
+import type {Instant} from '../core/reading.ts';
+import {type ServiceId, services} from '../core/service.ts';
+import {lookTwice} from '../monitor/read-twice.ts';
+import {statusJson} from '../monitor/status-json.ts';
 import {lookProbes, probesOf} from '../probes/registry.ts';
-import {readStanding} from '../run/drill/drill-store.ts';
+import {readStanding} from '../runner/drill/drill-store.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
-import {statusJson} from './status-json.ts';
 import {makePaint, statusText} from './status-text.ts';
 
 export type StatusDeps = {

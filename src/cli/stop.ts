@@ -1,7 +1,7 @@
 // The command `stop`: everything or one service, in the safe order; remembers the last Galera node out.
 
-import {HpchaError} from '../model/error.ts';
-import {type ServiceId, services} from '../model/service.ts';
+import {HpchaError} from '../core/error.ts';
+import {type ServiceId, services} from '../core/service.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';

@@ -2,7 +2,7 @@
 
 import {isIP} from 'node:net';
 import type {Command} from 'commander';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import type {AuthErrand} from '../web/auth/administrator.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';

@@ -1,10 +1,10 @@
 // How many bricks may still go: quorum of each replica set and of the pool (docs/services.md#gluster-quorum).
 
 import type {ControllerConfig} from '../config/schema.ts';
-import type {GlusterBrickFacts, GlusterFacts} from '../model/facts.ts';
-import {entryOf} from '../model/gluster-peer.ts';
-import {type HostName, isRunning, majorityOf} from '../model/service.ts';
-import {readingOf, type Snapshot} from '../model/snapshot.ts';
+import type {GlusterBrickFacts, GlusterFacts} from '../core/facts.ts';
+import {entryOf} from '../core/gluster-peer.ts';
+import {type HostName, isRunning, majorityOf} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
 /** Bricks in replica sets as gluster groups them: each `replica` bricks in the order of creation. */
 export function replicaSets(

@@ -1,10 +1,10 @@
 // The VIP as all controllers together describe it: who holds it, who could, and whom nobody could ask.
 
 import {controllersOf} from '../config/order.ts';
-import type {KeepalivedFacts} from '../model/facts.ts';
-import type {Reading} from '../model/reading.ts';
-import {type HostName, isRunning} from '../model/service.ts';
-import {readingOf} from '../model/snapshot.ts';
+import type {KeepalivedFacts} from '../core/facts.ts';
+import type {Reading} from '../core/reading.ts';
+import {type HostName, isRunning} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
 import {witnessOf} from './presence.ts';
 import type {Observed} from './service-hosts.ts';
 

@@ -2,10 +2,10 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {GaleraFacts} from '../model/facts.ts';
-import type {Reading} from '../model/reading.ts';
-import type {HostName} from '../model/service.ts';
-import {readingOf, type Snapshot} from '../model/snapshot.ts';
+import type {GaleraFacts} from '../core/facts.ts';
+import type {Reading} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
 // Who is in a Galera component, as one of its members lists it.
 

@@ -2,10 +2,10 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ControllerConfig} from '../config/schema.ts';
-import type {RedisInstanceFacts, SentinelFacts} from '../model/facts.ts';
-import type {Instant} from '../model/reading.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import {readingOf} from '../model/snapshot.ts';
+import type {RedisInstanceFacts, SentinelFacts} from '../core/facts.ts';
+import type {Instant} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
 import {incomingHosts} from './mariadb.ts';
 import type {Observed} from './service-hosts.ts';
 

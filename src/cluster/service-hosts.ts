@@ -2,9 +2,9 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Instant, Reading} from '../model/reading.ts';
-import type {HostName} from '../model/service.ts';
-import {type PerHostFacts, readingOf, type Snapshot} from '../model/snapshot.ts';
+import type {Instant, Reading} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {type PerHostFacts, readingOf, type Snapshot} from '../core/snapshot.ts';
 
 /** What every fact of the cluster is decided from. */
 export type Observed = {readonly snapshot: Snapshot; readonly config: ClusterConfig};

@@ -1,7 +1,7 @@
 // Slurm as all controllers together describe it: the order of succession, the heartbeat, and who is in control by it.
 
-import type {SlurmFacts} from '../model/facts.ts';
-import {type HostName, isRunning} from '../model/service.ts';
+import type {SlurmFacts} from '../core/facts.ts';
+import {type HostName, isRunning} from '../core/service.ts';
 import {witnessOf} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 

@@ -1,7 +1,7 @@
 // Checks of the data services: copies and quorums that the controllers can really hold.
 
-import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../model/quoting.ts';
-import {majorityOf} from '../model/service.ts';
+import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../core/quoting.ts';
+import {majorityOf} from '../core/service.ts';
 import type {Places, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import {controllersOf} from './order.ts';

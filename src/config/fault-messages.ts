@@ -1,7 +1,7 @@
 // Turns what zod says about the shape of the file into messages with line, key, expectation and the nearest known key.
 
 import type * as z from 'zod';
-import type {ServiceId} from '../model/service.ts';
+import type {ServiceId} from '../core/service.ts';
 import {knownKeys, property} from './known-keys.ts';
 import {type ConfigMessage, holdsSecret, type KeyPath, keyName} from './message.ts';
 import {nearestVariable, nearestWord} from './nearest.ts';

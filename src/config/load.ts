@@ -2,8 +2,8 @@
 
 import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
-import {HpchaError} from '../model/error.ts';
-import type {Secret, SecretValues} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Secret, SecretValues} from '../core/secret.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
 import {groupMessages, shapeMessages, undefinedVariableMessages, unreadableVariableMessages} from './fault-messages.ts';

@@ -1,6 +1,6 @@
 // Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
 
-import type {HostName, ServiceId} from '../model/service.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */

@@ -1,7 +1,7 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
-import {HpchaError} from '../model/error.ts';
-import {Secret, type SecretValues} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import {Secret, type SecretValues} from '../core/secret.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
@@ -53,4 +53,11 @@ export function secretValues(config: ClusterConfig): SecretValues {
     ['web.oidc.client_secret', config.web.oidc?.client_secret],
   ];
   return new Map(named.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
+}
+
+/** For recordings, which are passed on: without secrets, and without how the machines are logged in to. One line. */
+export function recordedConfig(config: ClusterConfig): string {
+  return JSON.stringify(
+    JSON.parse(publicConfigText(config), (key, value: unknown) => (key === 'ssh' ? undefined : value)),
+  );
 }

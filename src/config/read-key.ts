@@ -1,6 +1,6 @@
 // One value of a configuration by the name of its key: today's, or that of the replaced scripts' files.
 
-import {Secret} from '../model/secret.ts';
+import {Secret} from '../core/secret.ts';
 import {knownKeys, schemaAt} from './known-keys.ts';
 import {matchPath, targetPath} from './legacy/key-pattern.ts';
 import {valueAt} from './legacy/old-file.ts';

@@ -1,7 +1,7 @@
 // Fills in what may be left out: priorities by order, ssh settings a host, passwords from the environment section.
 
 import type * as z from 'zod';
-import {Secret} from '../model/secret.ts';
+import {Secret} from '../core/secret.ts';
 import {isSameMachine} from './order.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';

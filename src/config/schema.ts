@@ -1,7 +1,7 @@
 // The shape of my_multihead_cluster.yaml: every key of the specification plus the added ones, with defaults.
 
 import * as z from 'zod';
-import {Secret} from '../model/secret.ts';
+import {Secret} from '../core/secret.ts';
 import {slurmGres, slurmTime, timeServers, timeZone} from './spellings.ts';
 import {webSchema} from './web-schema.ts';
 

@@ -1,7 +1,7 @@
 // The `web` section of the configuration: names, TLS, files, history and login of the web services.
 
 import * as z from 'zod';
-import {Secret} from '../model/secret.ts';
+import {Secret} from '../core/secret.ts';
 
 const secret = z
   .string()

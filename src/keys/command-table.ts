@@ -1,6 +1,6 @@
 // The one table of commands: which keys, where they count, whether they can change the cluster. Help and hints read it.
 
-import type {CommandId, Scope} from '../model/command.ts';
+import type {CommandId, Scope} from '../core/command.ts';
 import type {KeyPress} from './key-press.ts';
 
 export type CommandEntry = {

@@ -1,6 +1,6 @@
 // The words after `lab`: which command, which lab, which flags; flags may stand before or after the command's own words.
 
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';
 import {parseTraits, TRAITS, type Trait} from './traits.ts';
 

@@ -4,7 +4,7 @@ import {spawn} from 'node:child_process';
 import {mkdir, open, readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {hierarchies, machineGroups, makeGroups} from './cgroups.ts';
 import {attempt, lastLines, searchPath} from './command-line.ts';
 import {inMachine, isOn, type LabContext, machineOf, placesOf, withoutMarks} from './context.ts';

@@ -1,7 +1,7 @@
 // Brings a lab up: checks the host, makes what is missing, boots all machines together.
 
 import {mkdir} from 'node:fs/promises';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
 import {writeConfig} from './cluster-yaml.ts';
 import {DEFAULT_COMPUTE, DEFAULT_CONTROLLERS, isOn, type LabContext, type Progress, type UpOptions} from './context.ts';

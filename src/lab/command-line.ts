@@ -2,7 +2,7 @@
 
 import {delimiter} from 'node:path';
 import {execa} from 'execa';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 // Where the lab looks for the host's programs: PATH, and the sbin directories that a plain `su` leaves out of it.
 

@@ -1,7 +1,7 @@
 // `hpcha-tui lab …` as one function: words in, text and an exit code out.
 
 import {spawn} from 'node:child_process';
-import {type HpchaError, toHpchaError} from '../model/error.ts';
+import {type HpchaError, toHpchaError} from '../core/error.ts';
 import {type Command, HELP, type ParsedCall, parseLabArguments} from './arguments.ts';
 import {bringUp} from './bring-up.ts';
 import {legacyConfig} from './cluster-yaml.ts';

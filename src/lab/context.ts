@@ -1,6 +1,6 @@
 // What every command of the lab works with: the lab that it opened, its machines, what was asked for, and who is told of progress.
 
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {isRunning} from './host-process.ts';
 import {assertLabName, type MachinePlaces, machinePlaces} from './naming.ts';
 import type {Release} from './packages.ts';

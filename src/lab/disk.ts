@@ -2,7 +2,7 @@
 
 import {mkdir, open, readFile, rename, rm} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {attempt, run} from './command-line.ts';
 import {fileExists} from './files.ts';
 import type {MachinePlaces} from './naming.ts';

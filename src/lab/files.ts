@@ -3,7 +3,7 @@
 import {spawn} from 'node:child_process';
 import {mkdir, stat} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 // Locks that cannot be left behind: flock(1) holds the file while our pipe to it is open, and the kernel closes that pipe with us.
 

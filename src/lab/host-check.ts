@@ -2,7 +2,7 @@
 
 import {access, chmod, constants, readFile, rm, statfs, writeFile} from 'node:fs/promises';
 import {delimiter, dirname, join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {KEYRING} from './base.ts';
 import {run, searchPath} from './command-line.ts';
 import type {Progress} from './context.ts';

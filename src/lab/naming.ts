@@ -1,7 +1,7 @@
 // Names and addresses of everything a lab makes, derived from the lab's number and the machine's name alone.
 
 import {join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import type {LabPaths} from './paths.ts';
 
 export type Role = 'controller' | 'compute';

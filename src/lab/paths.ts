@@ -1,7 +1,7 @@
 // Where a lab keeps things: the shared base and package repository, and one directory for each lab.
 
 import {join, resolve} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 /** Host-wide, because bridges, namespaces and subnets belong to the host and not to one lab directory. */
 export const HOST_LOCK = '/run/lock/hpcha-lab.lock';

@@ -1,7 +1,7 @@
 // Takes a machine down: in order, or the way a power failure does; either way nothing of it stays on the host.
 
 import {rm} from 'node:fs/promises';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {removeGroups} from './cgroups.ts';
 import {type LabContext, machineOf, placesOf, withoutMarks} from './context.ts';
 import {diskReleased} from './disk.ts';

@@ -2,7 +2,7 @@
 
 import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
 import {run} from './command-line.ts';
 import {isOn, type LabContext, type Progress, placesOf} from './context.ts';

@@ -2,7 +2,7 @@
 
 import {mkdir, readdir} from 'node:fs/promises';
 import {join} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {hostMirrors} from './apt-sources.ts';
 import {ensureBase} from './base.ts';
 import {type Kind, sameKind} from './base-recipe.ts';

@@ -2,7 +2,7 @@
 
 import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import type {Kind} from './base-recipe.ts';
 import {isMissing} from './files.ts';
 import type {ProcessMark} from './host-process.ts';

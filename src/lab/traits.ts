@@ -1,6 +1,6 @@
 // What makes a lab's Debian machine behave like an Ubuntu server: each trait a switch of its own, all of them together "ubuntu".
 
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 export type RecipeFile = {readonly path: string; readonly content: string; readonly mode: number};
 

@@ -1,7 +1,7 @@
 // Waits for a condition that must be seen to hold, never for a length of time.
 
 import {setTimeout as delay} from 'node:timers/promises';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 
 export type WaitOptions = {
   readonly what: string;

@@ -1,7 +1,7 @@
 // The closed catalogue as a whole: every command that a look may send to a host of a given cluster, and the rights it needs.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Argv, Look} from '../model/argv.ts';
+import type {Argv, Look} from '../core/argv.ts';
 import {glusterLooks} from './glusterfs/commands.ts';
 import {auditTailLook, hostFailedUnitsLook, hostLooks, hostQueuesLook, operationLockLook} from './host/commands.ts';
 import * as keepalived from './keepalived/read.ts';

@@ -1,6 +1,6 @@
 // What one service's checks are: names mapped to how each is asked, and the few answers that they share.
 
-import type {Check, CheckResult} from '../model/operation.ts';
+import type {Check, CheckResult} from '../core/operation.ts';
 import type {AskCheck} from '../transport/check-registry.ts';
 
 export type CheckGroup = Readonly<Record<string, AskCheck>>;

@@ -1,7 +1,7 @@
 // The registry of all checks that plans may name, and those of phase 7, which compare controllers; an error is `unknown`, never `no`.
 
-import {isHpchaError, toHpchaError} from '../model/error.ts';
-import type {Check, CheckResult} from '../model/operation.ts';
+import {isHpchaError, toHpchaError} from '../core/error.ts';
+import type {Check, CheckResult} from '../core/operation.ts';
 import type {AskCheck, CheckContext, CheckRegistry} from '../transport/check-registry.ts';
 import {type CheckGroup, holds, listArg, textArg, unknown} from './check-group.ts';
 import {glusterChecks} from './glusterfs/checks.ts';

@@ -2,13 +2,13 @@
 
 import {type Standing, witnessOf} from '../cluster/presence.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import {type CellLevel, type Finding, type Level, rollUp} from '../model/finding.ts';
-import type {Message} from '../model/message.ts';
-import type {Instant, Reading} from '../model/reading.ts';
-import {type HostName, majorityOf, type ServiceId} from '../model/service.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import type {Cell, ServiceVerdict} from '../model/verdict.ts';
-import {word} from '../model/words.ts';
+import {type CellLevel, type Finding, type Level, rollUp} from '../core/finding.ts';
+import type {Message} from '../core/message.ts';
+import type {Instant, Reading} from '../core/reading.ts';
+import {type HostName, majorityOf, type ServiceId} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Cell, ServiceVerdict} from '../core/verdict.ts';
+import {word} from '../text/cells.ts';
 
 export type JudgeInput = {
   readonly snapshot: Snapshot;

@@ -1,11 +1,11 @@
 // What a probe is: one question to a controller or to the cluster, read with a timeout of its own, judged purely elsewhere.
 
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import {HpchaError, toHpchaError} from '../model/error.ts';
-import type {GlusterFacts} from '../model/facts.ts';
-import type {Instant, Reading} from '../model/reading.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../model/snapshot.ts';
+import {HpchaError, toHpchaError} from '../core/error.ts';
+import type {GlusterFacts} from '../core/facts.ts';
+import type {Instant, Reading} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../core/snapshot.ts';
 import type {HostReader} from '../transport/host.ts';
 
 type ProbeTiming = {

@@ -1,11 +1,11 @@
 // Whether controllers can be reached: one failure ends all other questions to a host, and its peers are asked for its network.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {HpchaError} from '../model/error.ts';
-import type {ReachFacts} from '../model/facts.ts';
-import type {ReadError, Reading} from '../model/reading.ts';
-import type {HostName} from '../model/service.ts';
-import type {PerHostProbe} from '../model/snapshot.ts';
+import {HpchaError} from '../core/error.ts';
+import type {ReachFacts} from '../core/facts.ts';
+import type {ReadError, Reading} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import type {PerHostProbe} from '../core/snapshot.ts';
 import type {HostReader} from '../transport/host.ts';
 import {peerPingLook} from './host/commands.ts';
 import type {PerHostProbeDefinition} from './probe.ts';

@@ -1,7 +1,7 @@
 // How the commands of probes are defined and their answers taken apart. Names are stable: sudoers files and evidence refer to them.
 
-import type {Argv, Look} from '../model/argv.ts';
-import {HpchaError as Failure, type HpchaError} from '../model/error.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
 import type {LookResult, Output} from '../transport/host.ts';
 
 /** Long enough for a loaded controller, short enough that one hung command is noticed within a refresh. */

@@ -2,8 +2,8 @@
 
 import {arbitratorOf} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {ServiceId} from '../model/service.ts';
-import type {PerClusterProbe, PerHostProbe, ProbeId} from '../model/snapshot.ts';
+import type {ServiceId} from '../core/service.ts';
+import type {PerClusterProbe, PerHostProbe, ProbeId} from '../core/snapshot.ts';
 import {glusterProbe} from './glusterfs/read.ts';
 import {glusterVolumeProbe} from './glusterfs/read-volume.ts';
 import {hostProbe} from './host/read.ts';

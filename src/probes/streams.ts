@@ -1,10 +1,10 @@
 // What a controller reports by itself: changes of addresses and units, and its log. The commands, and how their lines are read.
 
 import * as z from 'zod';
-import type {Look} from '../model/argv.ts';
-import type {LogLine} from '../model/facts/host.ts';
-import type {HostName} from '../model/service.ts';
-import type {PerClusterProbe, PerHostProbe} from '../model/snapshot.ts';
+import type {Look} from '../core/argv.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import type {HostName} from '../core/service.ts';
+import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
 import {managedUnits} from './host/commands.ts';
 import {defineLook} from './read-kit.ts';
 

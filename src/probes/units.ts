@@ -1,8 +1,8 @@
 // One `systemctl show` for several units: the command, its parser, and one question for all probes that ask at the same moment.
 
-import type {Look} from '../model/argv.ts';
-import {HpchaError} from '../model/error.ts';
-import type {UnitFacts} from '../model/facts.ts';
+import type {Look} from '../core/argv.ts';
+import {HpchaError} from '../core/error.ts';
+import type {UnitFacts} from '../core/facts.ts';
 import type {HostReader, LookResult} from '../transport/host.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;

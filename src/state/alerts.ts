@@ -1,11 +1,11 @@
 // Alerts: verdicts that got worse. Each stays until somebody has said that it was seen, and what is known about it.
 
-import {type CellLevel, compareLevels, type Finding, type Level} from '../model/finding.ts';
-import {findingText} from '../model/messages.ts';
-import type {Instant} from '../model/reading.ts';
-import {type ServiceId, services} from '../model/service.ts';
-import {uiText} from '../model/ui-text.ts';
-import type {Judgement} from '../model/verdict.ts';
+import {type CellLevel, compareLevels, type Finding, type Level} from '../core/finding.ts';
+import type {Instant} from '../core/reading.ts';
+import {type ServiceId, services} from '../core/service.ts';
+import type {Judgement} from '../core/verdict.ts';
+import {uiText} from '../text/console.ts';
+import {findingText} from '../text/findings.ts';
 import type {ConsoleState} from './console-state.ts';
 import {type AcknowledgeLayer, atStart, popLayer, pushLayer, replaceTop} from './layers.ts';
 import {type Effect, notify, type Reduction, settled, withEffect} from './reduction.ts';

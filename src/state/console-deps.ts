@@ -1,16 +1,16 @@
 // What the console is handed by its composition (src/cli/console.ts): the only ways in which it reaches the world.
 
-import type {ActionOffer, ActionRequest} from '../model/action-offer.ts';
-import type {Exchange} from '../model/argv.ts';
-import type {HpchaError} from '../model/error.ts';
-import type {LogLine} from '../model/facts/host.ts';
-import type {Message} from '../model/message.ts';
-import type {Plan, PlanResult} from '../model/plan.ts';
-import type {Instant} from '../model/reading.ts';
-import type {RunCounts, RunEvent, RunResult} from '../model/run-event.ts';
-import type {HostName} from '../model/service.ts';
-import type {ProbeId, Snapshot} from '../model/snapshot.ts';
-import type {Judgement} from '../model/verdict.ts';
+import type {ActionOffer, ActionRequest} from '../core/action-offer.ts';
+import type {Exchange} from '../core/argv.ts';
+import type {HpchaError} from '../core/error.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import type {Message} from '../core/message.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import type {Instant} from '../core/reading.ts';
+import type {RunCounts, RunEvent, RunResult} from '../core/run-event.ts';
+import type {HostName} from '../core/service.ts';
+import type {ProbeId, Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
 import type {AlertRecord} from './alerts.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';

@@ -1,13 +1,13 @@
 // Everything that can happen to the console, as data. A recorded list of these replays what an operator saw.
 
-import type {Exchange} from '../model/argv.ts';
-import type {CommandId} from '../model/command.ts';
-import type {LogLine} from '../model/facts/host.ts';
-import type {Instant, ReadError} from '../model/reading.ts';
-import type {RunEvent} from '../model/run-event.ts';
-import type {HostName} from '../model/service.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import type {Judgement} from '../model/verdict.ts';
+import type {Exchange} from '../core/argv.ts';
+import type {CommandId} from '../core/command.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import type {Instant, ReadError} from '../core/reading.ts';
+import type {RunEvent} from '../core/run-event.ts';
+import type {HostName} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
 import type {ActionPlan, PlanStage, RunSummary} from './console-deps.ts';
 import type {SiteSummary} from './console-state.ts';
 import type {ReadingRef} from './layers.ts';

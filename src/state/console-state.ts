@@ -1,13 +1,13 @@
 // Everything that the console knows. Screens are pure functions of this; only the reducer makes a new one.
 
-import type {Exchange} from '../model/argv.ts';
-import type {CellLevel, FindingParams} from '../model/finding.ts';
-import type {Language, Message} from '../model/message.ts';
-import type {Instant} from '../model/reading.ts';
-import type {HostName} from '../model/service.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import type {UiTextId} from '../model/ui-text.ts';
-import type {Judgement, VipPlace} from '../model/verdict.ts';
+import type {Exchange} from '../core/argv.ts';
+import type {CellLevel, FindingParams} from '../core/finding.ts';
+import type {Language, Message} from '../core/message.ts';
+import type {Instant} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Judgement, VipPlace} from '../core/verdict.ts';
+import type {UiTextId} from '../text/console.ts';
 import type {Alert, Rung} from './alerts.ts';
 import type {ConsoleSummary, RunSummary} from './console-deps.ts';
 import type {FeedEntry} from './feed.ts';

@@ -1,10 +1,10 @@
 // The feed of events: what changed between one judgement and the next, in the few words that an overview has room for.
 
-import type {CellLevel} from '../model/finding.ts';
-import type {Message} from '../model/message.ts';
-import type {Instant} from '../model/reading.ts';
-import {type HostName, type ServiceId, services} from '../model/service.ts';
-import {type Cell, type Judgement, type VipPlace, vipPlaceOf} from '../model/verdict.ts';
+import type {CellLevel} from '../core/finding.ts';
+import type {Message} from '../core/message.ts';
+import type {Instant} from '../core/reading.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import {type Cell, type Judgement, type VipPlace, vipPlaceOf} from '../core/verdict.ts';
 import type {RunState, RunSummary} from './console-deps.ts';
 
 export type CellSummary = {readonly level: CellLevel; readonly reading: Cell['reading']; readonly word: Message};

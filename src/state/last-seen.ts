@@ -1,10 +1,10 @@
 // What a cell said when it was last seen, and how old that is.
 
-import type {Message} from '../model/message.ts';
-import {formatAge} from '../model/quantity.ts';
-import type {Instant} from '../model/reading.ts';
-import {type HostName, type ServiceId, services} from '../model/service.ts';
-import type {Cell, Judgement} from '../model/verdict.ts';
+import type {Message} from '../core/message.ts';
+import {formatAge} from '../core/quantity.ts';
+import type {Instant} from '../core/reading.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import type {Cell, Judgement} from '../core/verdict.ts';
 
 export function wordKey(service: ServiceId, host: HostName): string {
   return `${service}@${host}`;

@@ -1,11 +1,11 @@
 // Layers: what is on the screen, as a stack. The top one is drawn and gets the keys; below is what Esc goes back to.
 
-import type {ActionRequest} from '../model/action-offer.ts';
-import type {LogLine} from '../model/facts/host.ts';
-import type {Finding} from '../model/finding.ts';
-import type {Instant, ReadError} from '../model/reading.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import type {ProbeId} from '../model/snapshot.ts';
+import type {ActionRequest} from '../core/action-offer.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Instant, ReadError} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionPlan, PhaseRange, PlanStage} from './console-deps.ts';
 import type {ConsoleState} from './console-state.ts';
 import type {LogFilter} from './logs.ts';

@@ -1,8 +1,8 @@
 // What a typed command line means to the console. The words are the command line's own; reading them is the composition's
 // business (src/cli/console/command-line.ts), doing what they say is the reducer's.
 
-import type {ActionRequest} from '../model/action-offer.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
+import type {ActionRequest} from '../core/action-offer.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
 import type {ConsoleState} from './console-state.ts';
 import {atStart, openPage} from './layers.ts';
 import {beginAction} from './reduce-action.ts';

@@ -1,9 +1,9 @@
 // Lists: their order, their filter, the findings in them, and the cursor that moves through them.
 
-import type {CommandId} from '../model/command.ts';
-import type {Finding} from '../model/finding.ts';
-import {findingText} from '../model/messages.ts';
-import type {UiTextId} from '../model/ui-text.ts';
+import type {CommandId} from '../core/command.ts';
+import type {Finding} from '../core/finding.ts';
+import type {UiTextId} from '../text/console.ts';
+import {findingText} from '../text/findings.ts';
 import type {Extent} from './console-event.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {type Cursor, type Layer, replaceTop} from './layers.ts';

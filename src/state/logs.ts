@@ -1,7 +1,7 @@
 // The merged log of all controllers: the newest lines by time, in fixed memory. Pure.
 
-import type {LogLine} from '../model/facts/host.ts';
-import type {HostName} from '../model/service.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import type {HostName} from '../core/service.ts';
 
 /** At most so many lines and characters are kept; the oldest go first. */
 export const logLimit = {lines: 10_000, characters: 3_000_000} as const;

@@ -1,9 +1,9 @@
 // Opening the evidence of a cell, a row or a finding: which reading it rests on, and the conversation behind that reading.
 
-import type {Finding} from '../model/finding.ts';
-import {type HostName, type ServiceId, services} from '../model/service.ts';
-import type {PerClusterProbe, ProbeId} from '../model/snapshot.ts';
-import type {Cell} from '../model/verdict.ts';
+import type {Finding} from '../core/finding.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import type {PerClusterProbe, ProbeId} from '../core/snapshot.ts';
+import type {Cell} from '../core/verdict.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, pushLayer, type ReadingRef} from './layers.ts';
 import {type Reduction, settled, withEffect} from './reduction.ts';

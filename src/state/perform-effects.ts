@@ -1,7 +1,7 @@
 // Does in the world what the reducer asked for, and reports back as events. The only place that calls the console's deps.
 
-import {toHpchaError} from '../model/error.ts';
-import type {ReadError} from '../model/reading.ts';
+import {toHpchaError} from '../core/error.ts';
+import type {ReadError} from '../core/reading.ts';
 import type {ConsoleDeps, Stop} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';

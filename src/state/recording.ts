@@ -4,7 +4,7 @@
 //   {"t":1250,"j":DELTA}                                       a judgement with its snapshot, as what differs from the one before
 //   {"t":1300,"e":{"type":"heard",…}}                          any other event; t is milliseconds since the head's `at`
 
-import type {Instant} from '../model/reading.ts';
+import type {Instant} from '../core/reading.ts';
 import type {ConsoleSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 
@@ -97,6 +97,8 @@ export type RecordingHead = {
   readonly at: Instant;
   readonly zoneOffsetMinutes: number;
   readonly summary: ConsoleSummary;
+  /** The configuration without its secrets, for judging the readings anew; absent from older recordings. */
+  readonly config?: string | undefined;
 };
 
 /** What a judgement's line is about. */
@@ -111,7 +113,7 @@ export class RecordLines {
     this.#at = at;
   }
 
-  head(given: Pick<RecordingHead, 'version' | 'zoneOffsetMinutes' | 'summary'>): string {
+  head(given: Pick<RecordingHead, 'version' | 'zoneOffsetMinutes' | 'summary' | 'config'>): string {
     const head: RecordingHead = {hpcha: 'recording', schema: recordingSchema, at: this.#at, ...given};
     return `${encodeValue(head)}\n`;
   }

@@ -1,8 +1,8 @@
 // From wanting something done to asking for its plan: the menu of actions, the questions for its input, remedies, overrides.
 
-import type {ActionField, ActionOffer, ActionRequest, ActionValue} from '../model/action-offer.ts';
-import type {Finding} from '../model/finding.ts';
-import {type HostName, type ServiceId, services} from '../model/service.ts';
+import type {ActionField, ActionOffer, ActionRequest, ActionValue} from '../core/action-offer.ts';
+import type {Finding} from '../core/finding.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
 import type {PhaseRange} from './console-deps.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';

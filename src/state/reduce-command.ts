@@ -1,8 +1,8 @@
 // What each command of the key table means for the state.
 
-import type {CommandId} from '../model/command.ts';
-import type {Finding} from '../model/finding.ts';
-import {services} from '../model/service.ts';
+import type {CommandId} from '../core/command.ts';
+import type {Finding} from '../core/finding.ts';
+import {services} from '../core/service.ts';
 import {acknowledge} from './alerts.ts';
 import type {ConsoleEvent, Extent} from './console-event.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';

@@ -1,6 +1,6 @@
 // The log's keys: follow and hold, which lines, how far back. Leaving the log lets go of it.
 
-import type {CommandId} from '../model/command.ts';
+import type {CommandId} from '../core/command.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {

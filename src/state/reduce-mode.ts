@@ -1,6 +1,6 @@
 // Watch and operate: entering, leaving, lapsing. What asks for a change is closed with the mode that it needs.
 
-import type {Instant} from '../model/reading.ts';
+import type {Instant} from '../core/reading.ts';
 import {type ConsoleState, operateLapseMs} from './console-state.ts';
 import {atStart, dropLayers, type Layer, pushLayer} from './layers.ts';
 import {notify, withFeed} from './reduction.ts';

@@ -1,6 +1,6 @@
 // Opening pages, by name or by what the cursor is on, going back, and leaving.
 
-import {type ServiceId, services} from '../model/service.ts';
+import {type ServiceId, services} from '../core/service.ts';
 import {openAcknowledge} from './alerts.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, openPage, popLayer, pushLayer} from './layers.ts';

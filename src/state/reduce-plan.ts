@@ -1,9 +1,9 @@
 // Plans: asking for one, what came back, and handing a confirmed one to the Runner.
 
-import type {ActionRequest} from '../model/action-offer.ts';
-import type {Plan, PlanResult} from '../model/plan.ts';
-import type {Instant, ReadError} from '../model/reading.ts';
-import type {RunResult} from '../model/run-event.ts';
+import type {ActionRequest} from '../core/action-offer.ts';
+import type {Plan, PlanResult} from '../core/plan.ts';
+import type {Instant, ReadError} from '../core/reading.ts';
+import type {RunResult} from '../core/run-event.ts';
 import type {ActionPlan, PlanStage} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';

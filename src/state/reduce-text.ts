@@ -1,6 +1,6 @@
 // Everything that is typed: into a confirmation, a field of an action, a command after `:` and a filter after `/`.
 
-import type {CommandId} from '../model/command.ts';
+import type {CommandId} from '../core/command.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {type Layer, replaceTop} from './layers.ts';
 import {filterWords, withFilterWords} from './reduce-logs.ts';

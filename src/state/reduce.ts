@@ -1,9 +1,9 @@
 // The one reducer: everything that happens goes through here, and nothing else makes a new state. Pure.
 
-import type {ReadError} from '../model/reading.ts';
-import type {RunResult} from '../model/run-event.ts';
-import type {Snapshot} from '../model/snapshot.ts';
-import type {Judgement} from '../model/verdict.ts';
+import type {ReadError} from '../core/reading.ts';
+import type {RunResult} from '../core/run-event.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
 import {raiseAlerts} from './alerts.ts';
 import type {RunSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';

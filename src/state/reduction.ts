@@ -1,9 +1,9 @@
 // What the reducer returns: the next state, and what is to be done in the world.
 
-import type {ActionRequest} from '../model/action-offer.ts';
-import type {FindingParams} from '../model/finding.ts';
-import type {Plan} from '../model/plan.ts';
-import type {UiTextId} from '../model/ui-text.ts';
+import type {ActionRequest} from '../core/action-offer.ts';
+import type {FindingParams} from '../core/finding.ts';
+import type {Plan} from '../core/plan.ts';
+import type {UiTextId} from '../text/console.ts';
 import type {AlertRecord} from './alerts.ts';
 import {type ConsoleState, feedLimit, noticeMs} from './console-state.ts';
 import type {FeedEntry} from './feed.ts';

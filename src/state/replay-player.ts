@@ -1,7 +1,7 @@
 // Plays a recording: which state the cluster was seen in at any moment of it. Pure; whoever has a clock says when to go on.
 
-import type {Instant} from '../model/reading.ts';
-import type {RunEvent} from '../model/run-event.ts';
+import type {Instant} from '../core/reading.ts';
+import type {RunEvent} from '../core/run-event.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import {type ConsoleState, initialState} from './console-state.ts';
 import type {RecordingHead} from './recording.ts';

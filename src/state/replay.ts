@@ -1,8 +1,8 @@
 // What the console knows while it plays a recording: where it stands, and the cluster as it was seen then.
 
-import type {CommandId} from '../model/command.ts';
-import type {CellLevel} from '../model/finding.ts';
-import type {Instant} from '../model/reading.ts';
+import type {CommandId} from '../core/command.ts';
+import type {CellLevel} from '../core/finding.ts';
+import type {Instant} from '../core/reading.ts';
 import type {ConsoleState} from './console-state.ts';
 import {type Reduction, settled, withEffect} from './reduction.ts';
 import {emptyRunView} from './run-view.ts';

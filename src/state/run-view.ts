@@ -1,11 +1,11 @@
 // A run as the journal tells it so far: a fold over its events, so that attaching late shows the same as watching.
 
-import {foldDrill, type LiveDrill} from '../model/drill/timeline.ts';
-import type {Finding} from '../model/finding.ts';
-import type {Plan} from '../model/plan.ts';
-import type {Instant} from '../model/reading.ts';
-import type {RunCounts, RunEvent, RunEventOf, RunResult, StepResult} from '../model/run-event.ts';
-import type {HostName} from '../model/service.ts';
+import {foldDrill, type LiveDrill} from '../core/drill/timeline.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Plan} from '../core/plan.ts';
+import type {Instant} from '../core/reading.ts';
+import type {RunCounts, RunEvent, RunEventOf, RunResult, StepResult} from '../core/run-event.ts';
+import type {HostName} from '../core/service.ts';
 
 export type StepState = 'waiting' | 'running' | StepResult;
 

@@ -1,8 +1,8 @@
 // How figures went lately: ring buffers of fixed size, one a figure, folded from judgements. Pure.
 
-import type {Instant} from '../model/reading.ts';
-import type {HostName, ServiceId} from '../model/service.ts';
-import type {Judgement} from '../model/verdict.ts';
+import type {Instant} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import type {Judgement} from '../core/verdict.ts';
 
 /** A point every ten seconds for a quarter of an hour: as long as the judges' own memory (snapshot-history.ts). */
 export const stepMs = 10_000;

@@ -1,6 +1,6 @@
 // Would the operator see a difference between two states? What nobody sees is not drawn: an idle console costs nothing.
 
-import type {Judgement} from '../model/verdict.ts';
+import type {Judgement} from '../core/verdict.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {selectAge} from './last-seen.ts';
 

@@ -1,6 +1,6 @@
 // The program that answers looks on a host, for as long as the connection lasts, and the words that start it.
 
-import type {Argv} from '../model/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {withEnvironment} from './command.ts';
 import {outputLimitBytes} from './link.ts';
 

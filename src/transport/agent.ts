@@ -1,8 +1,8 @@
 // Keeps one program running on a host that answers looks, and starts it anew when it is lost.
 
 import type {Writable} from 'node:stream';
-import type {Argv, Look} from '../model/argv.ts';
-import {type HpchaError, toHpchaError} from '../model/error.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {type HpchaError, toHpchaError} from '../core/error.ts';
 import {agentArgv, agentKill, agentProgram, agentRequest} from './agent-program.ts';
 import {lookTimeout} from './command.ts';
 import {abortError, lastWords, lostError, timeoutError} from './errors.ts';

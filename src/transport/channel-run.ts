@@ -2,7 +2,7 @@
 
 import {constants} from 'node:os';
 import type {ClientChannel} from 'ssh2';
-import {quoteArgv} from '../model/argv.ts';
+import {quoteArgv} from '../core/argv.ts';
 import {lostError, messageOf} from './errors.ts';
 import type {ExecRequest, RawOutput} from './link.ts';
 import {BoundedBytes} from './output.ts';

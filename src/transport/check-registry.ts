@@ -1,7 +1,7 @@
 // The registry of checks that the Runner is handed: plans name checks, this maps a name to how it is asked.
 
-import type {Check, CheckResult} from '../model/operation.ts';
-import type {HostName} from '../model/service.ts';
+import type {Check, CheckResult} from '../core/operation.ts';
+import type {HostName} from '../core/service.ts';
 import type {HostInspector, HostReader} from './host.ts';
 
 export type CheckContext = {

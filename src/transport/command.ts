@@ -1,7 +1,7 @@
 // The words that every remote command is wrapped in: a known language and PATH, and a deadline on the host itself.
 
-import type {Argv, Look} from '../model/argv.ts';
-import {HpchaError} from '../model/error.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {HpchaError} from '../core/error.ts';
 import {lastWords, seconds} from './errors.ts';
 import type {Output} from './host.ts';
 import type {RawOutput} from './link.ts';

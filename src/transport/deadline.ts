@@ -1,6 +1,6 @@
 // Turns a callback-style operation into a promise that always ends: by its answer, by its deadline, or by the caller's signal.
 
-import type {HpchaError} from '../model/error.ts';
+import type {HpchaError} from '../core/error.ts';
 import {abortError} from './errors.ts';
 
 export type Bounds = {

@@ -1,6 +1,6 @@
 // The failures that every way of reaching a host shares, in the one error type.
 
-import {HpchaError, isHpchaError} from '../model/error.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
 import {cleanText} from './output.ts';
 
 /** The caller gave up. A signal that carries a timeout or one of our own errors says so instead. */

@@ -1,7 +1,7 @@
 // Follows a look that never ends by itself (a log, a kernel's events): line by line, begun again whenever it breaks.
 
-import type {Argv, Look} from '../model/argv.ts';
-import {type HpchaError, isHpchaError, toHpchaError} from '../model/error.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {checkArgv, withEnvironment} from './command.ts';
 import {pauseUnlessAborted} from './deadline.ts';
 import {lastWords, lostError} from './errors.ts';

@@ -1,9 +1,9 @@
 // The three faces of a host on one link: reader (looks), inspector (looks as root), writer (changes, with a Permit).
 
-import type {Argv, Look} from '../model/argv.ts';
-import {HpchaError} from '../model/error.ts';
-import {Permit} from '../model/operation.ts';
-import type {SecretValues} from '../model/secret.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {HpchaError} from '../core/error.ts';
+import {Permit} from '../core/operation.ts';
+import type {SecretValues} from '../core/secret.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {followLook} from './follow.ts';
 import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, LookResult, Output} from './host.ts';

@@ -3,7 +3,7 @@
 import {createHash, createHmac, timingSafeEqual} from 'node:crypto';
 import {mkdir, open, readFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {messageOf, systemCode} from './errors.ts';
 
 // Reads known_hosts files (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT) and says what they know about one host's key. Pure.

@@ -1,7 +1,7 @@
 // The SQL and Redis servers of one host: one warm connection each for looking, another one for changing.
 
-import {HpchaError} from '../model/error.ts';
-import {Secret, type SecretValues} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import {Secret, type SecretValues} from '../core/secret.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';

@@ -1,8 +1,8 @@
 // The two faces of a host: a HostReader can only look; a HostWriter can change, and only with a Permit.
 
-import type {Argv, Look} from '../model/argv.ts';
-import type {Permit} from '../model/operation.ts';
-import type {HostName} from '../model/service.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import type {Permit} from '../core/operation.ts';
+import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
 
 /** What a command gave back. Text is already free of terminal escapes and control characters. */
@@ -64,11 +64,11 @@ export type StreamSink = {
 export type StreamState =
   | {readonly kind: 'open'}
   /** `retryMs`: when it is tried again. Lines written meanwhile are not heard. */
-  | {readonly kind: 'lost'; readonly error: import('../model/error.ts').HpchaError; readonly retryMs: number};
+  | {readonly kind: 'lost'; readonly error: import('../core/error.ts').HpchaError; readonly retryMs: number};
 
 export type LookResult =
   | {readonly kind: 'output'; readonly look: Look; readonly output: Output}
-  | {readonly kind: 'error'; readonly look: Look; readonly error: import('../model/error.ts').HpchaError};
+  | {readonly kind: 'error'; readonly look: Look; readonly error: import('../core/error.ts').HpchaError};
 
 export type ChangeOptions = {
   readonly stdin?: string;

@@ -2,7 +2,7 @@
 
 import type {AnyAuthMethod, IdentityCallback, KeyboardInteractiveAuthMethod, ParsedKey, PublicKeyEntry} from 'ssh2';
 import ssh2 from 'ssh2';
-import type {Secret} from '../model/secret.ts';
+import type {Secret} from '../core/secret.ts';
 import {messageOf} from './errors.ts';
 import {fingerprint, readOptional} from './host-keys.ts';
 

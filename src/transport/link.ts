@@ -1,8 +1,8 @@
 // What every way of reaching a host offers to the faces above it: run a command, open a stream to a local service.
 
 import type {Duplex, Writable} from 'node:stream';
-import type {Argv} from '../model/argv.ts';
-import type {HostName} from '../model/service.ts';
+import type {Argv} from '../core/argv.ts';
+import type {HostName} from '../core/service.ts';
 
 /** Output beyond this is dropped and marked (host.ts: 1 MiB a stream). */
 export const outputLimitBytes = 1024 * 1024;

@@ -3,7 +3,7 @@
 import {connect} from 'node:net';
 import {networkInterfaces, userInfo} from 'node:os';
 import type {Duplex} from 'node:stream';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {exitNumber} from './channel-run.ts';
 import {bounded} from './deadline.ts';
 import {abortError, messageOf, systemCode, timeoutError} from './errors.ts';

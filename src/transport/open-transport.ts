@@ -2,9 +2,9 @@
 
 import {homedir, userInfo} from 'node:os';
 import type {ClusterConfig, SshConfig} from '../config/schema.ts';
-import {HpchaError} from '../model/error.ts';
-import type {Secret, SecretValues} from '../model/secret.ts';
-import type {HostName} from '../model/service.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Secret, SecretValues} from '../core/secret.ts';
+import type {HostName} from '../core/service.ts';
 import type {HostConnection, Transport} from './host.ts';
 import {openFaces} from './host-connection.ts';
 import type {Link} from './link.ts';

@@ -4,7 +4,7 @@ import {mkdir, writeFile} from 'node:fs/promises';
 import {hostname, userInfo} from 'node:os';
 import {basename, dirname, join} from 'node:path';
 import ssh2 from 'ssh2';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {messageOf} from './errors.ts';
 import {keyType} from './host-keys.ts';
 import {findIdentities, offeredKeys} from './identities.ts';

@@ -2,8 +2,8 @@
 
 import {Duplex, PassThrough} from 'node:stream';
 import {connect, type TLSSocket} from 'node:tls';
-import type {HpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import type {HpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 import {bounded} from './deadline.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';

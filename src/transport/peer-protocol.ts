@@ -1,7 +1,7 @@
 // The frames between a helper and the helper of another controller: many commands and streams on one connection.
 
-import {type ErrorCode, HpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import {type ErrorCode, HpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 
 /**
  * `hello` opens the conversation (JSON), `ready` lets it begin. `exec` (JSON), `stdin`, `end`, `kill` and `exit` (JSON) belong to a

@@ -1,7 +1,7 @@
 // Asks looks of one host: through the program that answers them where that is possible, one by one where sudo wants a password.
 
-import type {Argv, Look} from '../model/argv.ts';
-import {HpchaError, toHpchaError} from '../model/error.ts';
+import type {Argv, Look} from '../core/argv.ts';
+import {HpchaError, toHpchaError} from '../core/error.ts';
 import {type AskedLook, type AskedResult, LookAgent} from './agent.ts';
 import {answerOf, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
 import {abortError} from './errors.ts';

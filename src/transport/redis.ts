@@ -3,8 +3,8 @@
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import type {Redis} from 'ioredis';
-import {HpchaError, isHpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 import {waitFor} from './deadline.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import type {RedisReply} from './host.ts';

@@ -2,7 +2,7 @@
 
 import {Buffer} from 'node:buffer';
 import {randomBytes} from 'node:crypto';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
 import {outputLimitBytes, type RawOutput} from './link.ts';

@@ -2,9 +2,9 @@
 
 import {randomBytes} from 'node:crypto';
 import type {SshConfig} from '../config/schema.ts';
-import type {Argv} from '../model/argv.ts';
-import {HpchaError, isHpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import type {Argv} from '../core/argv.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 import {withEnvironment} from './command.ts';
 import {waitFor} from './deadline.ts';
 import {lastWords, messageOf, timeoutError} from './errors.ts';

@@ -2,8 +2,8 @@
 
 import type {Duplex} from 'node:stream';
 import type {Connection, QueryError} from 'mysql2';
-import {HpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 import {bounded} from './deadline.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import type {SqlRow} from './host.ts';

@@ -2,7 +2,7 @@
 
 import type {Duplex} from 'node:stream';
 import type {ClientChannel} from 'ssh2';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {ChannelRun} from './channel-run.ts';
 import {bounded} from './deadline.ts';
 import {abortError, lostError, messageOf, seconds, timeoutError} from './errors.ts';

@@ -3,8 +3,8 @@
 import {join} from 'node:path';
 import type {Duplex} from 'node:stream';
 import type {SshConfig} from '../config/schema.ts';
-import {HpchaError} from '../model/error.ts';
-import type {Secret} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Secret} from '../core/secret.ts';
 import {bounded} from './deadline.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import {connectSsh, type OpenVia} from './ssh-connect.ts';

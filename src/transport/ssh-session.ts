@@ -1,7 +1,7 @@
 // One ssh connection that many callers share: made when first needed, made again with backoff, and every caller told when it is lost.
 
 import type {Client} from 'ssh2';
-import {HpchaError, isHpchaError, toHpchaError} from '../model/error.ts';
+import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {waitFor} from './deadline.ts';
 import {lostError, messageOf, seconds} from './errors.ts';
 import {type ConnectProgress, connectTimeout} from './ssh-connect.ts';

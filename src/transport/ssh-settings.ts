@@ -4,7 +4,7 @@ import {globSync, readFileSync} from 'node:fs';
 import {isAbsolute, join} from 'node:path';
 import SSHConfig from 'ssh-config';
 import type {SshConfig} from '../config/schema.ts';
-import {HpchaError} from '../model/error.ts';
+import {HpchaError} from '../core/error.ts';
 import {messageOf, systemCode} from './errors.ts';
 
 /** The parts of the environment that ssh looks at. */

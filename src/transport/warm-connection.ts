@@ -1,7 +1,7 @@
 // Keeps one connection to one service warm: opened when needed, shared by all who ask, thrown away when it breaks or a question hangs.
 
 import type {Duplex} from 'node:stream';
-import type {HpchaError} from '../model/error.ts';
+import type {HpchaError} from '../core/error.ts';
 import {bounded, waitFor} from './deadline.ts';
 import {lostError, timeoutError} from './errors.ts';
 

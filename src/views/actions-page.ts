@@ -1,8 +1,8 @@
 // The menu of actions, and the questions for what an action needs: one of a list, a text, a range of phases.
 
-import type {ActionField, ActionOffer} from '../model/action-offer.ts';
-import type {Message} from '../model/message.ts';
-import type {Danger} from '../model/plan.ts';
+import type {ActionField, ActionOffer} from '../core/action-offer.ts';
+import type {Message} from '../core/message.ts';
+import type {Danger} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FieldLayer, LayerOf} from '../state/layers.ts';
 import {indexOfItem} from '../state/lists.ts';

@@ -1,10 +1,10 @@
 // Confirmations: a question that y or esc answers, or the name of what is at stake and a reason.
 
-import type {Plan} from '../model/plan.ts';
-import type {UiTextId} from '../model/ui-text.ts';
+import type {Plan} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {ConfirmLayer, LayerOf} from '../state/layers.ts';
 import {nameToType, planBeneath, planOf} from '../state/reduce-plan.ts';
+import type {UiTextId} from '../text/console.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf, wrap} from './kit/text-width.ts';

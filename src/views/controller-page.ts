@@ -1,7 +1,7 @@
 // The page of one controller: everything of it at once. Its services with what matters of each, its findings, its vitals.
 
-import {type HostName, type ServiceId, services} from '../model/service.ts';
-import {readingOf} from '../model/snapshot.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {selectAge, wordKey} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';

@@ -1,14 +1,8 @@
 // The page of a drill while it happens: how far it is, when it is restored, and a time line a service or stream.
 
-import {type DrillSpec, type DrillState, drillStates} from '../model/drill/drill.ts';
-import {
-  type LiveDrill,
-  type LiveRow,
-  type LiveTimeline,
-  liveTimeline,
-  type SliceKind,
-} from '../model/drill/timeline.ts';
-import {formatDuration, formatSeconds} from '../model/quantity.ts';
+import {type DrillSpec, type DrillState, drillStates} from '../core/drill/drill.ts';
+import {type LiveDrill, type LiveRow, type LiveTimeline, liveTimeline, type SliceKind} from '../core/drill/timeline.ts';
+import {formatDuration, formatSeconds} from '../core/quantity.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {isGoingOn, type RunView} from '../state/run-view.ts';
 import {cell, type Row, rowWidth, ruleRow, type Size, type Span, span, spread} from './kit/row.ts';

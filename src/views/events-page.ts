@@ -1,8 +1,8 @@
 // Events: the alerts that wait for somebody, then everything that happened, newest first.
 
-import {compareLevels, type FindingLevel} from '../model/finding.ts';
-import {formatClock} from '../model/quantity.ts';
-import type {Instant} from '../model/reading.ts';
+import {compareLevels, type FindingLevel} from '../core/finding.ts';
+import {formatClock} from '../core/quantity.ts';
+import type {Instant} from '../core/reading.ts';
 import {type Alert, isOpen, openAlerts, sameMoment} from '../state/alerts.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FeedEntry} from '../state/feed.ts';

@@ -1,15 +1,15 @@
 // Why: all that is known about a finding or a cell, and the conversation behind it, so that nobody has to believe a verdict.
 
-import type {Exchange} from '../model/argv.ts';
-import type {Finding} from '../model/finding.ts';
-import {catalogue} from '../model/messages.ts';
-import {formatAge, formatClock, formatDuration} from '../model/quantity.ts';
-import {notAsked, type Reading} from '../model/reading.ts';
-import {rulesPage, ruleText} from '../model/rules.ts';
+import type {Exchange} from '../core/argv.ts';
+import type {Finding} from '../core/finding.ts';
+import {formatAge, formatClock, formatDuration} from '../core/quantity.ts';
+import {notAsked, type Reading} from '../core/reading.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf, ReadingRef} from '../state/layers.ts';
 import {findAgain} from '../state/lists.ts';
 import {readingBehind} from '../state/open-reading.ts';
+import {catalogue} from '../text/findings.ts';
+import {rulesPage, ruleText} from '../text/rules.ts';
 import {findingRows, findingSentence, remedyText} from './kit/finding-rows.ts';
 import {cell, type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

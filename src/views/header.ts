@@ -1,7 +1,7 @@
 // The lines above a page: is it well, what may still break, where one is, and the time line of a recording.
 
-import {formatClock} from '../model/quantity.ts';
-import {type Judgement, vipPlaceOf} from '../model/verdict.ts';
+import {formatClock} from '../core/quantity.ts';
+import {type Judgement, vipPlaceOf} from '../core/verdict.ts';
 import {openAlerts} from '../state/alerts.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer} from '../state/layers.ts';

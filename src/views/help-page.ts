@@ -1,8 +1,8 @@
 // Help, generated from the key table: first the keys of the page below, then those that work everywhere, then the rest.
 
+import {type Scope, scopes} from '../core/command.ts';
 import {type CommandEntry, commandTable} from '../keys/command-table.ts';
 import {keyName} from '../keys/key-press.ts';
-import {type Scope, scopes} from '../model/command.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {matchesFilter} from '../state/lists.ts';
 import {cell, type Row, span} from './kit/row.ts';

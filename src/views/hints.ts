@@ -1,8 +1,8 @@
 // The hints line: the keys that matter on this page, by importance, cut between words.
 
+import type {Finding} from '../core/finding.ts';
 import {type CommandEntry, commandsIn} from '../keys/command-table.ts';
 import {keyName} from '../keys/key-press.ts';
-import type {Finding} from '../model/finding.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer, PlanLayer} from '../state/layers.ts';
 import {findingsOnTop} from '../state/lists.ts';

@@ -1,7 +1,7 @@
 // The merged log of all controllers: newest at the bottom, one severity a colour, held still while somebody reads.
 
-import {type LogLine, priorityNames} from '../model/facts/host.ts';
-import {formatClock} from '../model/quantity.ts';
+import {type LogLine, priorityNames} from '../core/facts/host.ts';
+import {formatClock} from '../core/quantity.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LogsLayer} from '../state/layers.ts';
 import {matchingLines} from '../state/logs.ts';

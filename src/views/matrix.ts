@@ -1,7 +1,7 @@
 // The matrix of the overview: a row a service, a column a controller, and what each service may still lose.
 
-import {type HostName, type ServiceId, services} from '../model/service.ts';
-import type {Cell, ServiceVerdict} from '../model/verdict.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import type {Cell, ServiceVerdict} from '../core/verdict.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {wordKey} from '../state/last-seen.ts';
 import {cellSpans} from './kit/cell-spans.ts';

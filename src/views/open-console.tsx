@@ -2,10 +2,10 @@
 
 import {render, useInput, usePaste} from 'ink';
 import {type ReactNode, useState, useSyncExternalStore} from 'react';
+import type {ThemeName} from '../core/command.ts';
+import type {Language} from '../core/message.ts';
+import type {Instant} from '../core/reading.ts';
 import {isUnmarkedPaste, readKeys} from '../keys/key-press.ts';
-import type {ThemeName} from '../model/command.ts';
-import type {Language} from '../model/message.ts';
-import type {Instant} from '../model/reading.ts';
 import type {Store} from '../state/store.ts';
 import {type GlyphSetName, makeStyle, type Style} from './kit/style.ts';
 import {eventOfPress} from './press-keys.ts';

@@ -1,8 +1,8 @@
 // The overview: matrix, findings worst first, and what happened lately. The first page, and the one to return to.
 
-import type {Finding} from '../model/finding.ts';
-import {formatClock} from '../model/quantity.ts';
-import {services} from '../model/service.ts';
+import type {Finding} from '../core/finding.ts';
+import {formatClock} from '../core/quantity.ts';
+import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {indexOfItem, listedFindings} from '../state/lists.ts';
 import {wideColumns} from '../state/visible-change.ts';

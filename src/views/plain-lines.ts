@@ -1,8 +1,8 @@
 // The console as lines for a screen reader: what changed since the last time, and a page as text without frames and columns' air.
 
-import {findingText} from '../model/messages.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {findingsOnTop, keyFindings} from '../state/lists.ts';
+import {findingText} from '../text/findings.ts';
 import {bodyPage} from './body-page.ts';
 import {headerRows, layerName} from './header.ts';
 import {feedRow} from './kit/feed-rows.ts';

@@ -1,7 +1,7 @@
 // A plan, or the reasons against one: what would be done, what may be lost, and what it takes to run it.
 
-import type {Plan, PlanResult, Step} from '../model/plan.ts';
-import {formatAge} from '../model/quantity.ts';
+import type {Plan, PlanResult, Step} from '../core/plan.ts';
+import {formatAge} from '../core/quantity.ts';
 import type {StepPreview} from '../state/console-deps.ts';
 import type {PlanLayer} from '../state/layers.ts';
 import {indexOfItem, type KeyedFinding, keyFindings} from '../state/lists.ts';

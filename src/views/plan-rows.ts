@@ -1,6 +1,6 @@
 // Above a plan's steps: how much, and what may be lost. Below them: what it takes to run it.
 
-import type {EvidenceTable, Plan} from '../model/plan.ts';
+import type {EvidenceTable, Plan} from '../core/plan.ts';
 import type {StepPreview} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {PlanLayer} from '../state/layers.ts';

@@ -1,8 +1,8 @@
 // From the terminal's input to events: splits chunks, finds the command on the top layer, says how far the cursor can go.
 
+import type {Instant} from '../core/reading.ts';
 import {findCommand, takesText} from '../keys/command-table.ts';
 import type {KeyPress} from '../keys/key-press.ts';
-import type {Instant} from '../model/reading.ts';
 import type {ConsoleEvent, Extent} from '../state/console-event.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {scopeOf} from '../state/reduce-text.ts';

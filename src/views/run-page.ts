@@ -1,8 +1,8 @@
 // The page of a run: what it is, how far, what each controller does now, what failed, and every step.
 
-import type {Step} from '../model/plan.ts';
-import {formatDuration} from '../model/quantity.ts';
-import type {HostName} from '../model/service.ts';
+import type {Step} from '../core/plan.ts';
+import {formatDuration} from '../core/quantity.ts';
+import type {HostName} from '../core/service.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {keyFindings} from '../state/lists.ts';
 import {countSteps, isGoingOn, type RunView, type StepView} from '../state/run-view.ts';

@@ -1,6 +1,6 @@
 // The history: what was run from this machine, by whom, why, when, how long it took and how it ended.
 
-import {formatDuration, formatMoment} from '../model/quantity.ts';
+import {formatDuration, formatMoment} from '../core/quantity.ts';
 import type {RunSummary} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';

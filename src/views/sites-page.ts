@@ -1,7 +1,7 @@
 // All clusters of this console, one line each: verdict, what may still be lost, who has the VIP, and how old that is.
 
-import {compareLevels} from '../model/finding.ts';
-import {formatAge} from '../model/quantity.ts';
+import {compareLevels} from '../core/finding.ts';
+import {formatAge} from '../core/quantity.ts';
 import type {SiteSummary} from '../state/console-state.ts';
 import {staleMs} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';

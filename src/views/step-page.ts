@@ -1,10 +1,10 @@
 // Steps in full, of a plan and of a run: what each does, what proves it, what was seen, and the commands that were sent.
 
-import {quoteArgv} from '../model/argv.ts';
-import type {Check, Operation, RedisWord} from '../model/operation.ts';
-import type {Plan, Step} from '../model/plan.ts';
-import {formatDuration} from '../model/quantity.ts';
-import {maskText} from '../model/secret.ts';
+import {quoteArgv} from '../core/argv.ts';
+import type {Check, Operation, RedisWord} from '../core/operation.ts';
+import type {Plan, Step} from '../core/plan.ts';
+import {formatDuration} from '../core/quantity.ts';
+import {maskText} from '../core/secret.ts';
 import {topLayer} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {planBeneath, planOf} from '../state/reduce-plan.ts';

@@ -1,7 +1,7 @@
 // Runs one web service in this process until it is told to stop: settings, credentials, app, addresses.
 
-import {HpchaError} from '../model/error.ts';
-import {type WebService, type WebServiceName, webServices} from '../model/web/services.ts';
+import {HpchaError} from '../core/error.ts';
+import {type WebService, type WebServiceName, webServices} from '../core/web/services.ts';
 import {buildApp} from './app/build-app.ts';
 import {listenOn} from './app/listen.ts';
 import type {AppDeps, RegisterService} from './app/web-app.ts';

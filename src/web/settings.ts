@@ -3,8 +3,8 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import {HpchaError} from '../model/error.ts';
-import {Secret} from '../model/secret.ts';
+import {HpchaError} from '../core/error.ts';
+import {Secret} from '../core/secret.ts';
 import type {CredentialName} from './app/web-app.ts';
 
 export const webSettingsSchema = z.strictObject({

@@ -5,7 +5,7 @@ import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {planPhases} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {hostsOf} from '../../src/config/order.ts';
-import type {Step} from '../../src/model/plan.ts';
+import type {Step} from '../../src/core/plan.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {healthy} from './support/healthy.ts';
 

@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {planDrill, streamsOf} from '../../src/actions/drill.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {DrillSpec} from '../../src/model/drill/drill.ts';
-import type {KeepalivedFacts, WebFacts} from '../../src/model/facts.ts';
+import type {DrillSpec} from '../../src/core/drill/drill.ts';
+import type {KeepalivedFacts, WebFacts} from '../../src/core/facts.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -10,9 +10,9 @@ import {drills} from '../../src/actions/drills/catalogue.ts';
 import {vipTakeover} from '../../src/actions/drills/roles.ts';
 import {sentinelFile} from '../../src/actions/redis/deploy-files.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {DrillSpec} from '../../src/model/drill/drill.ts';
-import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/model/facts.ts';
-import type {PlanResult} from '../../src/model/plan.ts';
+import type {DrillSpec} from '../../src/core/drill/drill.ts';
+import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/core/facts.ts';
+import type {PlanResult} from '../../src/core/plan.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, running, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

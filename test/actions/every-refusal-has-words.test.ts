@@ -3,7 +3,7 @@
 import {readdirSync, readFileSync, statSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../src/model/messages.ts';
+import {catalogue} from '../../src/text/findings.ts';
 
 const actions = resolve(import.meta.dirname, '../../src/actions');
 

@@ -4,10 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {volumeSteps} from '../../src/actions/glusterfs/deploy-volume.ts';
 import {planPhases} from '../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ExecOperation} from '../../src/model/operation.ts';
-import type {Plan} from '../../src/model/plan.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
-import {asExpected} from '../../src/run/operations/exec.ts';
+import type {ExecOperation} from '../../src/core/operation.ts';
+import type {Plan} from '../../src/core/plan.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import {asExpected} from '../../src/runner/operations/exec.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -3,9 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import {partingEffects} from '../../src/actions/maintenance/effects.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
-import type {GaleraFacts, RedisFacts} from '../../src/model/facts.ts';
-import type {Plan} from '../../src/model/plan.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {GaleraFacts, RedisFacts} from '../../src/core/facts.ts';
+import type {Plan} from '../../src/core/plan.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import {codesOf, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';
 import {config, five, healthy, redis, replica} from './support/healthy.ts';
 import {instance, redis as redisOf} from './support/parts.ts';

@@ -5,9 +5,9 @@ import {accountsOf} from '../../src/actions/mariadb/deploy-accounts.ts';
 import {planPhases} from '../../src/actions/setup.ts';
 import {arbitratorOf, galeraSize} from '../../src/cluster/mariadb.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {Plan} from '../../src/model/plan.ts';
-import {maskText} from '../../src/model/secret.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {Plan} from '../../src/core/plan.ts';
+import {maskText} from '../../src/core/secret.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -8,10 +8,10 @@ import {partingEffects} from '../../src/actions/maintenance/effects.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
-import type {HostFacts, KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/model/facts.ts';
-import {findingText} from '../../src/model/messages.ts';
-import {type PlanResult, planHash} from '../../src/model/plan.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {HostFacts, KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/core/facts.ts';
+import {type PlanResult, planHash} from '../../src/core/plan.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import {findingText} from '../../src/text/findings.ts';
 import {
   codesOf,
   gluster,

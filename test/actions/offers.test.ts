@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {offers} from '../../src/actions/offers.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionOffer} from '../../src/model/action-offer.ts';
-import {flagOf} from '../../src/model/action-offer.ts';
+import type {ActionOffer} from '../../src/core/action-offer.ts';
+import {flagOf} from '../../src/core/action-offer.ts';
 
 const all: readonly ActionOffer[] = offers;
 

@@ -3,10 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import {guarded, pastObjections, planAcknowledge} from '../../src/actions/past-runs.ts';
-import type {ActionInput} from '../../src/model/action-offer.ts';
-import type {Plan, PlanResult} from '../../src/model/plan.ts';
-import type {PastOperation} from '../../src/model/run-event.ts';
-import {asPast} from '../../src/run/audit/copies.ts';
+import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {Plan, PlanResult} from '../../src/core/plan.ts';
+import type {PastOperation} from '../../src/core/run-event.ts';
+import {asPast} from '../../src/runner/audit/copies.ts';
 import {bareSnapshot, codesOf, configOf, planOf, running, seen, withReadings} from './support/cluster.ts';
 
 const config = configOf(3, {slurm: {db_password: 'x', controller_timeout: 10}});

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {render, renderPlain, text} from '../../src/actions/render.ts';
-import {maskText, revealText, Secret} from '../../src/model/secret.ts';
+import {maskText, revealText, Secret} from '../../src/core/secret.ts';
 
 describe('render', () => {
   it('keeps line breaks after a value, so that two settings never become one line', () => {

@@ -3,10 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import {planHash} from '../../src/model/plan.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import {planHash} from '../../src/core/plan.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
-import {secretNames} from '../../src/run/generated-secrets.ts';
+import {secretNames} from '../../src/runner/generated-secrets.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -4,10 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {offers} from '../../src/actions/offers.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {webPhase} from '../../src/actions/web/deploy.ts';
-import {planWords} from '../../src/model/plan-words.ts';
-import {type ServiceId, services} from '../../src/model/service.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import {type ServiceId, services} from '../../src/core/service.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
+import {planWords} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -6,8 +6,8 @@ import {planReplaceBrick} from '../../src/actions/glusterfs/replace-brick.ts';
 import {planSettleEntry} from '../../src/actions/glusterfs/settle-gluster-entry.ts';
 import {planResolve} from '../../src/actions/mariadb/resolve-split-brain.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
-import type {GaleraFacts, GlusterBrickFacts} from '../../src/model/facts.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {GaleraFacts, GlusterBrickFacts} from '../../src/core/facts.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -2,10 +2,10 @@
 
 import {describe, expect, it} from 'vitest';
 import {planUndo} from '../../src/actions/undo.ts';
-import type {Operation} from '../../src/model/operation.ts';
-import type {Plan, PlanResult, Step} from '../../src/model/plan.ts';
-import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/model/run-event.ts';
-import {emptySnapshot} from '../../src/model/snapshot.ts';
+import type {Operation} from '../../src/core/operation.ts';
+import type {Plan, PlanResult, Step} from '../../src/core/plan.ts';
+import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/core/run-event.ts';
+import {emptySnapshot} from '../../src/core/snapshot.ts';
 import {buildPlan} from '../state/builders/state.ts';
 import {configOf} from './support/cluster.ts';
 

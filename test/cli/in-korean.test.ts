@@ -9,7 +9,7 @@ import {verifyLines} from '../../src/cli/journal.ts';
 import {tellWarnings} from '../../src/cli/loaded-config.ts';
 import {describeError} from '../../src/cli/print-error.ts';
 import {loadConfig} from '../../src/config/load.ts';
-import {planWords} from '../../src/model/plan-words.ts';
+import {planWords} from '../../src/text/plans.ts';
 import {fakeIo} from './fake-io.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml');

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {refusals, stillRefusing} from '../../src/cli/first-contact.ts';
-import {type ErrorCode, HpchaError} from '../../src/model/error.ts';
+import {type ErrorCode, HpchaError} from '../../src/core/error.ts';
 
 const refuse = (host: string, code: ErrorCode, where = host): Promise<never> =>
   Promise.reject(new HpchaError({code, where, what: code}));

@@ -4,8 +4,8 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {namedRun} from '../../src/cli/run/planned-actions.ts';
-import {makeRunDirectory, processStart, writeMeta} from '../../src/run/record/run-directory.ts';
+import {namedRun} from '../../src/operate/plan-action.ts';
+import {makeRunDirectory, processStart, writeMeta} from '../../src/runner/record/run-directory.ts';
 
 let state: string;
 

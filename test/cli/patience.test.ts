@@ -1,11 +1,11 @@
 // How long a refusal on evidence with holes is doubted: a busy controller is waited for, a dead one is not.
 
 import {describe, expect, it} from 'vitest';
-import {patienceFor} from '../../src/cli/run/planned-actions.ts';
-import type {ErrorCode} from '../../src/model/error.ts';
-import type {ReachFacts} from '../../src/model/facts.ts';
-import type {Reading} from '../../src/model/reading.ts';
-import {emptySnapshot, type Snapshot} from '../../src/model/snapshot.ts';
+import type {ErrorCode} from '../../src/core/error.ts';
+import type {ReachFacts} from '../../src/core/facts.ts';
+import type {Reading} from '../../src/core/reading.ts';
+import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
+import {patienceFor} from '../../src/operate/plan-action.ts';
 
 const at = 1_700_000_000_000;
 

@@ -7,10 +7,10 @@ import {describe, expect, it} from 'vitest';
 import {attachRun} from '../../src/cli/run/follow-run.ts';
 import {carryOut, runPlan, type Wish} from '../../src/cli/run/plan-and-run.ts';
 import type {Session} from '../../src/cli/run/session.ts';
-import type {Plan, PlanResult} from '../../src/model/plan.ts';
-import type {RunEvent} from '../../src/model/run-event.ts';
-import {emptySnapshot} from '../../src/model/snapshot.ts';
-import {makeRunDirectory, writeMeta} from '../../src/run/record/run-directory.ts';
+import type {Plan, PlanResult} from '../../src/core/plan.ts';
+import type {RunEvent} from '../../src/core/run-event.ts';
+import {emptySnapshot} from '../../src/core/snapshot.ts';
+import {makeRunDirectory, writeMeta} from '../../src/runner/record/run-directory.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {type FakeIo, fakeIo} from './fake-io.ts';
 

@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {pastObjections} from '../../src/actions/past-runs.ts';
 import {refusalText} from '../../src/cli/run/plan-text.ts';
-import type {Finding} from '../../src/model/finding.ts';
-import type {PastOperation} from '../../src/model/run-event.ts';
+import type {Finding} from '../../src/core/finding.ts';
+import type {PastOperation} from '../../src/core/run-event.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 const now = 10_000_000;

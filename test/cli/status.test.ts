@@ -5,11 +5,11 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {runStatus, type StatusOptions} from '../../src/cli/status.ts';
-import {statusJson} from '../../src/cli/status-json.ts';
 import {makePaint, statusText} from '../../src/cli/status-text.ts';
-import {HpchaError} from '../../src/model/error.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
-import {judge} from '../../src/probes/judge.ts';
+import {HpchaError} from '../../src/core/error.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import {judge} from '../../src/monitor/judge.ts';
+import {statusJson} from '../../src/monitor/status-json.ts';
 import type {HostConnection} from '../../src/transport/host.ts';
 import {configOf, galera, galeraStatus, healthy, seen, unreachable, withHost} from '../probes/support/readings.ts';
 

@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {sudoAnswer} from '../../src/cli/loaded-config.ts';
-import {Secret} from '../../src/model/secret.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {SudoPasswords} from '../../src/transport/root-rights.ts';
 import {fakeIo} from './fake-io.ts';
 

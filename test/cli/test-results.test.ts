@@ -2,8 +2,8 @@
 
 import {expect, it} from 'vitest';
 import {resultsOf, testsText} from '../../src/cli/test.ts';
-import type {Finding} from '../../src/model/finding.ts';
-import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/model/run-event.ts';
+import type {Finding} from '../../src/core/finding.ts';
+import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/core/run-event.ts';
 
 const note = (code: string, test: string): Finding => ({code, level: 'info', where: 'cluster', params: {test}});
 

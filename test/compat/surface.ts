@@ -2,7 +2,7 @@
 
 import {createHash} from 'node:crypto';
 import type {Command} from 'commander';
-import type {Plan} from '../../src/model/plan.ts';
+import type {Plan} from '../../src/core/plan.ts';
 
 /** Every command with the words and flags that it takes, by its full name. */
 export type CommandSurface = Readonly<Record<string, {readonly words: readonly string[]; readonly flags: Flags}>>;

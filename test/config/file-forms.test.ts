@@ -9,7 +9,7 @@ import {templateText} from '../../src/actions/templates.ts';
 import {romanized} from '../../src/config/accepted-forms.ts';
 import {reviewConfig, reviewFile} from '../../src/config/load.ts';
 import {yamlText} from '../../src/config/yaml-source.ts';
-import {planWords} from '../../src/model/plan-words.ts';
+import {planWords} from '../../src/text/plans.ts';
 import {oldSample} from './legacy/old-sample.ts';
 
 const today = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');

@@ -6,7 +6,7 @@ import {reviewConfig} from '../../src/config/load.ts';
 import {hostsOf} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import {planWords} from '../../src/model/plan-words.ts';
+import {planWords} from '../../src/text/plans.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
 

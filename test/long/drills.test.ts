@@ -2,7 +2,7 @@
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
-import {type DrillReport, worstRto} from '../../src/model/drill/report.ts';
+import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
 import {acted} from '../lab/support/acts.ts';
 import {cli, startCli, statusOf} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';

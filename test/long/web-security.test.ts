@@ -5,7 +5,7 @@ import {createHmac, generateKeyPairSync, sign} from 'node:crypto';
 import {rmSync, writeFileSync} from 'node:fs';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {WebSocket} from 'ws';
-import {Secret} from '../../src/model/secret.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {makeSignToken} from '../../src/web/auth/tokens.ts';
 import {settingsPath, webSettingsSchema} from '../../src/web/settings.ts';
 import {statusOf} from '../lab/support/cli.ts';

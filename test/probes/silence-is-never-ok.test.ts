@@ -1,8 +1,8 @@
 // The first law of the product, for Redis, Slurm and the VIP: what was not seen never reads ok, and no reading breaks a judge.
 
 import {describe, expect, it} from 'vitest';
-import type {Reading} from '../../src/model/reading.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {Reading} from '../../src/core/reading.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
 import type {JudgeService} from '../../src/probes/judge-kit.ts';
 import {judgeKeepalived} from '../../src/probes/keepalived/judge.ts';
 import {judgeRedis} from '../../src/probes/redis/judge.ts';

@@ -1,8 +1,8 @@
 // Acting from the console: the menu, the questions for an action's input, remedies, overrides, evidence collected on the way.
 
 import {describe, expect, it} from 'vitest';
-import type {ActionOffer} from '../../src/model/action-offer.ts';
-import type {Finding} from '../../src/model/finding.ts';
+import type {ActionOffer} from '../../src/core/action-offer.ts';
+import type {Finding} from '../../src/core/finding.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';

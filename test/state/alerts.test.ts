@@ -1,8 +1,8 @@
 // Alerts: what got worse rings (not too often) and stays until somebody acknowledges it with a comment.
 
 import {describe, expect, it} from 'vitest';
-import type {Level} from '../../src/model/finding.ts';
-import type {Judgement} from '../../src/model/verdict.ts';
+import type {Level} from '../../src/core/finding.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
 import {type AlertRecord, alertLimit, alertsBetween, foldAlerts, isOpen, withAlert} from '../../src/state/alerts.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {topLayer} from '../../src/state/console-state.ts';

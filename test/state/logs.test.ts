@@ -1,8 +1,8 @@
 // The log's page: merged by time in fixed memory, held while somebody reads, filtered by words, let go of with the page.
 
 import {describe, expect, it} from 'vitest';
-import type {CommandId} from '../../src/model/command.ts';
-import type {LogLine} from '../../src/model/facts/host.ts';
+import type {CommandId} from '../../src/core/command.ts';
+import type {LogLine} from '../../src/core/facts/host.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {addLines, allLines, logLimit, matcherOf, matchingLines, noLogs} from '../../src/state/logs.ts';
 import {reduce} from '../../src/state/reduce.ts';

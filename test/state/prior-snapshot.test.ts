@@ -1,10 +1,10 @@
 // The history for the judges: a first bad sample is not confirmed by finding it again.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts, ReachFacts} from '../../src/model/facts.ts';
-import type {Reading} from '../../src/model/reading.ts';
-import {emptySnapshot, readingOf, type Snapshot} from '../../src/model/snapshot.ts';
-import {keepHistory, priorHistory} from '../../src/state/snapshot-history.ts';
+import type {KeepalivedFacts, ReachFacts} from '../../src/core/facts.ts';
+import type {Reading} from '../../src/core/reading.ts';
+import {emptySnapshot, readingOf, type Snapshot} from '../../src/core/snapshot.ts';
+import {keepHistory, priorHistory} from '../../src/monitor/snapshot-history.ts';
 
 type Times = Readonly<Record<string, number>>;
 

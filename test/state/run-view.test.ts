@@ -1,7 +1,7 @@
 // A run folded from its journal: the same whether it was watched from the beginning or attached to late.
 
 import {describe, expect, it} from 'vitest';
-import type {RunEvent} from '../../src/model/run-event.ts';
+import type {RunEvent} from '../../src/core/run-event.ts';
 import {countSteps, emptyRunView, foldRun, isGoingOn} from '../../src/state/run-view.ts';
 import {buildPlan} from './builders/state.ts';
 

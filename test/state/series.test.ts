@@ -1,7 +1,7 @@
 // The ring buffers behind the sparklines: fixed size, gaps for what nobody saw, rates of what only grows, trends with an end.
 
 import {describe, expect, it} from 'vitest';
-import type {Judgement} from '../../src/model/verdict.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
 import type {AllSeries} from '../../src/state/series.ts';
 import {newestOf, noSeries, points, recordSeries, seriesOf, stepMs, trendOf} from '../../src/state/series.ts';
 import {buildJudgement, startOfTest} from './builders/judgement.ts';

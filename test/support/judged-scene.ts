@@ -2,9 +2,9 @@
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ServiceId} from '../../src/model/service.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
-import {collect} from '../../src/probes/collect.ts';
+import type {ServiceId} from '../../src/core/service.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import {collect} from '../../src/monitor/collect.ts';
 import type {JudgePart, JudgeService} from '../../src/probes/judge-kit.ts';
 import {probesOf} from '../../src/probes/registry.ts';
 import type {Transcript} from './transcript.ts';

@@ -2,13 +2,13 @@
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {Instant, Reading} from '../../src/model/reading.ts';
-import {withLast} from '../../src/model/reading.ts';
-import type {HostName, ServiceId} from '../../src/model/service.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
-import type {Judgement} from '../../src/model/verdict.ts';
-import {collect} from '../../src/probes/collect.ts';
-import {judge} from '../../src/probes/judge.ts';
+import type {Instant, Reading} from '../../src/core/reading.ts';
+import {withLast} from '../../src/core/reading.ts';
+import type {HostName, ServiceId} from '../../src/core/service.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
+import {collect} from '../../src/monitor/collect.ts';
+import {judge} from '../../src/monitor/judge.ts';
 import {snapshotOf, transcriptOf} from './judged-scene.ts';
 import {labConfig} from './lab-config.ts';
 import type {Transcript} from './transcript.ts';

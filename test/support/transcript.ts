@@ -1,9 +1,9 @@
 // A recorded conversation with real hosts, and a transport that answers from it: whole probes are tested on what was really said.
 
-import type {Look} from '../../src/model/argv.ts';
-import type {ErrorCode} from '../../src/model/error.ts';
-import {HpchaError} from '../../src/model/error.ts';
-import type {HostName} from '../../src/model/service.ts';
+import type {Look} from '../../src/core/argv.ts';
+import type {ErrorCode} from '../../src/core/error.ts';
+import {HpchaError} from '../../src/core/error.ts';
+import type {HostName} from '../../src/core/service.ts';
 import type {HostReader, LookResult, Output, RedisReply, SqlRow, Transport} from '../../src/transport/host.ts';
 
 type Failure = {readonly error: {readonly code: ErrorCode; readonly what: string}};

@@ -4,7 +4,7 @@ import {execFileSync, spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import type {Argv, Look} from '../../src/model/argv.ts';
+import type {Argv, Look} from '../../src/core/argv.ts';
 import type {LookResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';

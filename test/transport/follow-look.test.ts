@@ -4,7 +4,7 @@ import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it, onTestFinished, vi} from 'vitest';
-import type {Look} from '../../src/model/argv.ts';
+import type {Look} from '../../src/core/argv.ts';
 import {followLook} from '../../src/transport/follow.ts';
 import type {StreamState} from '../../src/transport/host.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';

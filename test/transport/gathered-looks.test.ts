@@ -1,7 +1,7 @@
 // Looks of one moment share a channel, and still nobody waits for anybody.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../src/model/argv.ts';
+import type {Look} from '../../src/core/argv.ts';
 import type {AskedResult} from '../../src/transport/agent.ts';
 import {GatheredLooks} from '../../src/transport/read-commands.ts';
 

@@ -1,9 +1,9 @@
 // Why a machine cannot be reached or lets nobody in is said in Korean too: what somebody reads who is called at night.
 
 import {expect, it} from 'vitest';
-import {type HpchaError, isHpchaError} from '../../src/model/error.ts';
-import {planWords} from '../../src/model/plan-words.ts';
-import {Secret} from '../../src/model/secret.ts';
+import {type HpchaError, isHpchaError} from '../../src/core/error.ts';
+import {Secret} from '../../src/core/secret.ts';
+import {planWords} from '../../src/text/plans.ts';
 import {lostError} from '../../src/transport/errors.ts';
 import {passwordIdentity} from '../../src/transport/identities.ts';
 import {SudoPasswords} from '../../src/transport/root-rights.ts';

@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import ssh2 from 'ssh2';
 import {describe, expect, it} from 'vitest';
-import {isHpchaError} from '../../src/model/error.ts';
+import {isHpchaError} from '../../src/core/error.ts';
 import {
   fingerprint,
   judgeHostKey,

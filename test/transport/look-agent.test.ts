@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {PassThrough, type Writable} from 'node:stream';
 import {describe, expect, it} from 'vitest';
-import type {Argv, Look} from '../../src/model/argv.ts';
+import type {Argv, Look} from '../../src/core/argv.ts';
 import {FrameReader} from '../../src/transport/agent.ts';
 import {agentArgv} from '../../src/transport/agent-program.ts';
 import type {LookResult} from '../../src/transport/host.ts';

@@ -4,7 +4,7 @@ import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, sym
 import {tmpdir, userInfo} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {Argv} from '../../src/model/argv.ts';
+import type {Argv} from '../../src/core/argv.ts';
 import type {ExecRequest, Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {readRootFiles, writeRootFiles} from '../../src/transport/root-files.ts';

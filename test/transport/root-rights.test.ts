@@ -1,7 +1,7 @@
 // Becoming root: sudo without a password first, asked for once where it wants one, and the password only ever on stdin.
 
 import {describe, expect, it} from 'vitest';
-import {Secret} from '../../src/model/secret.ts';
+import {Secret} from '../../src/core/secret.ts';
 import type {ExecRequest, Link, RawOutput} from '../../src/transport/link.ts';
 import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
 

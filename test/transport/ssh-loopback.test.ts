@@ -5,9 +5,9 @@ import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it} from 'vitest';
-import type {HpchaError} from '../../src/model/error.ts';
-import {isHpchaError} from '../../src/model/error.ts';
-import {Secret} from '../../src/model/secret.ts';
+import type {HpchaError} from '../../src/core/error.ts';
+import {isHpchaError} from '../../src/core/error.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {isFirstSight} from '../../src/transport/host-keys.ts';
 import {takesNoPassword} from '../../src/transport/ssh-connect.ts';
 import type {SshLink} from '../../src/transport/ssh-link.ts';

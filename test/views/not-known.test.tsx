@@ -1,7 +1,7 @@
 // What could not be seen is called unknown on every page, never a loss: a path that is broken takes nothing from its owner.
 
 import {describe, expect, it} from 'vitest';
-import {type Judgement, vipPlaceOf} from '../../src/model/verdict.ts';
+import {type Judgement, vipPlaceOf} from '../../src/core/verdict.ts';
 import {buildJudgement, threeHosts} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

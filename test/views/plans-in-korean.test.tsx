@@ -5,12 +5,12 @@ import {describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {planText} from '../../src/cli/run/plan-text.ts';
-import type {ActionInput} from '../../src/model/action-offer.ts';
-import {findingText} from '../../src/model/messages.ts';
-import type {EvidenceTable, Plan, PlanResult} from '../../src/model/plan.ts';
-import {planHash} from '../../src/model/plan.ts';
-import {planWords} from '../../src/model/plan-words.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
+import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import {findingText} from '../../src/text/findings.ts';
+import {planWords} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   configOf,

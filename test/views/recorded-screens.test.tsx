@@ -2,7 +2,7 @@
 
 import stringWidth from 'string-width';
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {CommandId} from '../../src/model/command.ts';
+import type {CommandId} from '../../src/core/command.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import type {ConsoleState} from '../../src/state/console-state.ts';
 import {readingItem} from '../../src/state/open-reading.ts';

@@ -1,8 +1,8 @@
 // The page of a run that did not come to its end: what is true now can be read on the smallest usual screen.
 
 import {describe, expect, it} from 'vitest';
-import type {RunEvent, StepResult} from '../../src/model/run-event.ts';
-import {accountOf} from '../../src/run/run-account.ts';
+import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
+import {accountOf} from '../../src/runner/run-account.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';

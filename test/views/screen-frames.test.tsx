@@ -2,7 +2,7 @@
 
 import stringWidth from 'string-width';
 import {describe, expect, it} from 'vitest';
-import {services} from '../../src/model/service.ts';
+import {services} from '../../src/core/service.ts';
 import type {ConsoleState} from '../../src/state/console-state.ts';
 import {after, buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

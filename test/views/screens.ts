@@ -1,13 +1,13 @@
 // Every screen of the console as a list of events that leads to it, for tests that must hold on all of them.
 
-import type {CommandId} from '../../src/model/command.ts';
-import type {EvidenceTable} from '../../src/model/plan.ts';
-import {type ServiceId, services} from '../../src/model/service.ts';
-import type {Judgement} from '../../src/model/verdict.ts';
-import {verbatim} from '../../src/model/words.ts';
+import type {CommandId} from '../../src/core/command.ts';
+import type {EvidenceTable} from '../../src/core/plan.ts';
+import {type ServiceId, services} from '../../src/core/service.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
 import type {ActionPlan} from '../../src/state/console-deps.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {worldOf} from '../../src/state/replay.ts';
+import {verbatim} from '../../src/text/cells.ts';
 import {buildDrillEvents} from '../state/builders/drill.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 import {buildActionPlan, buildPlan, buildState} from '../state/builders/state.ts';

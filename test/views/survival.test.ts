@@ -3,12 +3,12 @@
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ErrorCode} from '../../src/model/error.ts';
-import {services} from '../../src/model/service.ts';
-import type {Snapshot} from '../../src/model/snapshot.ts';
-import type {Judgement} from '../../src/model/verdict.ts';
-import {collect} from '../../src/probes/collect.ts';
-import {judge} from '../../src/probes/judge.ts';
+import type {ErrorCode} from '../../src/core/error.ts';
+import {services} from '../../src/core/service.ts';
+import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
+import {collect} from '../../src/monitor/collect.ts';
+import {judge} from '../../src/monitor/judge.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import type {ConsoleState} from '../../src/state/console-state.ts';
 import {readingItem} from '../../src/state/open-reading.ts';

@@ -4,7 +4,7 @@ import type {AddressInfo} from 'node:net';
 import {connect} from 'node:net';
 import {afterEach, describe, expect, it} from 'vitest';
 import * as z from 'zod';
-import {HpchaError} from '../../src/model/error.ts';
+import {HpchaError} from '../../src/core/error.ts';
 import {listenOn} from '../../src/web/app/listen.ts';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
 import {makeTestService, type TestService} from './support/test-service.ts';

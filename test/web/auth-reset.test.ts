@@ -1,7 +1,7 @@
 // A one-time password from outside: it opens once, ends what was open, lifts a lock, and gives no access back that was taken away.
 
 import {describe, expect, test} from 'vitest';
-import {Secret} from '../../src/model/secret.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {makePasswords} from '../../src/web/auth/passwords.ts';
 import {resetPassword} from '../../src/web/auth/reset-password.ts';
 import {kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts';

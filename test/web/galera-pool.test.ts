@@ -4,7 +4,7 @@ import {once} from 'node:events';
 import {createServer as createSilent, type Server, type Socket} from 'node:net';
 import {createServer} from 'mysql2';
 import {afterEach, expect, it, vi} from 'vitest';
-import {Secret} from '../../src/model/secret.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {openGalera} from '../../src/web/auth/database.ts';
 
 vi.setConfig({testTimeout: 40_000});

@@ -2,7 +2,7 @@
 
 import {beforeAll, describe, expect, it} from 'vitest';
 import * as z from 'zod';
-import {fieldRules} from '../../src/model/web/field-rules.ts';
+import {fieldRules} from '../../src/text/web/field-rules.ts';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
 import {newUserSchema} from '../../src/web/auth/user.ts';
 import {submitOptionsSchema} from '../../src/web/jobs/job.ts';

@@ -1,8 +1,8 @@
 // The people of the load: accounts in the database with a session each, some of them with a Unix account, files and jobs; and their end.
 
 import {randomBytes} from 'node:crypto';
+import {Secret} from '../../../src/core/secret.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {Secret} from '../../../src/model/secret.ts';
 import {makeSignToken} from '../../../src/web/auth/tokens.ts';
 import {settingsPath, webSettingsSchema} from '../../../src/web/settings.ts';
 import type {Visitor} from './load-job.ts';

@@ -1,7 +1,7 @@
 // What the services of one controller cost while something is measured: memory and processor time of each, and what they asked of it.
 
+import {webServices} from '../../../src/core/web/services.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {webServices} from '../../../src/model/web/services.ts';
 import {on} from './people.ts';
 
 export type ServiceCost = {

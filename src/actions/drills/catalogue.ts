@@ -1,7 +1,7 @@
 // The catalogue of drills (docs/services.md#drill-classes): fault, class, whom it is about, what is expected. `drill list` prints it.
 
-import type {Predictions} from '../../model/drill/drill.ts';
-import {drillTitles} from '../../model/plan-texts/runs.ts';
+import type {Predictions} from '../../core/drill/drill.ts';
+import {drillTitles} from '../../text/plans/runs.ts';
 import {
   type DrillContext,
   type DrillDefinition,

@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {CanaryWay, DrillClass, DrillSpec, Injection, Predictions} from '../../model/drill/drill.ts';
-import type {Message} from '../../model/message.ts';
-import {quote} from '../../model/quoting.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {CanaryWay, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
+import type {Message} from '../../core/message.ts';
+import {quote} from '../../core/quoting.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {sentinelFile} from '../redis/deploy-files.ts';
 import type {Roles} from './roles.ts';
 

@@ -5,11 +5,11 @@ import {redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {clusterView} from '../../cluster/redis-cluster.ts';
 import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Predictions} from '../../model/drill/drill.ts';
-import {option, periodSeconds} from '../../model/galera.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Predictions} from '../../core/drill/drill.ts';
+import {option, periodSeconds} from '../../core/galera.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 
 /** null: nobody, several, or it could not be seen. */

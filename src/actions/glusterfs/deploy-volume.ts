@@ -2,12 +2,12 @@
 
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Argv} from '../../model/argv.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {surveyOf} from '../platform.ts';
 import {check, checkOn, step} from '../step.ts';
 

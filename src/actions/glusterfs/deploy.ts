@@ -2,11 +2,11 @@
 
 import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {can} from '../capabilities.ts';
 import type {Distribution} from '../distribution.ts';

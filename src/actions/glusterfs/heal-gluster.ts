@@ -1,11 +1,11 @@
 // heal-gluster: starts bricks that lack a process, heals, and waits until nothing is pending (docs/services.md#gluster-heal).
 
-import {entryOf} from '../../model/gluster-peer.ts';
-import type {Check} from '../../model/operation.ts';
-import type {PlanResult, Stage} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import {entryOf} from '../../core/gluster-peer.ts';
+import type {Check} from '../../core/operation.ts';
+import type {PlanResult, Stage} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {against, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';

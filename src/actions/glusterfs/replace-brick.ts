@@ -3,8 +3,8 @@
 
 import {brickControllers} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {PlanResult, Stage} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {PlanResult, Stage} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';

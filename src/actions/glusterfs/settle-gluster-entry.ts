@@ -1,7 +1,7 @@
 // settle-gluster-entry: one entry in split brain keeps the copy of one controller, by the word of a person (docs/services.md#gluster-quorum).
 
-import type {PlanResult} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 import {against, brickName, refused, seenVolume, tableOf} from './volume.ts';

@@ -1,10 +1,10 @@
 // The Gluster volume as its operations see it: its bricks as a table, or the reason why nothing can be done.
 
-import type {GlusterVolumeFacts} from '../../model/facts.ts';
-import type {Finding, FindingParams} from '../../model/finding.ts';
-import type {EvidenceTable, PlanResult} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {GlusterVolumeFacts} from '../../core/facts.ts';
+import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 
 export const glusterNeeds: readonly ProbeId[] = ['reach', 'glusterfs', 'glusterVolume'];

@@ -1,9 +1,9 @@
 // Steps for the write check: a small service that writes to the mount every few seconds and says when it last could.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {allCan} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';

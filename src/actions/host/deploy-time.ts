@@ -2,8 +2,8 @@
 
 import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 

@@ -1,11 +1,11 @@
 // Phase 0: what every machine needs before any service: packages, names, time, firewall, limits, places for logs and state.
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../model/facts.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {SurveyFacts} from '../../core/facts.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';

@@ -1,10 +1,10 @@
 // First contact: brings the public key of whoever runs this to machines that take no key of theirs yet. Part of `setup` and `start`.
 
-import type {Argv} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {Plan, PlanResult, Stage} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Argv} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Plan, PlanResult, Stage} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 

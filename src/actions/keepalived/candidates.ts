@@ -5,12 +5,12 @@ import {vipOwners} from '../../cluster/keepalived.ts';
 import {serves} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {KeepalivedFacts} from '../../model/facts.ts';
-import type {Finding, FindingParams} from '../../model/finding.ts';
-import type {EvidenceTable} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {KeepalivedFacts} from '../../core/facts.ts';
+import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {EvidenceTable} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 
 // What a controller must be able to do before it is given the virtual address (docs/services.md#vip-move): every unmet condition, not the first.
 

@@ -1,10 +1,10 @@
 // failover-vip: moves the virtual address to another controller, on purpose, with its reasons and its proof (docs/services.md#vip-move).
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import {type ActionContext, weigh} from '../action.ts';
 import {check, step} from '../step.ts';
 import {predictedWinner, type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';

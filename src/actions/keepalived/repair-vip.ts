@@ -1,10 +1,10 @@
 // repair-vip: ends a virtual address that two hold, that nobody holds, that a dead daemon left behind, or that neighbours misplace
 // (docs/services.md#vip-ownership).
 
-import type {Finding} from '../../model/finding.ts';
-import type {Danger, Plan, PlanResult, Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';

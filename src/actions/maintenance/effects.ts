@@ -2,10 +2,10 @@
 
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import {type HostName, majorityOf} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {predictedWinner, vipView} from '../keepalived/candidates.ts';
 import {galeraEvidence, isPrimary, isRunning} from '../mariadb/evidence.ts';

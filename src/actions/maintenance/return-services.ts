@@ -2,11 +2,11 @@
 
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {galeraEvidence, isPrimary} from '../mariadb/evidence.ts';
 import {infoOf, masterOf, type RedisNode, redisNodes} from '../redis/masters.ts';
 import {priorityStep, usualPriority} from '../redis/switch-redis.ts';

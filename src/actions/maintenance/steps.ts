@@ -2,9 +2,9 @@
 
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {writeCheckUnit} from '../glusterfs/write-check.ts';
 import {type GaleraEvidence, galeraEvidence, isPrimary, isRunning} from '../mariadb/evidence.ts';
 import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';

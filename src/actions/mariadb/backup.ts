@@ -2,10 +2,10 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {PlanResult, Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId, Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {render} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';

@@ -2,10 +2,10 @@
 
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import {type HostName, majorityOf} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {galeraEvidence, galeraName, recoveryOf, type SeenNode} from './evidence.ts';
 
 export type Unseen = {

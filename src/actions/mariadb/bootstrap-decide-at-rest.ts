@@ -1,7 +1,7 @@
 // Rows B5 to B13 of docs/services.md#galera-bootstrap: every server that was seen is at rest, and one of them may lead. All objections at once.
 
-import type {Finding} from '../../model/finding.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {weigh} from '../action.ts';
 import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './bootstrap-decide.ts';

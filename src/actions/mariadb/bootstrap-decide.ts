@@ -1,7 +1,7 @@
 // Decides how a Galera that does not serve comes back: rows B1 to B13 of docs/services.md#galera-bootstrap. Pure.
 
-import type {Finding} from '../../model/finding.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {weigh} from '../action.ts';
 import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './bootstrap-case.ts';
 import {decideAtRest, settingsAgainst} from './bootstrap-decide-at-rest.ts';

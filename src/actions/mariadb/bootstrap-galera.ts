@@ -1,10 +1,10 @@
 // bootstrap-galera: brings a database cluster back that has no Primary component, without ever choosing the wrong node
 // (docs/services.md#galera-bootstrap).
 
-import type {Finding} from '../../model/finding.ts';
-import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {type BootstrapCase, bootstrapCase} from './bootstrap-case.ts';
 import {type BootstrapDecision, decideBootstrap} from './bootstrap-decide.ts';

@@ -2,9 +2,9 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {SecretRef, Text} from '../../model/secret.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Step} from '../../core/plan.ts';
+import type {SecretRef, Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
 import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword, text} from '../render.ts';
 import {step} from '../step.ts';
 

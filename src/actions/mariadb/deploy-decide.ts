@@ -1,7 +1,7 @@
 // Decides how Galera may come up, by the table in docs/services.md#galera-bootstrap, top down; first match wins. Pure.
 
-import type {Finding} from '../../model/finding.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {
   againstJoin,
   type GaleraEvidence,

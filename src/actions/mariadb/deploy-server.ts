@@ -3,10 +3,10 @@
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';

@@ -3,12 +3,12 @@
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import {isReservedDatabaseUser} from '../../model/quoting.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {isReservedDatabaseUser} from '../../core/quoting.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';

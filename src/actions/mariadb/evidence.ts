@@ -3,11 +3,11 @@
 import {zeroUuid} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 
 /** `unseen`: it could not be asked and may be alive and serving. `bare`: nothing of a database is there yet. */
 export type GaleraEvidence = {readonly host: HostName} & (

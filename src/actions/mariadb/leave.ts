@@ -1,9 +1,9 @@
 // Stops Galera one node at a time, the same one last every time, and records on all controllers who that was.
 
 import {arbitratorOf} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';

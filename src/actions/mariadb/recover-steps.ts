@@ -1,8 +1,8 @@
 // Steps that bring Galera back without a bootstrap from disk: recover positions, wait, stop idle servers, make a component Primary.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';
 import type {BootstrapDecision} from './bootstrap-decide.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';

@@ -1,10 +1,10 @@
 // resolve-split-brain: guided, never automatic (docs/services.md#split-brain). A person names the side that lives; the others' data are put
 // aside.
 
-import type {Finding} from '../../model/finding.ts';
-import type {EvidenceTable, PlanResult, Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import {type ActionContext, weigh} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type BootstrapCase, bootstrapCase, galeraFinding, overridable} from './bootstrap-case.ts';

@@ -2,10 +2,10 @@
 // (docs/services.md#galera-restart).
 
 import {galeraSize} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {PlanResult, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {PlanResult, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import {type ActionContext, weigh} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';

@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {EvidenceTable, PlanResult, Stage, Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {type ProbeId, readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {check, checkOn, never, step} from '../step.ts';

@@ -3,11 +3,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../model/facts.ts';
-import type {Check, RedisWord} from '../../model/operation.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {RedisClusterNodeFacts} from '../../core/facts.ts';
+import type {Check, RedisWord} from '../../core/operation.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {PhasePart} from '../action.ts';
 import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';

@@ -1,8 +1,8 @@
 // The settings and files of Redis on one controller, and the steps that bring running daemons to them.
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Step} from '../../model/plan.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Step} from '../../core/plan.ts';
 import {monitorPassword, redisPassword, render} from '../render.ts';
 import {check, step} from '../step.ts';
 

@@ -3,10 +3,10 @@
 import {redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, FindingLevel, FindingParams} from '../../model/finding.ts';
-import type {Stage} from '../../model/plan.ts';
-import {type HostName, majorityOf, type ServiceId} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Finding, FindingLevel, FindingParams} from '../../core/finding.ts';
+import type {Stage} from '../../core/plan.ts';
+import {type HostName, majorityOf, type ServiceId} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {minimumReplicas} from './deploy-files.ts';

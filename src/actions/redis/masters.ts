@@ -3,11 +3,11 @@
 import {namedHost, type RedisHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisInstanceFacts} from '../../model/facts.ts';
-import type {Finding, FindingParams} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {RedisInstanceFacts} from '../../core/facts.ts';
+import type {Finding, FindingParams} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {surveyOf} from '../platform.ts';
 
 export type RedisNode = RedisHost & {

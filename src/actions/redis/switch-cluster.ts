@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../model/plan.ts';
-import {type HostName, majorityOf} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {RedisClusterNodeFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 

@@ -1,10 +1,10 @@
 // switch-redis: moves the Redis master to another controller without losing a write (docs/services.md#redis-cluster).
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../../model/plan.ts';
-import {type HostName, majorityOf} from '../../model/service.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {replicaPriority} from './deploy-files.ts';

@@ -2,10 +2,10 @@
 
 import {hostNamed, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, FindingParams} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding, FindingParams} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 
 export type SlurmNode = SlurmHost & {
   /** Why it was not seen; null: it was. */

@@ -2,12 +2,12 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Check, UserOperation} from '../../model/operation.ts';
-import type {Step} from '../../model/plan.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Check, UserOperation} from '../../core/operation.ts';
+import type {Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {plannedComputeNodes, surveyOf} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {slurmId} from './paths.ts';

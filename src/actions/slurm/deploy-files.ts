@@ -2,10 +2,10 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {Text} from '../../model/secret.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Step} from '../../core/plan.ts';
+import type {Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
 import {step} from '../step.ts';

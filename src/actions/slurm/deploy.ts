@@ -2,12 +2,12 @@
 
 import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import {isUnusableInSlurm} from '../../model/quoting.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {isUnusableInSlurm} from '../../core/quoting.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import type {PackageSet} from '../distribution.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';

@@ -2,8 +2,8 @@
 
 import {controllersOf, isComputeNode} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';

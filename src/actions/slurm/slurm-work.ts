@@ -1,12 +1,12 @@
 // Slurm's nodes and jobs from the console: drain and resume with a reason, hold, release and cancel.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../model/argv.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Operation} from '../../model/operation.ts';
-import type {Danger, PlanResult} from '../../model/plan.ts';
-import {jobToOrder, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../model/slurm-job.ts';
-import type {ProbeId} from '../../model/snapshot.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Operation} from '../../core/operation.ts';
+import type {Danger, PlanResult} from '../../core/plan.ts';
+import {jobToOrder, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 import {slurmControl} from './control.ts';

@@ -3,10 +3,10 @@
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../model/argv.ts';
-import type {Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {check, checkOn} from '../step.ts';
 import {act, nothing, type Scenario, stage} from './scenario.ts';
 

@@ -1,12 +1,12 @@
 // What one scenario of `test` is: stages that prove something end to end, and stages that take every trace of it away.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../model/argv.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {step} from '../step.ts';
 
 /** The names that `--test` takes: those of the reference README's test chapter. */

@@ -2,10 +2,10 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Step} from '../../model/plan.ts';
-import {testAccount} from '../../model/web/accounts.ts';
-import {webServices} from '../../model/web/services.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import {testAccount} from '../../core/web/accounts.ts';
+import {webServices} from '../../core/web/services.ts';
 import {check} from '../step.ts';
 import {program} from '../web/paths.ts';
 import {act, nothing, type Scenario, stage} from './scenario.ts';

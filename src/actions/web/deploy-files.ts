@@ -3,9 +3,9 @@
 import {controllersOf} from '../../config/order.ts';
 import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {SecretRef, Text} from '../../model/secret.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Step} from '../../core/plan.ts';
+import type {SecretRef, Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
 import {authPassword, redisPassword, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {check, step, timeouts} from '../step.ts';

@@ -1,9 +1,9 @@
 // Prometheus on a controller: keeps the history of what its own metrics service says, for that service alone.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import {webServices} from '../../model/web/services.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {webServices} from '../../core/web/services.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {directory, type RootFile} from './deploy-files.ts';

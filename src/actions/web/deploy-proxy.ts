@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../model/plan.ts';
-import {quote} from '../../model/quoting.ts';
-import type {Text} from '../../model/secret.ts';
-import type {HostName} from '../../model/service.ts';
-import {bodyBytesByName, webServices} from '../../model/web/services.ts';
+import type {Step} from '../../core/plan.ts';
+import {quote} from '../../core/quoting.ts';
+import type {Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import {bodyBytesByName, webServices} from '../../core/web/services.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {directory, maxUploadBytes, type RootFile, siteAddresses, siteNames} from './deploy-files.ts';

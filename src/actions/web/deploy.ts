@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../model/operation.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
-import {type WebServiceName, webServices} from '../../model/web/services.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {type WebServiceName, webServices} from '../../core/web/services.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn} from '../platform.ts';
 import {render} from '../render.ts';

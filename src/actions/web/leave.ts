@@ -1,9 +1,9 @@
 // Stops the web services: nginx first, so that browsers are told at once; then the services, their helpers and the history.
 
 import {controllersOf} from '../../config/order.ts';
-import type {Stage, Step} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';

@@ -1,6 +1,6 @@
 // Where everything of the web services lies on a controller (docs/architecture.md#web-services), and which of them are deployed.
 
-import type {WebServiceName} from '../../model/web/services.ts';
+import type {WebServiceName} from '../../core/web/services.ts';
 
 export const program = '/usr/local/lib/hpcha/hpcha-tui';
 export const scripts = '/usr/local/lib/hpcha';

@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {PlanResult} from '../../model/plan.ts';
-import type {HostName} from '../../model/service.ts';
-import type {ProbeId, Snapshot} from '../../model/snapshot.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, never, step} from '../step.ts';
 import {program} from './paths.ts';
@@ -15,7 +15,7 @@ export type ResetInput = {readonly user: string};
 
 export const resetNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'web'];
 
-/** Made by whoever starts the run (src/run/generated-secrets.ts); in the plan only this name. */
+/** Made by whoever starts the run (src/runner/generated-secrets.ts); in the plan only this name. */
 export const newPassword = 'once.web_password';
 
 /** What Auth takes for a name (src/web/auth/user.ts); it begins with no dash, so it can be no flag. */

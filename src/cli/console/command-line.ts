@@ -3,8 +3,8 @@
 import {Command, CommanderError} from 'commander';
 import {offerOf} from '../../actions/offers.ts';
 import {nearestWord} from '../../config/nearest.ts';
-import {HpchaError, toHpchaError} from '../../model/error.ts';
-import {services} from '../../model/service.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {services} from '../../core/service.ts';
 import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type PageWord, pageWords} from '../../state/reduce-pages.ts';

@@ -3,8 +3,8 @@
 import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
-import {toHpchaError} from '../../model/error.ts';
-import {stateDirectory} from '../../run/record/run-directory.ts';
+import {toHpchaError} from '../../core/error.ts';
+import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {type Alert, type AlertRecord, alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {historyLimit} from '../../state/reduce-text.ts';

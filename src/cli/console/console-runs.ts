@@ -1,9 +1,9 @@
 // The runs of this machine as the console sees them: listing, following a journal, asking one to stop.
 
-import {HpchaError, toHpchaError} from '../../model/error.ts';
-import type {RunEvent} from '../../model/run-event.ts';
-import {systemClock} from '../../run/clock.ts';
-import {followJournal} from '../../run/record/journal.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {RunEvent} from '../../core/run-event.ts';
+import {systemClock} from '../../runner/clock.ts';
+import {followJournal} from '../../runner/record/journal.ts';
 import {
   listMetas,
   type RunMeta,
@@ -11,8 +11,8 @@ import {
   requestCancel,
   runState,
   stateDirectory,
-} from '../../run/record/run-directory.ts';
-import {actorText, currentActor} from '../../run/run-request.ts';
+} from '../../runner/record/run-directory.ts';
+import {actorText, currentActor} from '../../runner/run-request.ts';
 import type {RunSummary, Stop} from '../../state/console-deps.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -4,7 +4,7 @@ import type {FileHandle} from 'node:fs/promises';
 import {chmod, mkdir, open, readdir, rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import {constants, createGzip} from 'node:zlib';
-import {stateDirectory} from '../../run/record/run-directory.ts';
+import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {ConsoleSummary} from '../../state/console-deps.ts';
 import type {ConsoleEvent} from '../../state/console-event.ts';
 import {RecordLines} from '../../state/recording.ts';
@@ -28,6 +28,7 @@ export type FlightRecorder = {
 export type FlightRecorderOptions = {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly summary: ConsoleSummary;
+  readonly config?: string;
   now(): {readonly at: number; readonly zoneOffsetMinutes: number};
   /** Told once, when recording is over because it cannot be written. */
   failed(thrown: unknown): void;
@@ -76,7 +77,7 @@ class RecordingFile {
   #bytes = 0;
   #waiting = 0;
 
-  constructor({env, summary, now}: FlightRecorderOptions, failed: (thrown: unknown) => void) {
+  constructor({env, summary, config, now}: FlightRecorderOptions, failed: (thrown: unknown) => void) {
     const {at, zoneOffsetMinutes} = now();
     this.#now = now;
     this.#startedAt = at;
@@ -84,7 +85,7 @@ class RecordingFile {
     this.#written = this.#write(recordingsDirectory(env, summary.cluster)).catch(failed);
     this.#flushing = setInterval(() => this.#flush(), flushMs);
     this.#flushing.unref();
-    this.#put(this.#lines.head({version, zoneOffsetMinutes, summary}));
+    this.#put(this.#lines.head({version, zoneOffsetMinutes, summary, config}));
   }
 
   isFull(): boolean {

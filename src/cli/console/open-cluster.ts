@@ -5,11 +5,12 @@ import {phases} from '../../actions/setup.ts';
 import {findConfig} from '../../config/find-config.ts';
 import type {LoadedConfig} from '../../config/load.ts';
 import {loadConfig} from '../../config/load.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {Language} from '../../model/message.ts';
-import {Secret} from '../../model/secret.ts';
+import {recordedConfig} from '../../config/public-config.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Language} from '../../core/message.ts';
+import {Secret} from '../../core/secret.ts';
 import {hostTablesLook} from '../../probes/host/commands.ts';
-import {actorText, currentActor} from '../../run/run-request.ts';
+import {actorText, currentActor} from '../../runner/run-request.ts';
 import type {ConsoleDeps, ConsoleSummary} from '../../state/console-deps.ts';
 import {nodeNameLimit} from '../../state/console-deps.ts';
 import type {Transport} from '../../transport/host.ts';
@@ -108,6 +109,7 @@ function recorderOf(loaded: LoadedConfig, io: CliIo): ConsoleRecorder {
   const recorder = startFlightRecorder({
     env: io.env,
     summary: summaryOf(loaded, actorText(currentActor(io.env))),
+    config: recordedConfig(loaded.config),
     now: wallClock,
     failed: first.resolve,
   });

@@ -2,9 +2,9 @@
 
 import {createInterface} from 'node:readline';
 import type {Readable} from 'node:stream';
-import type {CommandId} from '../../model/command.ts';
-import type {Language} from '../../model/message.ts';
-import type {Plan} from '../../model/plan.ts';
+import type {CommandId} from '../../core/command.ts';
+import type {Language} from '../../core/message.ts';
+import type {Plan} from '../../core/plan.ts';
 import {type ConsoleState, topLayer} from '../../state/console-state.ts';
 import type {Layer} from '../../state/layers.ts';
 import {linesOf} from '../run/follow-run.ts';

@@ -1,6 +1,6 @@
 // The clusters of one console: each has its own state, polling and mode; one of them is shown, and all of them are heard.
 
-import {vipPlaceOf} from '../../model/verdict.ts';
+import {vipPlaceOf} from '../../core/verdict.ts';
 import {openAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {type ConsoleState, initialState, type SiteSummary, topLayer} from '../../state/console-state.ts';

@@ -1,7 +1,7 @@
 // What the terminal and its environment can show: language, signs and theme.
 
-import {type ThemeName, themeNames} from '../../model/command.ts';
-import type {Language} from '../../model/message.ts';
+import {type ThemeName, themeNames} from '../../core/command.ts';
+import type {Language} from '../../core/message.ts';
 
 export type ScreenChoice = {
   readonly language: Language;

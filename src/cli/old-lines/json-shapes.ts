@@ -1,12 +1,12 @@
 // The JSON that `status_multihead.sh --format json` printed: one machine, its services as `running` or `stopped`.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {UnitFacts} from '../../model/facts.ts';
-import type {Reading} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
-import type {Judgement} from '../../model/verdict.ts';
-import type {WebService} from '../../model/web/services.ts';
+import type {UnitFacts} from '../../core/facts.ts';
+import type {Reading} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import type {WebService} from '../../core/web/services.ts';
 import {oldValues} from './aliases.ts';
 
 /** `here`: the controller that this program runs on, where it runs on one; otherwise whoever holds the virtual address is described. */

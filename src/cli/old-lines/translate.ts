@@ -1,7 +1,7 @@
 // Reads a command line in the words of the replaced scripts, and says it in today's. What is today's spelling passes unchanged.
 
 import type {Command} from 'commander';
-import {HpchaError} from '../../model/error.ts';
+import {HpchaError} from '../../core/error.ts';
 import {type Meaning, type OldScript, type OldWord, oldScripts, oldValues, oldWords} from './aliases.ts';
 
 export type TodaysLine = {

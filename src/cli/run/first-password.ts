@@ -2,15 +2,15 @@
 
 import {firstPassword} from '../../actions/web/deploy.ts';
 import {newPassword} from '../../actions/web/reset-web-password.ts';
-import type {Language, Message} from '../../model/message.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../model/run-event.ts';
-import type {SecretValues} from '../../model/secret.ts';
-import {systemClock} from '../../run/clock.ts';
-import {secretNames} from '../../run/generated-secrets.ts';
-import {followJournal} from '../../run/record/journal.ts';
-import {stateDirectory} from '../../run/record/run-directory.ts';
+import type {Language, Message} from '../../core/message.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../core/run-event.ts';
+import type {SecretValues} from '../../core/secret.ts';
+import type {StartedRun} from '../../operate/start-run.ts';
+import {systemClock} from '../../runner/clock.ts';
+import {secretNames} from '../../runner/generated-secrets.ts';
+import {followJournal} from '../../runner/record/journal.ts';
+import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {CliIo} from '../io.ts';
-import type {StartedRun} from './start-run.ts';
 
 type Told = {
   readonly says: Message;

@@ -1,11 +1,9 @@
 // Follows a run from outside: prints what its journal says until it ends, and turns Ctrl-C into a request, not a kill.
 
-import {HpchaError} from '../../model/error.ts';
-import type {Language} from '../../model/message.ts';
-import {findingText} from '../../model/messages.ts';
-import type {Operation} from '../../model/operation.ts';
-import type {Plan, Step} from '../../model/plan.ts';
-import {planWords} from '../../model/plan-words.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Language} from '../../core/message.ts';
+import type {Operation} from '../../core/operation.ts';
+import type {Plan, Step} from '../../core/plan.ts';
 import {
   countsLine,
   foldRunEvent,
@@ -14,18 +12,21 @@ import {
   type RunEventOf,
   type RunProgress,
   type RunStop,
+  runJson,
   type StepResult,
   stageOf,
   stepOf,
-} from '../../model/run-event.ts';
-import {systemClock} from '../../run/clock.ts';
-import {followJournal} from '../../run/record/journal.ts';
-import {requestCancel, stateDirectory} from '../../run/record/run-directory.ts';
-import {actorText, currentActor} from '../../run/run-request.ts';
+} from '../../core/run-event.ts';
+import {systemClock} from '../../runner/clock.ts';
+import {followJournal} from '../../runner/record/journal.ts';
+import {requestCancel, stateDirectory} from '../../runner/record/run-directory.ts';
+import {actorText, currentActor} from '../../runner/run-request.ts';
+import {findingText} from '../../text/findings.ts';
+import {planWords} from '../../text/plans.ts';
+import {runWords} from '../../text/runs.ts';
 import type {CliIo} from '../io.ts';
 import {exitCodeOfError} from '../print-error.ts';
 import {padTo} from './plan-text.ts';
-import {runWords} from './run-words.ts';
 
 // A run as lines of text: one function from an event to what a terminal or a log file shows of it.
 
@@ -233,23 +234,4 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
     process.removeListener('SIGTERM', leave);
   }
   return {progress, gone};
-}
-
-/** A finished (or followed) run for other programs. */
-export function runJson(runId: string, progress: RunProgress, gone: boolean): object {
-  const {started, finished, counts, steps} = progress;
-  return {
-    schema: 1,
-    runId,
-    action: started?.plan.action ?? null,
-    title: started?.plan.title ?? null,
-    result: finished?.result ?? (gone ? 'unknown' : null),
-    counts,
-    steps: (started?.plan.steps ?? []).map(({id, on, title, stage, operation}) => {
-      const {state, tookMs, diff, saw} = steps[id] ?? {state: 'waiting', tookMs: null, diff: null, saw: null};
-      return {id, on, title, stage, operation, result: state, tookMs, diff, saw};
-    }),
-    account: finished?.account ?? null,
-    stop: finished?.stop ?? null,
-  };
 }

@@ -1,25 +1,25 @@
 // The way of every command that changes something: evidence, plan, dry run or confirmation, Runner, and following it.
 
-import {HpchaError} from '../../model/error.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Language} from '../../model/message.ts';
-import {type Danger, type Plan, type PlanResult, planHash} from '../../model/plan.ts';
-import {planWords} from '../../model/plan-words.ts';
-import {countsLine, type RunProgress} from '../../model/run-event.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
-import {lockedError} from '../../run/lock/see-locks.ts';
-import {previewPlan} from '../../run/preview.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Language} from '../../core/message.ts';
+import {type Danger, type Plan, type PlanResult, planHash} from '../../core/plan.ts';
+import {countsLine, type RunProgress} from '../../core/run-event.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {ActionRequest} from '../../operate/plan-action.ts';
+import {startRun} from '../../operate/start-run.ts';
+import {lockedError} from '../../runner/lock/see-locks.ts';
+import {previewPlan} from '../../runner/preview.ts';
+import {planWords} from '../../text/plans.ts';
+import {runWords} from '../../text/runs.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
 import {freshProgram} from '../own-program.ts';
 import {firstPasswordText} from './first-password.ts';
 import {attachRun, type RunSummary} from './follow-run.ts';
 import {evidenceLines, lossText, noteText, planText, previewCounts, previewText, refusalText} from './plan-text.ts';
-import type {ActionRequest} from './planned-actions.ts';
 import type {RunFlags} from './run-flags.ts';
-import {runWords} from './run-words.ts';
 import {type Session, withSession} from './session.ts';
-import {startRun} from './start-run.ts';
 
 // Confirmation by danger: y, the target's name, or the cluster's name and a reason; by flags without a terminal.
 

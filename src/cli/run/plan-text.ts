@@ -1,14 +1,14 @@
 // A plan, a refusal and a preview as text: what will be done, in which order, and what may be lost.
 
 import stringWidth from 'string-width';
-import type {Finding} from '../../model/finding.ts';
-import type {Language} from '../../model/message.ts';
-import {findingText} from '../../model/messages.ts';
-import type {EvidenceTable, Plan, Stage} from '../../model/plan.ts';
-import {planWords} from '../../model/plan-words.ts';
-import type {RunCounts} from '../../model/run-event.ts';
-import type {StepPreview} from '../../run/preview.ts';
-import {runWords} from './run-words.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Language} from '../../core/message.ts';
+import type {EvidenceTable, Plan, Stage} from '../../core/plan.ts';
+import type {RunCounts} from '../../core/run-event.ts';
+import type {StepPreview} from '../../runner/preview.ts';
+import {findingText} from '../../text/findings.ts';
+import {planWords} from '../../text/plans.ts';
+import {runWords} from '../../text/runs.ts';
 
 /** One line a stage: where, and how many steps. */
 export function planText(plan: Plan, language: Language): string {

@@ -2,7 +2,7 @@
 
 import type {Command} from 'commander';
 import * as z from 'zod';
-import {HpchaError} from '../../model/error.ts';
+import {HpchaError} from '../../core/error.ts';
 import type {CommandOptions} from '../options.ts';
 
 const flagsSchema = z.object({

@@ -1,15 +1,15 @@
 // The process behind a run: reads its input from stdin, opens its own connections, and carries the plan out.
 
-import {HpchaError, toHpchaError} from '../../model/error.ts';
-import type {Secret} from '../../model/secret.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {Secret} from '../../core/secret.ts';
+import {askAction} from '../../operate/plan-action.ts';
+import {type RunnerInput, unpackSecrets} from '../../operate/start-run.ts';
 import {checks} from '../../probes/checks.ts';
-import {systemClock} from '../../run/clock.ts';
-import {runRunner} from '../../run/runner.ts';
+import {systemClock} from '../../runner/clock.ts';
+import {runRunner} from '../../runner/runner.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import {drillSupport} from '../drill-support.ts';
 import {freshProgram} from '../own-program.ts';
-import {askAction} from './planned-actions.ts';
-import {type RunnerInput, unpackSecrets} from './start-run.ts';
 
 /** Exit codes as of any run; nobody may be listening any more, the journal holds the same. */
 const exitCodes = {done: 0, failed: 1, unknown: 3, cancelled: 130} as const;

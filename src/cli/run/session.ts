@@ -2,15 +2,15 @@
 
 import {findConfig} from '../../config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../config/load.ts';
-import type {Secret} from '../../model/secret.ts';
-import {type Holder, holders, seeLocks} from '../../run/lock/see-locks.ts';
-import {stateDirectory} from '../../run/record/run-directory.ts';
+import type {Secret} from '../../core/secret.ts';
+import {type ActionRequest, type Asked, askWithEvidence} from '../../operate/plan-action.ts';
+import {type Holder, holders, seeLocks} from '../../runner/lock/see-locks.ts';
+import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport, type PasswordLogin, type TransportOptions} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
 import {sudoAnswer, tellWarnings} from '../loaded-config.ts';
 import {type CommandOptions, languageOf, oneConfig} from '../options.ts';
-import {type ActionRequest, type Asked, askWithEvidence} from './planned-actions.ts';
 
 export type Session = {
   readonly io: CliIo;

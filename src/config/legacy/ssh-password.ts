@@ -1,6 +1,6 @@
 // The one password for all machines that files of the replaced scripts hold, for the first login where no key is installed yet.
 
-import {Secret} from '../../model/secret.ts';
+import {Secret} from '../../core/secret.ts';
 import type {LoadedConfig} from '../load.ts';
 import {substitute, type Variables} from '../substitute.ts';
 import type {YamlSource} from '../yaml-source.ts';

@@ -1,9 +1,9 @@
 // Checks of Gluster that plans may name: the pool, the volume's shape, its bricks, what is left to heal.
 
-import type {Argv} from '../../model/argv.ts';
-import {isHpchaError} from '../../model/error.ts';
-import type {CheckResult} from '../../model/operation.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Argv} from '../../core/argv.ts';
+import {isHpchaError} from '../../core/error.ts';
+import type {CheckResult} from '../../core/operation.ts';
+import type {HostName} from '../../core/service.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {lookAt} from '../host/checks.ts';

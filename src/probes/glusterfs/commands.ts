@@ -2,7 +2,7 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
+import type {Look} from '../../core/argv.ts';
 import {defineLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
 

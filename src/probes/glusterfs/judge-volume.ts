@@ -4,11 +4,11 @@ import {replicaSets, setSlack} from '../../cluster/glusterfs.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterVolumeFacts} from '../../model/facts.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {GlusterVolumeFacts} from '../../core/facts.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput, type LostReading} from '../judge-kit.ts';
 
 export type Volume = NonNullable<GlusterVolumeFacts['volume']>;

@@ -13,14 +13,14 @@ import {
   setSlack,
 } from '../../cluster/glusterfs.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {GlusterFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {seenValue} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
-import type {Cell} from '../../model/verdict.ts';
-import {joined, word} from '../../model/words.ts';
+import type {GlusterFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {seenValue} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import type {Cell} from '../../core/verdict.ts';
+import {joined, word} from '../../text/cells.ts';
 import {
   confirmation,
   type JudgeInput,

@@ -2,9 +2,9 @@
 
 import {XMLParser} from 'fast-xml-parser';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../model/facts.ts';
-import type {HostName} from '../../model/service.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import type {HostName} from '../../core/service.ts';
 import {linesByFile} from '../read-kit.ts';
 
 /** An element of the tree: text, or children by name; a name that occurs once or often is always a list here. */

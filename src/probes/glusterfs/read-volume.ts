@@ -2,11 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {isHpchaError} from '../../model/error.ts';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../model/facts.ts';
-import type {Instant, Reading} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import {isHpchaError} from '../../core/error.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import type {Instant, Reading} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {type ClusterProbeContext, type OwnWords, type PerClusterProbeDefinition, pause} from '../probe.ts';
 import {answersOf, mustHave} from '../read-kit.ts';

@@ -1,9 +1,9 @@
 // Asks one controller for its own view of Gluster: daemon, pool, mount, processes. Nothing here takes a pool-wide lock.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import {isHpchaError} from '../../model/error.ts';
-import type {GlusterFacts, GlusterPeerFacts} from '../../model/facts.ts';
-import {isRunning} from '../../model/service.ts';
+import {isHpchaError} from '../../core/error.ts';
+import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts.ts';
+import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, mustHave} from '../read-kit.ts';

@@ -1,7 +1,7 @@
 // Checks of a host that plans may name: units, packages, files, ports, mounts, the firewall table.
 
-import type {Argv} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
+import type {Argv} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import type {Output} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';

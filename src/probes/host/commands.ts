@@ -1,7 +1,7 @@
 // What may be asked of a host itself. Nothing here touches the Gluster mount, which may hang.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
+import type {Look} from '../../core/argv.ts';
 import {addressesLook} from '../keepalived/read.ts';
 import {defineLook, managerLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
@@ -14,7 +14,7 @@ export function peerPingLook(address: string): Look {
   });
 }
 
-/** Which operation holds the lock here (run/lock/see-locks.ts); exit 1: none. For run events, asked by one controller at a time. */
+/** Which operation holds the lock here (runner/lock/see-locks.ts); exit 1: none. For run events, asked by one controller at a time. */
 export const operationLockLook: Look = defineLook('operation-lock', ['cat', '/run/hpcha/op.json'], {
   privileged: true,
   answers: [0, 1],

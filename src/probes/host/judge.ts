@@ -1,14 +1,14 @@
 // Judges the controllers themselves: disks, memory, clock, units, what is pending or left over (docs/services.md#hosts).
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {DiskFacts, HostFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {seenValue} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
-import type {Cell} from '../../model/verdict.ts';
-import {verbatim, type WordId, word} from '../../model/words.ts';
+import type {DiskFacts, HostFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import type {Cell} from '../../core/verdict.ts';
+import {verbatim, type WordId, word} from '../../text/cells.ts';
 import {type JudgeInput, type JudgePart, levelOn, lostCell, noneCell, partOf, quietLine} from '../judge-kit.ts';
 
 // Judges units, pending restarts and what drills left behind.

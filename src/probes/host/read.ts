@@ -1,7 +1,9 @@
 // Asks a controller about itself: load, memory, disks, clock, units, marks that something is pending or left over.
 
-import {HpchaError} from '../../model/error.ts';
-import type {DiskFacts, HostFacts, UnitFacts} from '../../model/facts.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts.ts';
+import type {Order} from '../../core/order.ts';
+import {ordersFolder, parseOrder} from '../../core/order.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesLook} from '../keepalived/read.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
@@ -57,6 +59,7 @@ export function parseMarks(text: string): {
   readonly pending: readonly string[];
   readonly flags: readonly string[];
   readonly locked: boolean;
+  readonly orders: readonly Order[];
   readonly backups: readonly string[];
 } {
   const paths = text.split('\n').filter((line) => line !== '');
@@ -67,6 +70,7 @@ export function parseMarks(text: string): {
     flags: paths.filter((path) => path.startsWith(runFolder) && isFlag(path.slice(runFolder.length))),
     locked: paths.includes(`${runFolder}op.json`),
     backups: below(backupFolder),
+    orders: below(`${ordersFolder}/`).flatMap((name) => parseOrder(name) ?? []),
   };
 }
 
@@ -215,6 +219,7 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
       units: [...units.values()],
       pendingRestarts: marks.pending,
       locked: marks.locked,
+      ...(marks.orders.length === 0 ? {} : {orders: marks.orders}),
       backups: marks.backups,
       leftovers: [...marks.flags, ...(await leftovers(answers, reader, signal))],
     };

@@ -1,7 +1,7 @@
 // Checks of the virtual address and of keepalived that plans may name.
 
-import type {Check, CheckResult} from '../../model/operation.ts';
-import type {HostName} from '../../model/service.ts';
+import type {Check, CheckResult} from '../../core/operation.ts';
+import type {HostName} from '../../core/service.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
 import {pause} from '../probe.ts';

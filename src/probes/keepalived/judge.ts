@@ -1,12 +1,12 @@
 // Judges keepalived and the VIP from all controllers' readings: findings, cells, tolerance.
 
 import {evidenceOf, isSettled, type VipHost, type VipView, vipView} from '../../cluster/keepalived.ts';
-import type {KeepalivedFacts} from '../../model/facts.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import type {Cell} from '../../model/verdict.ts';
-import {joined, verbatim, word} from '../../model/words.ts';
+import type {KeepalivedFacts} from '../../core/facts.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import type {Cell} from '../../core/verdict.ts';
+import {joined, verbatim, word} from '../../text/cells.ts';
 import {
   type CellFacts,
   heldMs,

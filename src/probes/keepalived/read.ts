@@ -1,9 +1,9 @@
 // Asks one controller about the VIP: what its kernel holds and believes, and what keepalived's scripts have written down.
 
 import * as z from 'zod';
-import type {Look} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {KeepalivedFacts, KeepalivedSetup} from '../../model/facts.ts';
+import type {Look} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {KeepalivedFacts, KeepalivedSetup} from '../../core/facts.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {defineLook} from '../read-kit.ts';

@@ -1,7 +1,7 @@
 // Checks of Galera that plans may name: membership by SQL, and for stopped servers what their files say.
 
 import {incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
-import type {CheckResult} from '../../model/operation.ts';
+import type {CheckResult} from '../../core/operation.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {lookAt} from '../host/checks.ts';

@@ -1,7 +1,7 @@
 // What may be asked about MariaDB with Galera: its units, files and status, and the records that a recovery rests on.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
+import type {Look} from '../../core/argv.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {defineLook, managerLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';

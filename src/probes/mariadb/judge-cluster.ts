@@ -14,10 +14,10 @@ import {
   zeroUuid,
 } from '../../cluster/mariadb.ts';
 import {witnessOf} from '../../cluster/presence.ts';
-import type {GaleraFacts} from '../../model/facts.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import {type HostName, isRunning, majorityOf} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {GaleraFacts} from '../../core/facts.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
 
 // What brings back a server that Galera voted out because its data differ: its mariadb is stopped and started, and takes the data anew.

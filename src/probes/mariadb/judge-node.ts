@@ -1,9 +1,9 @@
 // Judges one server by its own status fields, against the thresholds of docs/services.md#galera-thresholds.
 
 import {type GaleraView, galeraView, type Speaker, type Status} from '../../cluster/mariadb.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf, type Snapshot} from '../../model/snapshot.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, heldMs, type JudgeInput} from '../judge-kit.ts';
 
 // A finding about one member, with the status fields that show it as evidence.

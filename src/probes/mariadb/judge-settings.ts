@@ -1,11 +1,11 @@
 // Judges how Galera is set up: settings that make a restart or a power cut dangerous (L03, L13, L14, docs/services.md#posture-lints).
 
 import {type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
-import type {GaleraFacts} from '../../model/facts.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import {option, periodSeconds} from '../../model/galera.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {GaleraFacts} from '../../core/facts.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {option, periodSeconds} from '../../core/galera.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
 
 export function postureFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {

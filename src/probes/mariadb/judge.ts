@@ -1,13 +1,13 @@
 // Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
 
 import {type GaleraView, galeraView, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
-import type {GaleraFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
-import type {Cell} from '../../model/verdict.ts';
-import {verbatim, word} from '../../model/words.ts';
+import type {GaleraFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import type {Cell} from '../../core/verdict.ts';
+import {verbatim, word} from '../../text/cells.ts';
 import {
   confirmation,
   galeraTolerance,

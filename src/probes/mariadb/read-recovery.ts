@@ -1,8 +1,8 @@
 // Asks one controller what a recovery of Galera rests on: recorded positions, the saved view, whose server answers from here.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../model/facts.ts';
-import type {HostName} from '../../model/service.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts.ts';
+import type {HostName} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';

@@ -1,9 +1,9 @@
 // Asks one controller about MariaDB and Galera: by SQL where it answers, by its files and processes always.
 
 import {zeroUuid} from '../../cluster/mariadb.ts';
-import {HpchaError, isHpchaError} from '../../model/error.ts';
-import type {GaleraFacts, GrastateFacts, UnitFacts} from '../../model/facts.ts';
-import {isRunning} from '../../model/service.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {GaleraFacts, GrastateFacts, UnitFacts} from '../../core/facts.ts';
+import {isRunning} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, managerLook, mustHave} from '../read-kit.ts';

@@ -11,8 +11,8 @@ import {
   placeOf,
   slotTable,
 } from '../../cluster/redis-cluster.ts';
-import type {Finding} from '../../model/finding.ts';
-import {isRunning, majorityOf} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import {isRunning, majorityOf} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 const allSlots = 16384;

@@ -13,9 +13,9 @@ import {
   roleOf,
   type SentinelView,
 } from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import {isRunning} from '../../model/service.ts';
+import type {RedisInstanceFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-kit.ts';
 
 /** Findings about one instance; `before` is the same instance in the snapshot before, for rates. */

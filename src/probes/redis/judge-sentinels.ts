@@ -19,9 +19,9 @@ import {
   sentinelOf,
   sentinelView,
 } from '../../cluster/redis.ts';
-import type {SentinelFacts} from '../../model/facts.ts';
-import type {Evidence, Finding} from '../../model/finding.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
+import type {SentinelFacts} from '../../core/facts.ts';
+import type {Evidence, Finding} from '../../core/finding.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeMasters(input: JudgeInput, view: SentinelView): readonly Finding[] {

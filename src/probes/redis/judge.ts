@@ -16,12 +16,12 @@ import {
   usableSentinels,
 } from '../../cluster/redis.ts';
 import {type ClusterView, clusterTolerance, clusterView} from '../../cluster/redis-cluster.ts';
-import type {RedisFacts, RedisInstanceFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {isRunning} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
-import {joined, verbatim, word} from '../../model/words.ts';
+import type {RedisFacts, RedisInstanceFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {isRunning} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import {joined, verbatim, word} from '../../text/cells.ts';
 import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
 import {judgeCluster} from './judge-cluster.ts';
 import {judgeInstance, judgeReplication, lagBytes, secondsDown} from './judge-instance.ts';

@@ -1,8 +1,8 @@
 // Asks one controller about Redis: its units, every instance, and its sentinel, side by side.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
-import {HpchaError, toHpchaError} from '../../model/error.ts';
+import type {Look} from '../../core/argv.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {
   RedisClusterNodeFacts,
   RedisFacts,
@@ -10,8 +10,8 @@ import type {
   SentinelFacts,
   SentinelPeerFacts,
   UnitFacts,
-} from '../../model/facts.ts';
-import {isRunning} from '../../model/service.ts';
+} from '../../core/facts.ts';
+import {isRunning} from '../../core/service.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow, unitShowLook} from '../units.ts';

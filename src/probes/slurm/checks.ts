@@ -1,7 +1,7 @@
 // Checks of Slurm and munge that plans may name.
 
-import type {Argv} from '../../model/argv.ts';
-import type {Check, CheckResult} from '../../model/operation.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Check, CheckResult} from '../../core/operation.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import type {Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';

@@ -1,7 +1,7 @@
 // What may be asked about Slurm: each controller's own view, and summaries of the cluster, never one question a node.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
+import type {Look} from '../../core/argv.ts';
 import {defineLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
 

@@ -10,9 +10,9 @@ import {
   type SlurmView,
   slurmView,
 } from '../../cluster/slurm.ts';
-import type {Finding} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeControl(input: JudgeInput, view: SlurmView): readonly Finding[] {

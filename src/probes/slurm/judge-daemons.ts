@@ -1,10 +1,10 @@
 // Judges Slurm's daemons on each controller, their common key and configuration, and accounting.
 
 import {hasStandbys, hostNamed, pingedUp, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts, SlurmFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import {seenValue} from '../../model/reading.ts';
-import {isRunning} from '../../model/service.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import {isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeDaemons(view: SlurmView): readonly Finding[] {

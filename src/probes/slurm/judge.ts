@@ -1,12 +1,12 @@
 // Judges Slurm from all controllers' readings and the cluster's summary: findings, cells, tolerance.
 
 import {hasStandbys, pingedUp, type SlurmHost, type SlurmView, slurmView} from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts, SlurmFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {seenValue} from '../../model/reading.ts';
-import {isRunning} from '../../model/service.ts';
-import {joined, word} from '../../model/words.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {seenValue} from '../../core/reading.ts';
+import {isRunning} from '../../core/service.ts';
+import {joined, word} from '../../text/cells.ts';
 import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
 import {judgeControl, judgeStateDir} from './judge-control.ts';
 import {judgeAccounting, judgeDaemons, queueLimit} from './judge-daemons.ts';

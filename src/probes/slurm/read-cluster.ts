@@ -3,12 +3,12 @@
 import {slurmView} from '../../cluster/slurm.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {SlurmClusterFacts} from '../../model/facts.ts';
-import type {Instant} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
+import type {Look} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {SlurmClusterFacts} from '../../core/facts.ts';
+import type {Instant} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import type {LookResult} from '../../transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingLook, slurmLoadLook, slurmNodesLook, slurmPartitionsLook} from './commands.ts';

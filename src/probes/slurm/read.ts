@@ -1,8 +1,8 @@
 // Asks one controller about Slurm: its daemons, its files, whom it can ping, and the heartbeat on the shared state directory.
 
-import type {Look} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {SlurmConfFacts, SlurmFacts} from '../../model/facts.ts';
+import type {Look} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {SlurmConfFacts, SlurmFacts} from '../../core/facts.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
 import {type PerHostProbeDefinition, pause} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';

@@ -1,7 +1,7 @@
 // What may be asked of a host before and between phases, also of compute nodes; never polled.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../model/argv.ts';
+import type {Look} from '../../core/argv.ts';
 import {defineLook, usualTimeoutMs} from '../read-kit.ts';
 
 /** Packages that phases install or that stand in their way. Patterns as dpkg-query takes them. */

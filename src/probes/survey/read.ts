@@ -1,7 +1,7 @@
 // Surveys a host before and between phases: what it is, what is installed, what data lies there that nobody may overwrite.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GrafanaStanding, SurveyFacts} from '../../model/facts.ts';
+import type {GrafanaStanding, SurveyFacts} from '../../core/facts.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {countCpus, parseMemory, parseOsRelease, parseTables} from '../host/read.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';

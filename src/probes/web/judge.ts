@@ -3,13 +3,13 @@
 import {vipView} from '../../cluster/keepalived.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {WebFacts, WebServiceFacts} from '../../model/facts.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Message} from '../../model/message.ts';
-import {notAsked, type Reading} from '../../model/reading.ts';
-import {type HostName, isRunning} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
-import {word} from '../../model/words.ts';
+import type {WebFacts, WebServiceFacts} from '../../core/facts.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+import {notAsked, type Reading} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import {word} from '../../text/cells.ts';
 import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
 
 // How many more controllers may die abruptly before somebody's page stays away: web services fail over by nginx and by the address.

@@ -2,10 +2,10 @@
 
 import {X509Certificate} from 'node:crypto';
 import * as z from 'zod';
-import type {Argv, Look} from '../../model/argv.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {CertificateFacts, UnitFacts, WebFacts, WebServiceFacts} from '../../model/facts.ts';
-import {type WebService, type WebServiceName, webServices} from '../../model/web/services.ts';
+import type {Argv, Look} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {CertificateFacts, UnitFacts, WebFacts, WebServiceFacts} from '../../core/facts.ts';
+import {type WebService, type WebServiceName, webServices} from '../../core/web/services.ts';
 import type {LookResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {defineLook} from '../read-kit.ts';

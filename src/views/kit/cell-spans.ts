@@ -1,9 +1,9 @@
 // One cell of a matrix: sign, word and, where something is not known, for how long and what was last seen.
 
-import type {Message} from '../../model/message.ts';
-import {formatAge} from '../../model/quantity.ts';
-import type {Instant} from '../../model/reading.ts';
-import type {Cell} from '../../model/verdict.ts';
+import type {Message} from '../../core/message.ts';
+import {formatAge} from '../../core/quantity.ts';
+import type {Instant} from '../../core/reading.ts';
+import type {Cell} from '../../core/verdict.ts';
 import {selectAge} from '../../state/last-seen.ts';
 import {cell, fitRow, type Row, rowWidth, span} from './row.ts';
 import type {Style} from './style.ts';

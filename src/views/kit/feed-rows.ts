@@ -1,7 +1,7 @@
 // One event of the feed as one line: when, where, what changed into what.
 
-import {formatClock} from '../../model/quantity.ts';
-import type {VipPlace} from '../../model/verdict.ts';
+import {formatClock} from '../../core/quantity.ts';
+import type {VipPlace} from '../../core/verdict.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../../state/feed.ts';
 import {cell, type Row, span} from './row.ts';

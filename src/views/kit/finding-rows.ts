@@ -1,6 +1,6 @@
 // A finding as one or two lines: sign, what is wrong, and what helps.
 
-import type {Finding} from '../../model/finding.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import {cell, type Row, rowWidth, span} from './row.ts';
 import type {Style} from './style.ts';

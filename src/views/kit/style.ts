@@ -1,11 +1,11 @@
 // How a screen looks and speaks: theme, signs and language in one object that every screen function is given.
 
-import type {ThemeName} from '../../model/command.ts';
-import type {CellLevel, Finding, FindingLevel, FindingParams} from '../../model/finding.ts';
-import type {Language, Message} from '../../model/message.ts';
-import {findingText} from '../../model/messages.ts';
-import {planWords} from '../../model/plan-words.ts';
-import {type UiTextId, uiText} from '../../model/ui-text.ts';
+import type {ThemeName} from '../../core/command.ts';
+import type {CellLevel, Finding, FindingLevel, FindingParams} from '../../core/finding.ts';
+import type {Language, Message} from '../../core/message.ts';
+import {type UiTextId, uiText} from '../../text/console.ts';
+import {findingText} from '../../text/findings.ts';
+import {planWords} from '../../text/plans.ts';
 import {type Theme, themes} from './theme.ts';
 
 // The signs on the screen, in Unicode and in ASCII for locales that have nothing else. All are one cell wide.

@@ -1,7 +1,7 @@
 // Themes: what each meaning looks like. Screens name meanings (tones), never colours; NO_COLOR is a theme of its own.
 
-import type {ThemeName} from '../../model/command.ts';
-import type {CellLevel, FindingLevel} from '../../model/finding.ts';
+import type {ThemeName} from '../../core/command.ts';
+import type {CellLevel, FindingLevel} from '../../core/finding.ts';
 
 /** Meanings that a piece of text can have on a screen. */
 export const tones = [

@@ -1,10 +1,10 @@
 // Facts of a service as text: their order, titles, units and values.
 
-import {formatAge, formatBytes, formatCount, formatDuration} from '../../model/quantity.ts';
-import type {ServiceId} from '../../model/service.ts';
-import {uiTextIfAny} from '../../model/ui-text.ts';
-import type {Cell} from '../../model/verdict.ts';
-import {webServices} from '../../model/web/services.ts';
+import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
+import type {ServiceId} from '../../core/service.ts';
+import type {Cell} from '../../core/verdict.ts';
+import {webServices} from '../../core/web/services.ts';
+import {uiTextIfAny} from '../../text/console.ts';
 import type {Style} from '../kit/style.ts';
 import type {Tone} from '../kit/theme.ts';
 

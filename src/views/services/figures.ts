@@ -1,9 +1,9 @@
 // Small makers of figures for the service screens: every one says what is not known, and none is ever empty.
 
-import type {UnitFacts} from '../../model/facts.ts';
-import {formatAge, formatBytes, formatCount, formatDuration} from '../../model/quantity.ts';
-import type {Reading} from '../../model/reading.ts';
-import type {HostName, ServiceId} from '../../model/service.ts';
+import type {UnitFacts} from '../../core/facts.ts';
+import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
+import type {Reading} from '../../core/reading.ts';
+import type {HostName, ServiceId} from '../../core/service.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import {newestOf, type Series, seriesOf} from '../../state/series.ts';
 import type {Style} from '../kit/style.ts';

@@ -1,10 +1,10 @@
 // The screen of GlusterFS: who sees whom, the bricks, how healing goes, what quorum asks for, and every mount.
 
-import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../model/facts.ts';
-import {entryOf} from '../../model/gluster-peer.ts';
-import {formatAge, formatCount, formatDuration} from '../../model/quantity.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import {entryOf} from '../../core/gluster-peer.ts';
+import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {readingItem} from '../../state/open-reading.ts';
 import {trendOf} from '../../state/series.ts';
 import {cell, span} from '../kit/row.ts';

@@ -1,9 +1,9 @@
 // A table with a column a controller: what was read now, and dimmed and marked what was read last where a reading got lost.
 
-import {formatAge} from '../../model/quantity.ts';
-import {notAsked, type Reading} from '../../model/reading.ts';
-import type {HostName, ServiceId} from '../../model/service.ts';
-import {type PerHostFacts, type PerHostProbe, readingOf} from '../../model/snapshot.ts';
+import {formatAge} from '../../core/quantity.ts';
+import {notAsked, type Reading} from '../../core/reading.ts';
+import type {HostName, ServiceId} from '../../core/service.ts';
+import {type PerHostFacts, type PerHostProbe, readingOf} from '../../core/snapshot.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import {staleMs, wordKey} from '../../state/last-seen.ts';
 import {anyHost, readingItem} from '../../state/open-reading.ts';

@@ -1,9 +1,9 @@
 // The screen of the machines themselves: load, memory, clock, disks, units, and what is pending or left over.
 
-import type {DiskFacts, HostFacts} from '../../model/facts.ts';
-import {formatBytes, formatCount} from '../../model/quantity.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {DiskFacts, HostFacts} from '../../core/facts.ts';
+import {formatBytes, formatCount} from '../../core/quantity.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {Section} from '../kit/sections.ts';
 import {type FactText, factTitle} from './facts.ts';
 import {orDash, type SectionContext, seriesHere, text, unit, upText, withBar, withHistory, yesNo} from './figures.ts';

@@ -1,9 +1,9 @@
 // The screen of the virtual address: who holds it, what every daemon and every neighbour table says, and the last changes.
 
-import type {KeepalivedFacts} from '../../model/facts.ts';
-import {formatAge, formatClock} from '../../model/quantity.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {KeepalivedFacts} from '../../core/facts.ts';
+import {formatAge, formatClock} from '../../core/quantity.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {readingItem} from '../../state/open-reading.ts';
 import {type Line, type Section, tableLines} from '../kit/sections.ts';
 import {type FactText, factTitle} from './facts.ts';

@@ -1,10 +1,10 @@
 // The screen of MariaDB Galera: what every server says of the group, how far each one is, and how each would come back.
 
-import type {GaleraFacts} from '../../model/facts.ts';
-import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../model/galera.ts';
-import {formatCount} from '../../model/quantity.ts';
-import type {HostName} from '../../model/service.ts';
-import {readingOf} from '../../model/snapshot.ts';
+import type {GaleraFacts} from '../../core/facts.ts';
+import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../core/galera.ts';
+import {formatCount} from '../../core/quantity.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {Section} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';

@@ -1,7 +1,7 @@
 // The page of one service: its verdict, its findings worst first, and the sections that belong to it.
 
-import type {ServiceId} from '../../model/service.ts';
-import type {Cell, ServiceVerdict} from '../../model/verdict.ts';
+import type {ServiceId} from '../../core/service.ts';
+import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
 import {topLayer} from '../../state/console-state.ts';
 import {indexOfItem, listedFindings, matchesFilter} from '../../state/lists.ts';
 import {anyHost, readingItem} from '../../state/open-reading.ts';

@@ -1,8 +1,8 @@
 // The screen of Slurm: controllers, who is in control, accounting with its queue, nodes, jobs and partitions.
 
-import type {SlurmClusterFacts, SlurmFacts} from '../../model/facts.ts';
-import {formatAge, formatCount, formatDuration} from '../../model/quantity.ts';
-import type {HostName} from '../../model/service.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
+import type {HostName} from '../../core/service.ts';
 import {readingItem} from '../../state/open-reading.ts';
 import {trendOf} from '../../state/series.ts';
 import {cell, span} from '../kit/row.ts';

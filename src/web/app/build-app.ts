@@ -7,7 +7,7 @@ import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import swagger from '@fastify/swagger';
 import {type FastifyInstance, fastify} from 'fastify';
-import type {WebService} from '../../model/web/services.ts';
+import type {WebService} from '../../core/web/services.ts';
 import {version} from '../../version.ts';
 import {isSafeMethod} from '../session/cookies.ts';
 import {askerIfAny, decorateAsker, makeGate} from '../session/gate.ts';

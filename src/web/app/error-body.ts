@@ -1,10 +1,10 @@
 // Turns whatever was thrown in a route into the contract's error body, in the language of the one who asked.
 
 import type {FastifyError, FastifyReply, FastifyRequest} from 'fastify';
-import {type ErrorCode, isHpchaError} from '../../model/error.ts';
-import type {Language} from '../../model/message.ts';
-import {ruleText} from '../../model/web/field-rules.ts';
-import {refusalWords} from '../../model/web/refusals.ts';
+import {type ErrorCode, isHpchaError} from '../../core/error.ts';
+import type {Language} from '../../core/message.ts';
+import {ruleText} from '../../text/web/field-rules.ts';
+import {refusalWords} from '../../text/web/refusals.ts';
 import {errorFields, type WebLog} from './web-log.ts';
 import {WebRefusal} from './web-refusal.ts';
 

@@ -2,9 +2,9 @@
 
 import {createServer, type Server, Socket} from 'node:net';
 import type {FastifyRequest} from 'fastify';
-import {HpchaError} from '../../model/error.ts';
-import type {WebServiceName} from '../../model/web/services.ts';
-import {bodyBytesOf} from '../../model/web/services.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {WebServiceName} from '../../core/web/services.ts';
+import {bodyBytesOf} from '../../core/web/services.ts';
 import type {WebApp} from './web-app.ts';
 
 // How much and how long a request may be, by service: what is not bounded here is bounded by nobody.

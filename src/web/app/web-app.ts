@@ -10,8 +10,8 @@ import type {
   RawServerDefault,
 } from 'fastify';
 import * as z from 'zod';
-import type {Secret} from '../../model/secret.ts';
-import type {WebService} from '../../model/web/services.ts';
+import type {Secret} from '../../core/secret.ts';
+import type {WebService} from '../../core/web/services.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Gate} from '../session/gate.ts';
 import type {AskStanding} from '../session/revocation.ts';

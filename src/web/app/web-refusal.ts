@@ -1,11 +1,11 @@
 // A web service saying no: the one error type with a code whose words the client gets in its own language, also for a wrong input.
 
 import type * as z from 'zod';
-import {type ErrorCode, HpchaError} from '../../model/error.ts';
-import type {FindingParams} from '../../model/finding.ts';
-import {type FieldRule, ruleIn} from '../../model/web/field-rules.ts';
-import {type RefusalCode, refusalWords} from '../../model/web/refusals.ts';
-import type {RefusalStatus} from '../../model/web/session-refusals.ts';
+import {type ErrorCode, HpchaError} from '../../core/error.ts';
+import type {FindingParams} from '../../core/finding.ts';
+import {type FieldRule, ruleIn} from '../../text/web/field-rules.ts';
+import {type RefusalCode, refusalWords} from '../../text/web/refusals.ts';
+import type {RefusalStatus} from '../../text/web/session-refusals.ts';
 
 export type RefusalOptions = {
   /** What the refusal is about, for example `jobs`; the service's name where it is left out. */

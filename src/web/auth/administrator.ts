@@ -1,8 +1,8 @@
 // What phase 6 asks of Auth as root, any number of times: auth_db's tables and the first administrator.
 
 import type {ResultSetHeader, RowDataPacket} from 'mysql2/promise';
-import {HpchaError} from '../../model/error.ts';
-import {Secret} from '../../model/secret.ts';
+import {HpchaError} from '../../core/error.ts';
+import {Secret} from '../../core/secret.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {loadWebSettings, readCredentialsFrom} from '../settings.ts';
 import {databaseAddress, ensureSchema, type GaleraPool, openGalera} from './database.ts';

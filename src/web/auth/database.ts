@@ -1,8 +1,8 @@
 // auth_db: its tables, and SQL on whichever Galera node answers: the own one first, again when certification fails.
 
 import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'mysql2/promise';
-import type {Secret} from '../../model/secret.ts';
-import {authSchema, authTables} from '../../model/web/accounts.ts';
+import type {Secret} from '../../core/secret.ts';
+import {authSchema, authTables} from '../../core/web/accounts.ts';
 import {errorFields, type WebLog} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';

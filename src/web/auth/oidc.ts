@@ -15,8 +15,8 @@ import {
   randomState,
 } from 'openid-client';
 import * as z from 'zod';
-import type {Secret} from '../../model/secret.ts';
-import {type OutsideReason, outsideReasonKey} from '../../model/web/accounts.ts';
+import type {Secret} from '../../core/secret.ts';
+import {type OutsideReason, outsideReasonKey} from '../../core/web/accounts.ts';
 import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

@@ -2,7 +2,7 @@
 
 import {argon2, randomBytes, randomInt, timingSafeEqual} from 'node:crypto';
 import {promisify} from 'node:util';
-import {Secret} from '../../model/secret.ts';
+import {Secret} from '../../core/secret.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 const derive = promisify(argon2);

@@ -1,7 +1,7 @@
 // The service Auth: signs people in, keeps their sessions, administers users.
 
 import {randomBytes} from 'node:crypto';
-import {Secret} from '../../model/secret.ts';
+import {Secret} from '../../core/secret.ts';
 import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {redisAttempts} from './attempts.ts';

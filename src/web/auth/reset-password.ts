@@ -1,7 +1,7 @@
 // A new one-time password for a user, given from outside of the web services: what an administrator's lost one needs.
 
-import {type HpchaError, toHpchaError} from '../../model/error.ts';
-import type {Secret} from '../../model/secret.ts';
+import {type HpchaError, toHpchaError} from '../../core/error.ts';
+import type {Secret} from '../../core/secret.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {serviceRedis, untilRedisAnswers} from '../redis.ts';
 import {loadWebSettings, readCredentialsFrom, type WebSettings} from '../settings.ts';

@@ -2,7 +2,7 @@
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import {Secret} from '../../model/secret.ts';
+import {Secret} from '../../core/secret.ts';
 import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

@@ -2,7 +2,7 @@
 
 import type {PoolConnection, ResultSetHeader, RowDataPacket} from 'mysql2/promise';
 import * as z from 'zod';
-import {roles} from '../../model/web/accounts.ts';
+import {roles} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type GaleraPool, numberOf} from './database.ts';
 import type {NewUser, User, UserChange, UserStore} from './user.ts';

@@ -2,8 +2,8 @@
 
 import {createHmac, createPrivateKey, createPublicKey, hkdfSync, randomBytes, timingSafeEqual} from 'node:crypto';
 import {SignJWT} from 'jose';
-import {HpchaError} from '../../model/error.ts';
-import type {Secret} from '../../model/secret.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Secret} from '../../core/secret.ts';
 import {type Claims, tokenIssuer} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 

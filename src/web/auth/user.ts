@@ -3,9 +3,9 @@
 import {execFile} from 'node:child_process';
 import {promisify} from 'node:util';
 import * as z from 'zod';
-import {HpchaError} from '../../model/error.ts';
-import {type Role, roles} from '../../model/web/accounts.ts';
-import {expects} from '../../model/web/field-rules.ts';
+import {HpchaError} from '../../core/error.ts';
+import {type Role, roles} from '../../core/web/accounts.ts';
+import {expects} from '../../text/web/field-rules.ts';
 import {unixNameSchema} from '../session/verify-token.ts';
 
 /** Lower case, so that `Kim` and `kim` are one; dots, dashes and @ as directories and mail addresses have them. */

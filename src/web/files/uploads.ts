@@ -5,7 +5,7 @@ import {Readable} from 'node:stream';
 import {DataStore, MemoryLocker, Server, Upload} from '@tus/server';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import {formatBytes} from '../../model/quantity.ts';
+import {formatBytes} from '../../core/quantity.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
 import type {AsClient, AskAs, OnBehalf} from '../helpers/as/as-client.ts';

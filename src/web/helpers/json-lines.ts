@@ -2,7 +2,7 @@
 
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
-import {HpchaError} from '../../model/error.ts';
+import {HpchaError} from '../../core/error.ts';
 
 /** What is not taken by the other side beyond this ends the conversation: it has stopped listening. */
 const unsentBytes = 32 * 1024 * 1024;

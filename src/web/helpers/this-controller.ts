@@ -3,8 +3,8 @@
 import {readFile} from 'node:fs/promises';
 import {publicConfigPath, readPublicConfig} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../model/error.ts';
-import {Secret} from '../../model/secret.ts';
+import {HpchaError} from '../../core/error.ts';
+import {Secret} from '../../core/secret.ts';
 import {isLocalAddress} from '../../transport/local-link.ts';
 
 /** Rejects with HpchaError `config` where there is none or it cannot be read. */

@@ -1,6 +1,6 @@
 // Asks Slurm for jobs, as whoever this process is: those that slurmctld knows and those that only the accounting knows, together.
 
-import {belongsTo, jobToQuery, parseJobId, type SlurmJobId} from '../../model/slurm-job.ts';
+import {belongsTo, jobToQuery, parseJobId, type SlurmJobId} from '../../core/slurm-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {activeJobsWords, readActiveJobs} from './active-jobs.ts';
 import {endedJobsWords, readEndedJobs} from './ended-jobs.ts';

@@ -1,8 +1,8 @@
 // A job as the API shows it, and what may be asked about jobs: ids, filters of the list, options of a submission.
 
 import * as z from 'zod';
-import {memoryWord, parseJobId, timeWord} from '../../model/slurm-job.ts';
-import {expects} from '../../model/web/field-rules.ts';
+import {memoryWord, parseJobId, timeWord} from '../../core/slurm-job.ts';
+import {expects} from '../../text/web/field-rules.ts';
 
 // What may be asked about jobs: ids, filters of the list, options of a submission. The routes and the helper check the same.
 

@@ -1,6 +1,6 @@
 // Where a job writes its output: the patterns that Slurm names, filled in as slurmd does; for older accounting, from the line of its submission. Pure.
 
-import {parseJobId} from '../../model/slurm-job.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
 import {type SbatchOptions, sbatchOptions} from './sbatch-options.ts';
 
 export type NamedJob = {

@@ -1,7 +1,7 @@
 // Slurm's queue as the service Jobs shows it: looked at once for all who ask, with nobody's rights, and given to each as far as it is theirs.
 
 import {userInfo} from 'node:os';
-import {parseJobId} from '../../model/slurm-job.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 import {

@@ -3,7 +3,7 @@
 import multipart from '@fastify/multipart';
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import {includesRole} from '../../model/web/accounts.ts';
+import {includesRole} from '../../core/web/accounts.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
 import {type AskAs, askAs, asSocketPath} from '../helpers/as/as-client.ts';

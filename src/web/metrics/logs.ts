@@ -3,8 +3,8 @@
 import * as z from 'zod';
 import {publicConfigText, secretValues} from '../../config/public-config.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {expects} from '../../model/web/field-rules.ts';
 import {logLook, parseLogLine} from '../../probes/streams.ts';
+import {expects} from '../../text/web/field-rules.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

@@ -1,8 +1,8 @@
 // Every metric by name: what it says, which labels it has, and how it is read off a snapshot. The page, the alerts and the dashboard use it.
 
-import type {CellLevel, Level} from '../../model/finding.ts';
-import {type Reading, seenValue} from '../../model/reading.ts';
-import type {Cell} from '../../model/verdict.ts';
+import type {CellLevel, Level} from '../../core/finding.ts';
+import {type Reading, seenValue} from '../../core/reading.ts';
+import type {Cell} from '../../core/verdict.ts';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
 
 // How figures are read off a snapshot: verdicts as numbers, facts that are numbers, cells and readings with their labels.

@@ -1,8 +1,8 @@
 // The service Metrics: status, findings, history and metrics of the cluster, and what operators and administrators do from the pages.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../model/error.ts';
-import {webServices} from '../../model/web/services.ts';
+import {HpchaError} from '../../core/error.ts';
+import {webServices} from '../../core/web/services.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {RegisterService} from '../app/web-app.ts';
 import {askAct} from '../helpers/act/act-protocol.ts';

@@ -2,12 +2,12 @@
 
 import * as z from 'zod';
 import {offerOf, offers} from '../../actions/offers.ts';
-import {HpchaError, isHpchaError} from '../../model/error.ts';
-import type {Finding} from '../../model/finding.ts';
-import type {Language} from '../../model/message.ts';
-import {findingText} from '../../model/messages.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Language} from '../../core/message.ts';
 import {auditTailLook} from '../../probes/host/commands.ts';
-import {parseAuditLine} from '../../run/audit/chain.ts';
+import {parseAuditLine} from '../../runner/audit/chain.ts';
+import {findingText} from '../../text/findings.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';

@@ -2,10 +2,10 @@
 
 import type {FastifyReply} from 'fastify';
 import * as z from 'zod';
-import type {Language} from '../../model/message.ts';
-import {findingText} from '../../model/messages.ts';
-import type {Judgement} from '../../model/verdict.ts';
+import type {Language} from '../../core/message.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import {decodeValue} from '../../state/recording.ts';
+import {findingText} from '../../text/findings.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

@@ -4,8 +4,8 @@ import {randomBytes} from 'node:crypto';
 import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs';
 import path from 'node:path';
 import {getAssetKeys, getRawAsset, isSea} from 'node:sea';
-import {HpchaError} from '../../model/error.ts';
-import {webServices} from '../../model/web/services.ts';
+import {HpchaError} from '../../core/error.ts';
+import {webServices} from '../../core/web/services.ts';
 import type {RegisterService, WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 

@@ -2,9 +2,9 @@
 
 import {createHash, createHmac, randomBytes, timingSafeEqual} from 'node:crypto';
 import {Agent, request} from 'node:http';
-import {HpchaError, isHpchaError} from '../../model/error.ts';
-import type {Secret} from '../../model/secret.ts';
-import type {HostName} from '../../model/service.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Secret} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
 import {decodeOffer, type Heard} from './offered-readings.ts';
 
 // Proof that a question between controllers, and its answer, come from who knows the cluster's key: HMAC, a time and a nonce.

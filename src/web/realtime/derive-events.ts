@@ -1,14 +1,14 @@
 // Which events tell the difference between what was told last and what is seen now, and how the work behind them is looked at.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {Finding, FindingLevel} from '../../model/finding.ts';
-import {findingText} from '../../model/messages.ts';
-import {parseJobId} from '../../model/slurm-job.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
 import {auditTailLook, operationLockLook} from '../../probes/host/commands.ts';
 import {slurmBegunJobsLook, slurmJobsLook, slurmJobsWidths} from '../../probes/slurm/commands.ts';
-import {parseAuditLine} from '../../run/audit/chain.ts';
-import {parseLock} from '../../run/lock/see-locks.ts';
+import {parseAuditLine} from '../../runner/audit/chain.ts';
+import {parseLock} from '../../runner/lock/see-locks.ts';
+import {findingText} from '../../text/findings.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {type AlertEvent, type JobEvent, type LiveEvent, type RunLiveEvent, subjectOf} from './live-event.ts';
 

@@ -1,6 +1,6 @@
 // Follows the stream of events for all clients of this controller, and answers what came after an event that a client saw elsewhere.
 
-import {type HpchaError, toHpchaError} from '../../model/error.ts';
+import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {compareIds, type EventStore, type StoredEvent} from './event-store.ts';
 
 export type EventFollowerDeps = {

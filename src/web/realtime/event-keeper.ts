@@ -1,7 +1,7 @@
 // Writes events while it holds the lease: compares what is seen with what was told last, whoever told it.
 
-import {type HpchaError, toHpchaError} from '../../model/error.ts';
-import type {Judgement} from '../../model/verdict.ts';
+import {type HpchaError, toHpchaError} from '../../core/error.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import {pauseUnlessAborted} from '../../transport/deadline.ts';
 import {
   alertEvents,

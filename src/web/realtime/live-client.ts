@@ -1,6 +1,6 @@
 // The connected clients of this controller: what each has and wants, and what is done when one reads too slowly. No I/O of its own.
 
-import type {Judgement} from '../../model/verdict.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import {compareIds, type StoredEvent} from './event-store.ts';
 import {type EventKind, mayHear} from './live-event.ts';
 import {StatusChannel, type StatusFrames, type StatusView} from './status-channel.ts';

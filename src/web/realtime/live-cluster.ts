@@ -1,16 +1,16 @@
 // The cluster as this controller knows it: its own readings by the ordinary probes, its peers' as they offer them, judged as everywhere.
 
-import {hostPollTasks, initialSnapshot, watchChanges, watchedMs} from '../../cli/console/poll-tasks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {HpchaError, toHpchaError} from '../../model/error.ts';
-import {type Instant, type Reading, withLast} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
-import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} from '../../model/snapshot.ts';
-import type {Judgement} from '../../model/verdict.ts';
-import {judge} from '../../probes/judge.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {type Instant, type Reading, withLast} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import {judge} from '../../monitor/judge.ts';
+import {hostPollTasks, initialSnapshot, watchChanges, watchedMs} from '../../monitor/poll-tasks.ts';
+import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {attempt} from '../../probes/probe.ts';
 import {asksOn, perClusterProbes} from '../../probes/registry.ts';
-import {type Poller, type PollTask, startPoller} from '../../state/poller.ts';
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {AskPeer} from './ask-peer.ts';
 import {ageOut, foldOffer, foldSilence, type Offer, OfferedReadings} from './offered-readings.ts';

@@ -1,6 +1,6 @@
 // What happens in a cluster, as web clients are told: jobs, runs and alerts.
 
-import type {FindingLevel} from '../../model/finding.ts';
+import type {FindingLevel} from '../../core/finding.ts';
 
 /** A job came into another state; `was` is null for one that was not known before. */
 export type JobEvent = {

@@ -1,8 +1,8 @@
 // Readings between controllers: what one offers of its own, numbered by change, and how a peer's are put into our snapshot.
 
-import type {HpchaError} from '../../model/error.ts';
-import {type Instant, type ReadError, type Reading, withLast} from '../../model/reading.ts';
-import type {HostName} from '../../model/service.ts';
+import type {HpchaError} from '../../core/error.ts';
+import {type Instant, type ReadError, type Reading, withLast} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
 import {
   type PerClusterFacts,
   type PerClusterProbe,
@@ -11,7 +11,7 @@ import {
   readingOf,
   type Snapshot,
   withHostReading,
-} from '../../model/snapshot.ts';
+} from '../../core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../state/recording.ts';
 
 /** Probes whose readings travel; surveys are for planning only. */

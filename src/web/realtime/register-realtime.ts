@@ -2,9 +2,9 @@
 
 import {randomUUID} from 'node:crypto';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../model/error.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
-import type {Judgement} from '../../model/verdict.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';

@@ -1,10 +1,10 @@
 // What realtime tells inside: its own readings to signed peers, the whole snapshot to services of this controller.
 
 import * as z from 'zod';
-import {toHpchaError} from '../../model/error.ts';
-import type {Secret} from '../../model/secret.ts';
-import type {Snapshot} from '../../model/snapshot.ts';
-import type {Judgement} from '../../model/verdict.ts';
+import {toHpchaError} from '../../core/error.ts';
+import type {Secret} from '../../core/secret.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import {encodeValue} from '../../state/recording.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

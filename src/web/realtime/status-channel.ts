@@ -1,7 +1,7 @@
 // The judged status as frames: a whole snapshot for whoever comes, and for everybody else only what changed, made once for all.
 
-import {statusJson} from '../../cli/status-json.ts';
-import type {Judgement} from '../../model/verdict.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import {statusJson} from '../../monitor/status-json.ts';
 
 // JSON Patch (RFC 6902) between two plain values: what a client with the old one needs to have the new one.
 

@@ -1,8 +1,8 @@
 // The round trip of `test --test web`: what a browser does from the address line to signing out, part by part.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {toHpchaError} from '../../model/error.ts';
-import {webServices} from '../../model/web/services.ts';
+import {toHpchaError} from '../../core/error.ts';
+import {webServices} from '../../core/web/services.ts';
 import {cookieNames} from '../session/cookies.ts';
 import {
   askSite,

@@ -2,8 +2,8 @@
 
 import {randomBytes} from 'node:crypto';
 import {readFile} from 'node:fs/promises';
-import {HpchaError, toHpchaError} from '../../model/error.ts';
-import {testAccount, testJobName, testWorkPrefix} from '../../model/web/accounts.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {testAccount, testJobName, testWorkPrefix} from '../../core/web/accounts.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {type AdministratorIo, secretsFolder, withDatabase} from '../auth/administrator.ts';
 import {redisSessionStore} from '../auth/session-store.ts';

@@ -5,7 +5,7 @@ import type {IncomingMessage} from 'node:http';
 import {type RequestOptions, request} from 'node:https';
 import {isIP} from 'node:net';
 import {type ConnectionOptions, checkServerIdentity, connect, type PeerCertificate, rootCertificates} from 'node:tls';
-import {HpchaError, isHpchaError} from '../../model/error.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {cookieNames, csrfHeader} from '../session/cookies.ts';
 
 export type Site = {

@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {request} from 'node:https';
 import type {Duplex} from 'node:stream';
-import {HpchaError} from '../../model/error.ts';
+import {HpchaError} from '../../core/error.ts';
 import {fieldOf, optionsOf, type Site, siteError} from './site-client.ts';
 
 const handshakeMs = 10_000;

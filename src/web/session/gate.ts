@@ -1,7 +1,7 @@
 // The gate of every service: who is asking, whether they still may, and whether it was they who asked.
 
 import type {FastifyInstance, FastifyRequest} from 'fastify';
-import {includesRole, type Role} from '../../model/web/accounts.ts';
+import {includesRole, type Role} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader, isSafeMethod} from './cookies.ts';
 import type {AskStanding} from './revocation.ts';

@@ -2,9 +2,9 @@
 
 import {importJWK, errors as joseErrors, jwtVerify} from 'jose';
 import * as z from 'zod';
-import {HpchaError, isHpchaError} from '../../model/error.ts';
-import {includesRole, roles} from '../../model/web/accounts.ts';
-import {expects} from '../../model/web/field-rules.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {includesRole, roles} from '../../core/web/accounts.ts';
+import {expects} from '../../text/web/field-rules.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {loadWebSettings, settingsPath} from '../settings.ts';
 

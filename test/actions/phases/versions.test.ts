@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
-import type {SurveyFacts} from '../../../src/model/facts.ts';
-import type {Plan} from '../../../src/model/plan.ts';
+import type {SurveyFacts} from '../../../src/core/facts.ts';
+import type {Plan} from '../../../src/core/plan.ts';
 import {bareSnapshot, configOf, planOf, seen, survey} from '../support/cluster.ts';
 
 /** The whole setup of bare machines that are all like this. */

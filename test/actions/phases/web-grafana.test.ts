@@ -7,10 +7,10 @@ import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
-import type {GrafanaStanding} from '../../../src/model/facts.ts';
-import {findingText} from '../../../src/model/messages.ts';
-import {revealText, Secret} from '../../../src/model/secret.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {GrafanaStanding} from '../../../src/core/facts.ts';
+import {revealText, Secret} from '../../../src/core/secret.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {findingText} from '../../../src/text/findings.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {fileOn, filesOf, partOf} from '../support/parts.ts';
 

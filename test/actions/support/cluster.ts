@@ -2,10 +2,10 @@
 
 import {resolveConfig} from '../../../src/config/resolve.ts';
 import {type ClusterConfig, clusterSchema} from '../../../src/config/schema.ts';
-import type {GaleraFacts, GlusterFacts, SurveyFacts, UnitFacts} from '../../../src/model/facts.ts';
-import type {Plan, PlanResult, Step} from '../../../src/model/plan.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import {emptySnapshot, type Snapshot} from '../../../src/model/snapshot.ts';
+import type {GaleraFacts, GlusterFacts, SurveyFacts, UnitFacts} from '../../../src/core/facts.ts';
+import type {Plan, PlanResult, Step} from '../../../src/core/plan.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import {emptySnapshot, type Snapshot} from '../../../src/core/snapshot.ts';
 
 export const historyA = 'd612cea9-e707-11f1-a5f2-8f10a0a773d5';
 export const historyB = '0f0f0f0f-e707-11f1-a5f2-8f10a0a773d5';

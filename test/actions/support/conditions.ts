@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import type {Phase} from '../../../src/actions/action.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Finding} from '../../../src/model/finding.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {Finding} from '../../../src/core/finding.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {bareSnapshot} from './cluster.ts';
 import {expectWords, findingOf, saidBy, type Words} from './words.ts';
 

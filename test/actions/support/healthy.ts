@@ -1,7 +1,7 @@
 // A healthy cluster of three with everything on it, and its readings, for tests of actions that move something.
 
-import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/model/facts.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, running, seen, unit, withReadings} from './cluster.ts';
 import {instance, slurm} from './parts.ts';
 import {withVolume} from './volume.ts';

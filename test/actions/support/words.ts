@@ -2,10 +2,10 @@
 
 import {expect} from 'vitest';
 import type {PhasePart} from '../../../src/actions/action.ts';
-import type {Finding} from '../../../src/model/finding.ts';
-import type {Language} from '../../../src/model/message.ts';
-import {findingText} from '../../../src/model/messages.ts';
-import type {PlanResult} from '../../../src/model/plan.ts';
+import type {Finding} from '../../../src/core/finding.ts';
+import type {Language} from '../../../src/core/message.ts';
+import type {PlanResult} from '../../../src/core/plan.ts';
+import {findingText} from '../../../src/text/findings.ts';
 
 /** The fault, then the way out, as they must stand in the sentence of each language. */
 export type Words = Readonly<Record<Language, readonly [fault: RegExp, wayOut: RegExp]>>;

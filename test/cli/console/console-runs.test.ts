@@ -5,15 +5,15 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {attachRun, cancelRun, listRuns} from '../../../src/cli/console/console-runs.ts';
-import type {HpchaError} from '../../../src/model/error.ts';
-import type {RunEvent} from '../../../src/model/run-event.ts';
+import type {HpchaError} from '../../../src/core/error.ts';
+import type {RunEvent} from '../../../src/core/run-event.ts';
 import {
   cancelRequestedBy,
   makeRunDirectory,
   processStart,
   stateDirectory,
   writeMeta,
-} from '../../../src/run/record/run-directory.ts';
+} from '../../../src/runner/record/run-directory.ts';
 import {buildPlan} from '../../state/builders/state.ts';
 
 let env: {readonly XDG_STATE_HOME: string};

@@ -1,9 +1,9 @@
 // The conversation behind a reading: as sent and as answered, bounded, failures too, and replaced as a whole.
 
 import {describe, expect, it} from 'vitest';
-import {ExchangeLog} from '../../../src/cli/console/exchange-log.ts';
-import type {Look} from '../../../src/model/argv.ts';
-import {HpchaError} from '../../../src/model/error.ts';
+import type {Look} from '../../../src/core/argv.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import {ExchangeLog} from '../../../src/monitor/exchange-log.ts';
 import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
 
 const look: Look = {name: 'peers', argv: ['gluster', 'peer', "it's"], privileged: true, timeoutMs: 1000};

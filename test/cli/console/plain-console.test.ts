@@ -4,7 +4,7 @@ import {PassThrough} from 'node:stream';
 import {describe, expect, it} from 'vitest';
 import {completeLine, readLine} from '../../../src/cli/console/command-line.ts';
 import {runPlainConsole} from '../../../src/cli/console/plain-console.ts';
-import type {Judgement} from '../../../src/model/verdict.ts';
+import type {Judgement} from '../../../src/core/verdict.ts';
 import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../../state/builders/judgement.ts';
 import {buildActionPlan, buildSummary} from '../../state/builders/state.ts';

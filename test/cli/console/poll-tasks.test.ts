@@ -1,10 +1,10 @@
 // The probes as tasks of the poller: who is asked, and what a controller that does not answer costs.
 
 import {describe, expect, it} from 'vitest';
-import {initialSnapshot, pollTasks} from '../../../src/cli/console/poll-tasks.ts';
-import {HpchaError} from '../../../src/model/error.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {readingOf} from '../../../src/model/snapshot.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {readingOf} from '../../../src/core/snapshot.ts';
+import {initialSnapshot, pollTasks} from '../../../src/monitor/poll-tasks.ts';
 import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
 import {labConfig} from '../../support/lab-config.ts';
 

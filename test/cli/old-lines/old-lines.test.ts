@@ -6,7 +6,7 @@ import {nextWords} from '../../../src/cli/completion.ts';
 import {type Meaning, oldScripts, oldWords} from '../../../src/cli/old-lines/aliases.ts';
 import {translateLine} from '../../../src/cli/old-lines/translate.ts';
 import {buildProgram, runProgram} from '../../../src/cli/program.ts';
-import {planWords} from '../../../src/model/plan-words.ts';
+import {planWords} from '../../../src/text/plans.ts';
 import {fakeIo} from '../fake-io.ts';
 import {rows} from './rows.ts';
 

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {compactHealth, oldHealthJson, oldStatusJson, uptimeText} from '../../../src/cli/old-lines/json-shapes.ts';
-import type {WebFacts, WebServiceFacts} from '../../../src/model/facts.ts';
-import {webServices} from '../../../src/model/web/services.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/core/facts.ts';
+import {webServices} from '../../../src/core/web/services.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {at, configOf, healthy, lost, seen, unit, unreachable, withHost} from '../../probes/support/readings.ts';
 
 const config = configOf();

@@ -7,7 +7,7 @@ import {gunzipSync, gzipSync} from 'node:zlib';
 import {afterAll, describe, expect, it} from 'vitest';
 import {recordingsDirectory, startFlightRecorder} from '../../../src/cli/console/flight-recorder.ts';
 import {readRecording} from '../../../src/cli/read-recording.ts';
-import type {Judgement} from '../../../src/model/verdict.ts';
+import type {Judgement} from '../../../src/core/verdict.ts';
 import type {ConsoleEvent} from '../../../src/state/console-event.ts';
 import {ReplayPlayer} from '../../../src/state/replay-player.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';

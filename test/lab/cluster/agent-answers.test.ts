@@ -3,7 +3,7 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Look} from '../../../src/model/argv.ts';
+import type {Look} from '../../../src/core/argv.ts';
 import {patterns} from '../../../src/probes/catalogue.ts';
 import type {HostReader, LookResult, Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';

@@ -2,7 +2,7 @@
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {stateDirectory} from '../../../src/run/record/run-directory.ts';
+import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
 
 /** The newest run of that action on that cluster begun on this machine: its id and the process behind it. */
 export async function runnerPid(

@@ -1,8 +1,8 @@
 // Checks of hosts, Gluster and Galera: what they take for proof, and that silence proves nothing.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/model/error.ts';
-import type {Check, CheckResult} from '../../../src/model/operation.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import type {Check, CheckResult} from '../../../src/core/operation.ts';
 import {checks} from '../../../src/probes/checks.ts';
 import type {CheckContext} from '../../../src/transport/check-registry.ts';
 import type {HostInspector, SqlRow} from '../../../src/transport/host.ts';

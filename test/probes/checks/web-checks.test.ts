@@ -1,7 +1,7 @@
 // The check of the site through nginx: what it takes for an answer, and that silence proves nothing.
 
 import {describe, expect, it} from 'vitest';
-import type {Check} from '../../../src/model/operation.ts';
+import type {Check} from '../../../src/core/operation.ts';
 import {checks} from '../../../src/probes/checks.ts';
 import type {CheckContext} from '../../../src/transport/check-registry.ts';
 import type {HostInspector} from '../../../src/transport/host.ts';

@@ -1,9 +1,9 @@
 // What the product promises about looking: in parallel, each question under its own timeout, silence is `lost`.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../../src/model/argv.ts';
-import {HpchaError} from '../../../src/model/error.ts';
-import {collect} from '../../../src/probes/collect.ts';
+import type {Look} from '../../../src/core/argv.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import {collect} from '../../../src/monitor/collect.ts';
 import {glusterLooks} from '../../../src/probes/glusterfs/commands.ts';
 import {hostLooks} from '../../../src/probes/host/commands.ts';
 import {galeraLooks} from '../../../src/probes/mariadb/commands.ts';

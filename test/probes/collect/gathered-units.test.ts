@@ -1,7 +1,7 @@
 // The service manager is asked once for what several probes want at the same moment, and each gets its own units.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../../src/model/argv.ts';
+import type {Look} from '../../../src/core/argv.ts';
 import {defineLook} from '../../../src/probes/read-kit.ts';
 import {gatherUnits, parseUnitShow, unitShowLook} from '../../../src/probes/units.ts';
 import type {HostReader} from '../../../src/transport/host.ts';

@@ -1,8 +1,8 @@
 // What the product promises about GlusterFS. Judged from every vantage point, `-` is never 0.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {
   brick,
   codesOf,

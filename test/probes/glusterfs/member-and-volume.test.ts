@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GlusterFacts} from '../../../src/model/facts.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {GlusterFacts} from '../../../src/core/facts.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {notDeployed} from '../../actions/support/cluster.ts';
 import {brick, codesOf, configOf, gluster, healthy, seen, volume, withHost, withVolume} from '../support/readings.ts';
 

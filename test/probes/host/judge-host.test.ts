@@ -2,10 +2,10 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import type {HostFacts} from '../../../src/model/facts.ts';
-import {collect} from '../../../src/probes/collect.ts';
+import type {HostFacts} from '../../../src/core/facts.ts';
+import {collect} from '../../../src/monitor/collect.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {backupFindings} from '../../../src/probes/host/judge.ts';
-import {judge} from '../../../src/probes/judge.ts';
 import {type HostTranscript, replay, type Transcript} from '../../support/transcript.ts';
 import {codesOf, configOf, healthy, hostFacts, seen, unit, withHost} from '../support/readings.ts';
 

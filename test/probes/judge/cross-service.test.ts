@@ -1,10 +1,10 @@
 // What only shows across services: a controller that does not let us in, the VIP where the services are not.
 
 import {describe, expect, it} from 'vitest';
-import type {ErrorCode} from '../../../src/model/error.ts';
-import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/model/facts.ts';
-import type {HostName} from '../../../src/model/service.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {ErrorCode} from '../../../src/core/error.ts';
+import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts.ts';
+import type {HostName} from '../../../src/core/service.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {
   at,

@@ -2,10 +2,10 @@
 
 import {describe, expect, it} from 'vitest';
 import {witnessOf} from '../../../src/cluster/presence.ts';
-import {type Reading, withLast} from '../../../src/model/reading.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {emptySnapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import {type Reading, withLast} from '../../../src/core/reading.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {emptySnapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {
   at,
   configOf,

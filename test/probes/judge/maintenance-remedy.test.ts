@@ -1,7 +1,7 @@
 // What `status` tells to do about a controller that somebody has taken out: bring it back, not start what was stopped on purpose.
 
 import {expect, it} from 'vitest';
-import {judge} from '../../../src/probes/judge.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {configOf, running, seen, unit, withReadings} from '../../actions/support/cluster.ts';
 import {healthy, vrrp} from '../../actions/support/healthy.ts';
 

@@ -3,7 +3,7 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../../src/model/messages.ts';
+import {catalogue} from '../../../src/text/findings.ts';
 
 const root = new URL('../../../src/probes/', import.meta.url).pathname;
 

@@ -1,10 +1,10 @@
 // X5: the controller in control of Slurm cannot write its state, so a standby is about to take over.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts, SlurmFacts} from '../../../src/model/facts.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {GlusterFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {
   brick,
   codesOf,

@@ -1,7 +1,7 @@
 // The judges' words and lines exist in both languages with the same holes, and only what programs call themselves is alike.
 
 import {describe, expect, it} from 'vitest';
-import {joined, verbatim, word, wordTexts} from '../../../src/model/words.ts';
+import {joined, verbatim, word, wordTexts} from '../../../src/text/cells.ts';
 import {heard} from '../support/recorded-look.ts';
 
 const holes = (text: string): readonly string[] =>

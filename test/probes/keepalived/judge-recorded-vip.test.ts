@@ -1,8 +1,8 @@
 // What the product says of the VIP in scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/model/facts.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import type {Said} from '../../support/judged-scene.ts';
 import {saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

@@ -1,10 +1,10 @@
 // The second, quick look adds what it saw, and takes away nothing that it had no time for.
 
 import {describe, expect, it} from 'vitest';
-import type {ReachFacts} from '../../../src/model/facts.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import {emptySnapshot} from '../../../src/model/snapshot.ts';
-import {mergeLooks} from '../../../src/probes/look-twice.ts';
+import type {ReachFacts} from '../../../src/core/facts.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import {emptySnapshot} from '../../../src/core/snapshot.ts';
+import {mergeLooks} from '../../../src/monitor/read-twice.ts';
 import {at, configOf, galera, galeraStatus, healthy, lost, seen, withHost} from '../support/readings.ts';
 
 const config = configOf();

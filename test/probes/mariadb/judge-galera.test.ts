@@ -1,8 +1,8 @@
 // What the product promises about Galera. A wrong "ok" or a wrong "all down" costs data.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {
   addressesOf,
   at,

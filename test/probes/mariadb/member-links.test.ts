@@ -1,7 +1,7 @@
 // Members that hear each other late, or lag behind each other: suspected once, said twice, worse the longer it lasts.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {uuidA, uuidB} from '../support/readings.ts';
 

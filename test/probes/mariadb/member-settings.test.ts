@@ -1,7 +1,7 @@
 // Settings of Galera members that make a failure worse, or stop service by themselves.
 
 import {describe, expect, it} from 'vitest';
-import {judge} from '../../../src/probes/judge.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {codesOf, configOf, healthy} from '../support/readings.ts';
 

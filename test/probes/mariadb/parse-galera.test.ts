@@ -1,7 +1,7 @@
 // grastate.dat, option files and the data directory as they are met in the field.
 
 import {describe, expect, it} from 'vitest';
-import {option} from '../../../src/model/galera.ts';
+import {option} from '../../../src/core/galera.ts';
 import {addressMembers} from '../../../src/probes/mariadb/judge-settings.ts';
 import {gvwstateOf, parseDatadir, parseGaleraConfig, parseGrastate} from '../../../src/probes/mariadb/read.ts';
 import {uuidA} from '../support/readings.ts';

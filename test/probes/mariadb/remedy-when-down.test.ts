@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
-import type {GaleraFacts} from '../../../src/model/facts.ts';
-import {findingText} from '../../../src/model/messages.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {GaleraFacts} from '../../../src/core/facts.ts';
+import {judge} from '../../../src/monitor/judge.ts';
+import {findingText} from '../../../src/text/findings.ts';
 import {configOf, galera, healthy, seen, uuidA, uuidB, withHost} from '../support/readings.ts';
 
 const config = configOf();

@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {remedyCommand} from '../../../src/cli/status-text.ts';
-import {findingText} from '../../../src/model/messages.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {findingText} from '../../../src/text/findings.ts';
 import {all, config, verdict} from '../support/galera-members.ts';
 import {galera, galeraStatus, healthy, nonPrimary, seen, uuidB, withHost} from '../support/readings.ts';
 

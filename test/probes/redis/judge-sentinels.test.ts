@@ -1,7 +1,7 @@
 // What is said of sentinels that are away or doubtful, and of the master that they suspect.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {unit} from '../support/readings.ts';
 import {
   found,

@@ -1,10 +1,10 @@
 // Three servers of one cluster, changed one by one, and what is found then: for the tests of Galera's judges.
 
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/model/facts.ts';
-import type {HostName} from '../../../src/model/service.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {GaleraFacts} from '../../../src/core/facts.ts';
+import type {HostName} from '../../../src/core/service.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {at, codesOf, configOf, galera, galeraStatus, healthy, seen, withHost} from './readings.ts';
 
 export const config = configOf();

@@ -2,13 +2,13 @@
 
 import {expect} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts, GlusterFacts, GlusterVolumeFacts, HostFacts, UnitFacts} from '../../../src/model/facts.ts';
-import {languages} from '../../../src/model/message.ts';
-import {findingText} from '../../../src/model/messages.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import type {HostName} from '../../../src/model/service.ts';
-import {emptySnapshot, type Snapshot} from '../../../src/model/snapshot.ts';
-import type {Judgement} from '../../../src/model/verdict.ts';
+import type {GaleraFacts, GlusterFacts, GlusterVolumeFacts, HostFacts, UnitFacts} from '../../../src/core/facts.ts';
+import {languages} from '../../../src/core/message.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import type {HostName} from '../../../src/core/service.ts';
+import {emptySnapshot, type Snapshot} from '../../../src/core/snapshot.ts';
+import type {Judgement} from '../../../src/core/verdict.ts';
+import {findingText} from '../../../src/text/findings.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 
 export {configOf};

@@ -2,10 +2,10 @@
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
-import type {Judgement} from '../../../src/model/verdict.ts';
-import {collect} from '../../../src/probes/collect.ts';
-import {judge} from '../../../src/probes/judge.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {Judgement} from '../../../src/core/verdict.ts';
+import {collect} from '../../../src/monitor/collect.ts';
+import {judge} from '../../../src/monitor/judge.ts';
 import {replay, type Transcript} from '../../support/transcript.ts';
 import {codesOf, configOf} from './readings.ts';
 

@@ -1,8 +1,8 @@
 // The two recorded healthy scenes of Redis, and ways to change what one host said in them.
 
-import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../../src/model/facts.ts';
-import type {Finding} from '../../../src/model/finding.ts';
-import type {Snapshot} from '../../../src/model/snapshot.ts';
+import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../../src/core/facts.ts';
+import type {Finding} from '../../../src/core/finding.ts';
+import type {Snapshot} from '../../../src/core/snapshot.ts';
 import type {JudgePart} from '../../../src/probes/judge-kit.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

@@ -1,9 +1,9 @@
 // What the picture of the web services promises: certificates that end are named in time, one controller's fault is no outage.
 
 import {describe, expect, test} from 'vitest';
-import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/model/facts.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import {emptySnapshot} from '../../../src/model/snapshot.ts';
+import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import {emptySnapshot} from '../../../src/core/snapshot.ts';
 import {judgeWeb} from '../../../src/probes/web/judge.ts';
 import {configOf, lost, seen, unit} from '../../actions/support/cluster.ts';
 import {galera, galeraStatus} from '../support/readings.ts';

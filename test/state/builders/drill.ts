@@ -1,10 +1,10 @@
 // A drill's run as its journal tells it: the power of a controller taken away, watched through thirteen streams.
 
 import {streamsOf} from '../../../src/actions/drill.ts';
-import type {DrillSpec, DrillState} from '../../../src/model/drill/drill.ts';
-import type {StreamTick} from '../../../src/model/drill/timeline.ts';
-import type {Plan} from '../../../src/model/plan.ts';
-import type {RunEvent} from '../../../src/model/run-event.ts';
+import type {DrillSpec, DrillState} from '../../../src/core/drill/drill.ts';
+import type {StreamTick} from '../../../src/core/drill/timeline.ts';
+import type {Plan} from '../../../src/core/plan.ts';
+import type {RunEvent} from '../../../src/core/run-event.ts';
 import type {ConsoleEvent} from '../../../src/state/console-event.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {startOfTest} from './judgement.ts';

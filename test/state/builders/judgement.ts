@@ -1,9 +1,9 @@
 // Builds judgements for tests: a healthy cluster of any size, and faults put into it by name.
 
-import {type CellLevel, type Finding, rollUp, sortFindings} from '../../../src/model/finding.ts';
-import {type HostName, type ServiceId, services} from '../../../src/model/service.ts';
-import type {Cell, Judgement, ServiceVerdict} from '../../../src/model/verdict.ts';
-import {verbatim} from '../../../src/model/words.ts';
+import {type CellLevel, type Finding, rollUp, sortFindings} from '../../../src/core/finding.ts';
+import {type HostName, type ServiceId, services} from '../../../src/core/service.ts';
+import type {Cell, Judgement, ServiceVerdict} from '../../../src/core/verdict.ts';
+import {verbatim} from '../../../src/text/cells.ts';
 
 export const startOfTest = Date.UTC(2026, 10, 23, 3, 4, 19);
 export const threeHosts: readonly HostName[] = ['server1', 'server2', 'server3'];

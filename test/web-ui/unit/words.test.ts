@@ -1,8 +1,8 @@
 // The words of the pages: both languages complete, none in the way of the console's, and the cluster's English said in Korean.
 
 import {describe, expect, it} from 'vitest';
-import {uiTexts} from '../../../src/model/ui-text.ts';
-import {wordTexts} from '../../../src/model/words.ts';
+import {wordTexts} from '../../../src/text/cells.ts';
+import {uiTexts} from '../../../src/text/console.ts';
 import {pageTexts} from '../../../web/shared/words/catalogue.ts';
 import {spokenFinding, spokenWord} from '../../../web/shared/words/spoken.ts';
 

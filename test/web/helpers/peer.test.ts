@@ -3,8 +3,8 @@
 import {once} from 'node:events';
 import {type AddressInfo, createServer, type Server} from 'node:net';
 import {afterEach, describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/model/error.ts';
-import {Secret} from '../../../src/model/secret.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import {Secret} from '../../../src/core/secret.ts';
 import {LocalLink} from '../../../src/transport/local-link.ts';
 import {PeerLink} from '../../../src/transport/peer-link.ts';
 import {peerPsk} from '../../../src/transport/peer-protocol.ts';

@@ -1,7 +1,7 @@
 // What may be started from a web page: by danger as at the terminal, and nothing destructive.
 
 import {describe, expect, it} from 'vitest';
-import type {Plan} from '../../../src/model/plan.ts';
+import type {Plan} from '../../../src/core/plan.ts';
 import {checkConfirmation, confirmationOf} from '../../../src/web/helpers/act/web-confirmation.ts';
 
 function plan(

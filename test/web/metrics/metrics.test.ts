@@ -2,7 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import {emptySnapshot} from '../../../src/model/snapshot.ts';
+import {emptySnapshot} from '../../../src/core/snapshot.ts';
 import {historyQuestion, promQl} from '../../../src/web/metrics/ask-history.ts';
 import {metrics} from '../../../src/web/metrics/metric-table.ts';
 import {

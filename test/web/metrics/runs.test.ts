@@ -2,7 +2,7 @@
 
 import type {AddressInfo} from 'node:net';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/model/error.ts';
+import {HpchaError} from '../../../src/core/error.ts';
 import type {HostReader} from '../../../src/transport/host.ts';
 import type {askAct} from '../../../src/web/helpers/act/act-protocol.ts';
 import {peerRuns, serveRuns} from '../../../src/web/metrics/runs.ts';

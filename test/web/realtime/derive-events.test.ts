@@ -1,7 +1,7 @@
 // Events from what is seen: every transition once, whoever told the one before, and nothing for what was not seen.
 
 import {describe, expect, it} from 'vitest';
-import type {Finding} from '../../../src/model/finding.ts';
+import type {Finding} from '../../../src/core/finding.ts';
 import {
   alertEvents,
   jobEvents as eventsOf,

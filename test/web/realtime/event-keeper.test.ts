@@ -1,7 +1,7 @@
 // Who tells events: one at a time, all of them, and nothing waits for a squeue that asks a dead controller first.
 
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {HpchaError} from '../../../src/model/error.ts';
+import {HpchaError} from '../../../src/core/error.ts';
 import type {SeenJob} from '../../../src/web/realtime/derive-events.ts';
 import {type EventKeeper, startEventKeeper} from '../../../src/web/realtime/event-keeper.ts';
 import {MemoryEventStore} from './memory-event-store.ts';

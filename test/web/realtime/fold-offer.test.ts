@@ -1,9 +1,9 @@
 // What travels between the controllers' realtimes: only what changed, on the listener's clock, and never healthier than it was.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/model/error.ts';
-import type {Reading} from '../../../src/model/reading.ts';
-import {readingOf, type Snapshot, withHostReading} from '../../../src/model/snapshot.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import type {Reading} from '../../../src/core/reading.ts';
+import {readingOf, type Snapshot, withHostReading} from '../../../src/core/snapshot.ts';
 import {
   ageOut,
   decodeOffer,

@@ -1,7 +1,7 @@
 // Questions between controllers: signed by the cluster's key, once, and now.
 
 import {describe, expect, it} from 'vitest';
-import {Secret} from '../../../src/model/secret.ts';
+import {Secret} from '../../../src/core/secret.ts';
 import {
   checkAnswer,
   QuestionCheck,

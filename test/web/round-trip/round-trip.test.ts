@@ -5,7 +5,7 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, test} from 'vitest';
-import {Secret} from '../../../src/model/secret.ts';
+import {Secret} from '../../../src/core/secret.ts';
 import {type Errand, type PartResult, roundTrip} from '../../../src/web/round-trip/round-trip.ts';
 import {told} from '../../../src/web/round-trip/run-round-trip.ts';
 import {jobScript} from '../../../src/web/round-trip/visit-work.ts';

@@ -1,7 +1,7 @@
 // A web service with real helper processes behind it: temporary storage, accounts of the test, requests as any of them.
 
 import {chmodSync, mkdirSync, mkdtempSync, rmSync} from 'node:fs';
-import type {WebServiceName} from '../../../src/model/web/services.ts';
+import type {WebServiceName} from '../../../src/core/web/services.ts';
 import type {RegisterService} from '../../../src/web/app/web-app.ts';
 import type {Claims} from '../../../src/web/session/verify-token.ts';
 import type {WebSettings} from '../../../src/web/settings.ts';

@@ -1,7 +1,7 @@
 // The service Auth with stores in memory, and a browser that keeps its cookies.
 
 import type {InjectOptions} from 'fastify';
-import {Secret} from '../../../src/model/secret.ts';
+import {Secret} from '../../../src/core/secret.ts';
 import type {WebApp} from '../../../src/web/app/web-app.ts';
 import {makePasswords, type Passwords} from '../../../src/web/auth/passwords.ts';
 import {registerAuthWith} from '../../../src/web/auth/register-auth.ts';

@@ -2,9 +2,9 @@
 
 import {generateKeyPairSync, type KeyObject, randomBytes} from 'node:crypto';
 import {SignJWT} from 'jose';
-import {HpchaError} from '../../../src/model/error.ts';
-import {Secret} from '../../../src/model/secret.ts';
-import {type WebServiceName, webServices} from '../../../src/model/web/services.ts';
+import {HpchaError} from '../../../src/core/error.ts';
+import {Secret} from '../../../src/core/secret.ts';
+import {type WebServiceName, webServices} from '../../../src/core/web/services.ts';
 import {buildApp} from '../../../src/web/app/build-app.ts';
 import type {AppDeps, CredentialName, RegisterService, WebApp} from '../../../src/web/app/web-app.ts';
 import {csrfTokenOf} from '../../../src/web/session/cookies.ts';

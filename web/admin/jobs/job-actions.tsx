@@ -1,7 +1,7 @@
 // What an operator can do to anybody's job: hold, release, cancel, each by the action slurm-job.
 
 import type {ReactNode} from 'react';
-import {isHeld} from '../../../src/model/slurm-job.ts';
+import {isHeld} from '../../../src/core/slurm-job.ts';
 import type {Job} from '../../shared/api/jobs.ts';
 import {waitsAsOne} from '../../shared/api/jobs.ts';
 import {useSay} from '../../shared/words/use-words.tsx';

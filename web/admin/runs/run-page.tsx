@@ -3,7 +3,7 @@
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {formatDuration} from '../../../src/model/quantity.ts';
+import {formatDuration} from '../../../src/core/quantity.ts';
 import {ask} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {RunStep, ShownRun} from '../../shared/api/runs.ts';

@@ -1,7 +1,7 @@
 // Runs and the audit journal as one kind of table: when, what, how it ended, who, how long, why.
 
 import type {ReactNode} from 'react';
-import {formatDuration} from '../../../src/model/quantity.ts';
+import {formatDuration} from '../../../src/core/quantity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {headOf} from '../../shared/words/head-of.ts';

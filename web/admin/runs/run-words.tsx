@@ -1,7 +1,7 @@
 // The state of a run and of a step: sign, word and colour, in the terminal's words.
 
 import type {ReactNode} from 'react';
-import type {FindingLevel} from '../../../src/model/finding.ts';
+import type {FindingLevel} from '../../../src/core/finding.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {textIfAny} from '../../shared/words/catalogue.ts';
 import {useWords} from '../../shared/words/use-words.tsx';

@@ -12,7 +12,7 @@ import {
 } from '@tabler/icons-react';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {formatBytes} from '../../../src/model/quantity.ts';
+import {formatBytes} from '../../../src/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry, FolderView} from '../../shared/api/files.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';

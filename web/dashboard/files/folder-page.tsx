@@ -2,7 +2,7 @@
 
 import type {DragEvent, ReactNode} from 'react';
 import {useEffect, useState} from 'react';
-import {formatCount} from '../../../src/model/quantity.ts';
+import {formatCount} from '../../../src/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {FolderView, Listing, Root} from '../../shared/api/files.ts';
 import {pageSize} from '../../shared/api/files.ts';

@@ -2,7 +2,7 @@
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatCount} from '../../../src/model/quantity.ts';
+import {formatCount} from '../../../src/core/quantity.ts';
 import {pageSize} from '../../shared/api/files.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './folder-page.module.css';

@@ -3,7 +3,7 @@
 import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
-import {formatBytes} from '../../../src/model/quantity.ts';
+import {formatBytes} from '../../../src/core/quantity.ts';
 import {ask} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {askUnfinished, removeUnfinished, type UnfinishedUpload} from '../../shared/api/files.ts';

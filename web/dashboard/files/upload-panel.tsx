@@ -2,7 +2,7 @@
 
 import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatBytes, formatDuration} from '../../../src/model/quantity.ts';
+import {formatBytes, formatDuration} from '../../../src/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {failureText} from '../../shared/api/failure.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';

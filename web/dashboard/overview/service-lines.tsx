@@ -1,7 +1,7 @@
 // A line a service: its level, what it says of itself, and how many more controllers it can lose.
 
 import type {ReactNode} from 'react';
-import {services} from '../../../src/model/service.ts';
+import {services} from '../../../src/core/service.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';

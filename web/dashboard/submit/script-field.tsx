@@ -3,7 +3,7 @@
 import {Button, FileButton, Group, Textarea} from '@mantine/core';
 import type {KeyboardEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {formatBytes} from '../../../src/model/quantity.ts';
+import {formatBytes} from '../../../src/core/quantity.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 
 /** What slurmctld takes by default (slurm.conf manual, max_script_size). */

@@ -1,6 +1,6 @@
 // Which charts there are: their metric, what their lines are called by, and the unit of their values.
 
-import {formatBytes, formatCount} from '../../../src/model/quantity.ts';
+import {formatBytes, formatCount} from '../../../src/core/quantity.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
 
 export type ChartEntry = {

@@ -3,7 +3,7 @@
 import type {ReactNode} from 'react';
 import {useRef} from 'react';
 import {CartesianGrid, Line, LineChart, ResponsiveContainer, Tooltip, XAxis, YAxis} from 'recharts';
-import {formatMoment} from '../../../src/model/quantity.ts';
+import {formatMoment} from '../../../src/core/quantity.ts';
 import type {History} from '../../shared/api/history.ts';
 import {askHistory} from '../../shared/api/history.ts';
 import {localOffset} from '../../shared/events/local-time.ts';

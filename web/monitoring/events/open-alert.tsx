@@ -3,7 +3,7 @@
 import {Button, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {formatMoment} from '../../../src/model/quantity.ts';
+import {formatMoment} from '../../../src/core/quantity.ts';
 import {type Acknowledged, sayAcknowledged} from '../../shared/api/acknowledgements.ts';
 import {ask} from '../../shared/api/ask.ts';
 import {failureText} from '../../shared/api/failure.ts';

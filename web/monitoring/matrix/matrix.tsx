@@ -1,8 +1,8 @@
 // The matrix: a row a service, a column a controller, what each may still lose, and its own line.
 
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/model/quantity.ts';
-import {type ServiceId, services} from '../../../src/model/service.ts';
+import {formatAge} from '../../../src/core/quantity.ts';
+import {type ServiceId, services} from '../../../src/core/service.ts';
 import type {CellStatus, Status} from '../../shared/api/status.ts';
 import {LevelMark, LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';

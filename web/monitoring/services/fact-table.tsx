@@ -1,7 +1,7 @@
 // Everything that was read of a service: a row a fact, a column a controller; what is lost is shown as old.
 
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/model/quantity.ts';
+import {formatAge} from '../../../src/core/quantity.ts';
 import type {CellStatus, ServiceStatus} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';

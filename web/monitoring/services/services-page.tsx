@@ -1,7 +1,7 @@
 // All services, each a door to its own page.
 
 import type {ReactNode} from 'react';
-import {services} from '../../../src/model/service.ts';
+import {services} from '../../../src/core/service.ts';
 import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';

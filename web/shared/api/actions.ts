@@ -1,8 +1,8 @@
 // Actions as the metrics service offers, plans and starts them: the same as in the terminal.
 
-import type {FieldKind} from '../../../src/model/action-offer.ts';
-import type {FindingLevel} from '../../../src/model/finding.ts';
-import type {Danger} from '../../../src/model/plan.ts';
+import type {FieldKind} from '../../../src/core/action-offer.ts';
+import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {Danger} from '../../../src/core/plan.ts';
 import type {Question} from './ask.ts';
 import type {Of, Shape} from './shape.ts';
 import {

@@ -1,6 +1,6 @@
 // Jobs as the Job API shows them, and the questions about them.
 
-import {parseJobId} from '../../../src/model/slurm-job.ts';
+import {parseJobId} from '../../../src/core/slurm-job.ts';
 import type {Question} from './ask.ts';
 import type {Of} from './shape.ts';
 import {boolean, list, maybe, moment, number, object, oneOf, orElse, record, string} from './shape.ts';

@@ -1,6 +1,6 @@
 // What `status --json` tells (schema 1), as the live connection sends it: the cluster, judged.
 
-import type {CellLevel, FindingLevel, Level} from '../../../src/model/finding.ts';
+import type {CellLevel, FindingLevel, Level} from '../../../src/core/finding.ts';
 import type {Of, Shape} from './shape.ts';
 import {boolean, fact, list, maybe, moment, nullable, number, object, oneOf, orElse, record, string} from './shape.ts';
 

@@ -1,7 +1,7 @@
 // What has been told over the live connection, newest first.
 
 import type {ReactNode} from 'react';
-import {formatMoment} from '../../../src/model/quantity.ts';
+import {formatMoment} from '../../../src/core/quantity.ts';
 import type {LiveEvent} from '../api/live-frames.ts';
 import {LevelSign} from '../kit/level-mark.tsx';
 import {Nothing} from '../kit/panel.tsx';

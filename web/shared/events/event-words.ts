@@ -1,7 +1,7 @@
 // An event as a sentence in the reader's language, and the level that its sign shows.
 
-import type {FindingLevel} from '../../../src/model/finding.ts';
-import type {Language} from '../../../src/model/message.ts';
+import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {Language} from '../../../src/core/message.ts';
 import type {EventBody} from '../api/live-frames.ts';
 import {textIfAny} from '../words/catalogue.ts';
 import {spokenFinding} from '../words/spoken.ts';

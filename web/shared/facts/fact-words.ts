@@ -1,7 +1,7 @@
 // A fact's title and value in the reader's words: the console's own titles and units.
 
-import type {Language} from '../../../src/model/message.ts';
-import {formatAge, formatBytes, formatCount, formatDuration} from '../../../src/model/quantity.ts';
+import type {Language} from '../../../src/core/message.ts';
+import {formatAge, formatBytes, formatCount, formatDuration} from '../../../src/core/quantity.ts';
 import {textIfAny, textOf} from '../words/catalogue.ts';
 
 export type Fact = string | number | boolean | null;

@@ -2,7 +2,7 @@
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/model/quantity.ts';
+import {formatAge} from '../../../src/core/quantity.ts';
 import {useFreshness, useLive, useRetry} from '../live/use-live.tsx';
 import {useSay} from '../words/use-words.tsx';
 import style from './stale-banner.module.css';

@@ -3,7 +3,7 @@
 import {ActionIcon} from '@mantine/core';
 import {IconMenu2} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/model/quantity.ts';
+import {formatAge} from '../../../src/core/quantity.ts';
 import type {Status} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import type {Freshness} from '../live/live-view.ts';

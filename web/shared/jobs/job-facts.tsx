@@ -1,7 +1,7 @@
 // What is known of a job, as pairs; what nobody knows is left out.
 
 import type {ReactNode} from 'react';
-import {formatSeconds} from '../../../src/model/quantity.ts';
+import {formatSeconds} from '../../../src/core/quantity.ts';
 import type {Job} from '../api/jobs.ts';
 import type {TextId} from '../words/catalogue.ts';
 import {useSay} from '../words/use-words.tsx';

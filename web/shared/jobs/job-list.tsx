@@ -3,7 +3,7 @@
 import {Button, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect} from 'react';
-import {formatCount} from '../../../src/model/quantity.ts';
+import {formatCount} from '../../../src/core/quantity.ts';
 import type {Job, JobPage} from '../api/jobs.ts';
 import {askJobs, phases} from '../api/jobs.ts';
 import {Asked} from '../kit/asked.tsx';

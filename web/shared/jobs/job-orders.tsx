@@ -3,7 +3,7 @@
 import {Button, Group, Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {isHeld} from '../../../src/model/slurm-job.ts';
+import {isHeld} from '../../../src/core/slurm-job.ts';
 import {ask} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import type {Job, JobOrder} from '../api/jobs.ts';

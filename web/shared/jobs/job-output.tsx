@@ -3,8 +3,8 @@
 import {Switch} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useMemo, useRef, useState} from 'react';
-import {formatBytes} from '../../../src/model/quantity.ts';
-import {terminalText} from '../../../src/model/terminal-text.ts';
+import {formatBytes} from '../../../src/core/quantity.ts';
+import {terminalText} from '../../../src/core/terminal-text.ts';
 import type {Job, OutputStream} from '../api/jobs.ts';
 import {ChoiceRow} from '../kit/choice-row.tsx';
 import {FailureNote} from '../kit/failure-note.tsx';

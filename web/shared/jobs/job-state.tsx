@@ -1,7 +1,7 @@
 // A job's state: sign, word and colour; a held job says so.
 
 import type {ReactNode} from 'react';
-import type {FindingLevel} from '../../../src/model/finding.ts';
+import type {FindingLevel} from '../../../src/core/finding.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {textIfAny} from '../words/catalogue.ts';
 import {useWords} from '../words/use-words.tsx';

@@ -1,7 +1,7 @@
 // Jobs as a table; on a phone as cards.
 
 import type {ReactNode} from 'react';
-import {formatMoment, formatSeconds} from '../../../src/model/quantity.ts';
+import {formatMoment, formatSeconds} from '../../../src/core/quantity.ts';
 import type {Job} from '../api/jobs.ts';
 import {localOffset} from '../events/local-time.ts';
 import {type Column, DataTable} from '../kit/data-table.tsx';

@@ -2,7 +2,7 @@
 
 import {Skeleton} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/model/quantity.ts';
+import {formatAge} from '../../../src/core/quantity.ts';
 import {failureText} from '../api/failure.ts';
 import {useSecond} from '../live/use-live.tsx';
 import type {Resource} from '../resource/use-resource.ts';

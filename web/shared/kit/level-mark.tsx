@@ -1,7 +1,7 @@
 // A level as it is always shown: its sign, its word and its colour together, so that none of them has to be trusted alone.
 
 import type {ReactNode} from 'react';
-import type {CellLevel, FindingLevel} from '../../../src/model/finding.ts';
+import type {CellLevel, FindingLevel} from '../../../src/core/finding.ts';
 import {useSay} from '../words/use-words.tsx';
 import style from './level-mark.module.css';
 

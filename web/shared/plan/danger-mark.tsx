@@ -1,7 +1,7 @@
 // How dangerous something is, in the words of the terminal.
 
 import type {ReactNode} from 'react';
-import type {Danger} from '../../../src/model/plan.ts';
+import type {Danger} from '../../../src/core/plan.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {useSay} from '../words/use-words.tsx';
 

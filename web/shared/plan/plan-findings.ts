@@ -1,7 +1,7 @@
 // Findings of a plan as those of the status: their sentence comes from the catalogue.
 
-import type {Language} from '../../../src/model/message.ts';
-import {findingText} from '../../../src/model/messages.ts';
+import type {Language} from '../../../src/core/message.ts';
+import {findingText} from '../../../src/text/findings.ts';
 import type {BareFinding} from '../api/actions.ts';
 import type {FindingStatus} from '../api/status.ts';
 

@@ -3,7 +3,7 @@
 import {Button, PasswordInput, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useRef, useState} from 'react';
-import {formatDuration} from '../../../src/model/quantity.ts';
+import {formatDuration} from '../../../src/core/quantity.ts';
 import {ask} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';

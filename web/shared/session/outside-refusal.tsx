@@ -1,7 +1,7 @@
 // Why the way in through the outside provider came to nothing, on the page where somebody is sent back to.
 
 import {type ReactNode, useEffect, useState} from 'react';
-import {type OutsideReason, outsideReasonKey} from '../../../src/model/web/accounts.ts';
+import {type OutsideReason, outsideReasonKey} from '../../../src/core/web/accounts.ts';
 import {Note} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
 

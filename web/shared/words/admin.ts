@@ -1,6 +1,6 @@
 // Words of the administrator's pages.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const adminTexts = {
   'nodes.title': {en: 'Nodes', ko: '노드'},

@@ -1,8 +1,8 @@
 // The one catalogue of the pages: their own words over those of the console, so that the same thing has the same name everywhere.
 
-import type {FindingParams} from '../../../src/model/finding.ts';
-import {fillTemplate, type Language, type Messages} from '../../../src/model/message.ts';
-import {uiTexts} from '../../../src/model/ui-text.ts';
+import type {FindingParams} from '../../../src/core/finding.ts';
+import {fillTemplate, type Language, type Messages} from '../../../src/core/message.ts';
+import {uiTexts} from '../../../src/text/console.ts';
 import {adminTexts} from './admin.ts';
 import {chartTexts} from './charts.ts';
 import {fileTexts} from './files.ts';

@@ -1,6 +1,6 @@
 // Titles of the charts.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const chartTexts = {
   'chart.load': {en: 'Load, 1 minute', ko: '부하, 1분'},

@@ -1,6 +1,6 @@
 // Words of the files: browsing, changing, uploading.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const fileTexts = {
   'files.title': {en: 'Files', ko: '파일'},

@@ -1,6 +1,6 @@
 // Words of findings and their proof.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const findingPageTexts = {
   'finding.none': {en: 'Nothing is wrong that anybody has found.', ko: '발견된 문제가 없습니다.'},

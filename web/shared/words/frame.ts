@@ -1,6 +1,6 @@
 // Words of the frame around every page: navigation, connection, errors, keys.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const frameTexts = {
   'app.dashboard': {en: 'Dashboard', ko: '대시보드'},

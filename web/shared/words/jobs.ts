@@ -1,6 +1,6 @@
 // Words of jobs: lists, one job, its output, submitting.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const jobTexts = {
   'jobs.mine': {en: 'My jobs', ko: '내 작업'},

@@ -1,6 +1,6 @@
 // The language of the pages: what the reader chose, else what the browser asks for, else English.
 
-import type {Language} from '../../../src/model/message.ts';
+import type {Language} from '../../../src/core/message.ts';
 
 const key = 'hpcha:language';
 

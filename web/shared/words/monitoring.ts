@@ -1,6 +1,6 @@
 // Words of the monitoring pages.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const monitoringTexts = {
   'matrix.title': {en: 'Matrix', ko: '매트릭스'},

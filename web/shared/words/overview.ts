@@ -1,6 +1,6 @@
 // Words of the cluster at a glance.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const glanceTexts = {
   'glance.title': {en: 'Cluster', ko: '클러스터'},

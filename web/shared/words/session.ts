@@ -1,6 +1,6 @@
 // Words of signing in, the first password and the profile.
 
-import type {Messages} from '../../../src/model/message.ts';
+import type {Messages} from '../../../src/core/message.ts';
 
 export const sessionTexts = {
   'login.title': {en: 'Sign in', ko: '로그인'},

@@ -1,9 +1,9 @@
 // What the cluster's JSON says in English, said in the reader's language: the same catalogue, read backwards.
 
-import {fillTemplate, type Language} from '../../../src/model/message.ts';
-import {catalogue, findingText} from '../../../src/model/messages.ts';
-import {rules} from '../../../src/model/rules.ts';
-import {wordTexts} from '../../../src/model/words.ts';
+import {fillTemplate, type Language} from '../../../src/core/message.ts';
+import {wordTexts} from '../../../src/text/cells.ts';
+import {catalogue, findingText} from '../../../src/text/findings.ts';
+import {rules} from '../../../src/text/rules.ts';
 import type {FindingStatus} from '../api/status.ts';
 
 type Template = {

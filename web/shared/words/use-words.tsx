@@ -2,8 +2,8 @@
 
 import type {ReactNode} from 'react';
 import {createContext, useCallback, useContext, useEffect, useMemo, useState} from 'react';
-import type {FindingParams} from '../../../src/model/finding.ts';
-import type {Language} from '../../../src/model/message.ts';
+import type {FindingParams} from '../../../src/core/finding.ts';
+import type {Language} from '../../../src/core/message.ts';
 import type {TextId} from './catalogue.ts';
 import {textOf} from './catalogue.ts';
 import {chosenLanguage, keepLanguage} from './languages.ts';

@@ -2,10 +2,10 @@
 
 import {connect} from 'node:net';
 import * as z from 'zod';
-import {type ErrorCode, HpchaError, toHpchaError} from '../../../model/error.ts';
-import type {Finding} from '../../../model/finding.ts';
-import type {EvidenceTable, Plan} from '../../../model/plan.ts';
-import type {RunMeta} from '../../../run/record/run-directory.ts';
+import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {Finding} from '../../../core/finding.ts';
+import type {EvidenceTable, Plan} from '../../../core/plan.ts';
+import type {RunMeta} from '../../../runner/record/run-directory.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 
 export const actSocketPath = '/run/hpcha/act.sock';

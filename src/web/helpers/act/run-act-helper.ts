@@ -1,19 +1,18 @@
 // `hpcha-tui helper act`: systemd hands it one connection with one question of a web service; it answers and ends, its Runner goes on.
 
 import type {Duplex} from 'node:stream';
-import {runJson} from '../../../cli/run/follow-run.ts';
-import {askWithEvidence} from '../../../cli/run/planned-actions.ts';
-import {startRun} from '../../../cli/run/start-run.ts';
 import type {ClusterConfig} from '../../../config/schema.ts';
-import {HpchaError, toHpchaError} from '../../../model/error.ts';
-import {type PlanResult, planHash} from '../../../model/plan.ts';
-import {type Actor, foldRunEvent, noProgress, type RunProgress} from '../../../model/run-event.ts';
-import {Secret, type SecretValues} from '../../../model/secret.ts';
-import {systemClock} from '../../../run/clock.ts';
-import {holders, seeLocks} from '../../../run/lock/see-locks.ts';
-import {followJournal} from '../../../run/record/journal.ts';
-import {findRun, listMetas, requestCancel, runState, stateDirectory} from '../../../run/record/run-directory.ts';
-import {actorText} from '../../../run/run-request.ts';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import {type PlanResult, planHash} from '../../../core/plan.ts';
+import {type Actor, foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core/run-event.ts';
+import {Secret, type SecretValues} from '../../../core/secret.ts';
+import {askWithEvidence} from '../../../operate/plan-action.ts';
+import {startRun} from '../../../operate/start-run.ts';
+import {systemClock} from '../../../runner/clock.ts';
+import {holders, seeLocks} from '../../../runner/lock/see-locks.ts';
+import {followJournal} from '../../../runner/record/journal.ts';
+import {findRun, listMetas, requestCancel, runState, stateDirectory} from '../../../runner/record/run-directory.ts';
+import {actorText} from '../../../runner/run-request.ts';
 import {openTransport} from '../../../transport/open-transport.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';

@@ -1,7 +1,7 @@
 // What a web page may start, and how it has to confirm: the terminal's rule by danger, without the destructive ones. Pure.
 
-import {HpchaError} from '../../../model/error.ts';
-import type {Plan} from '../../../model/plan.ts';
+import {HpchaError} from '../../../core/error.ts';
+import type {Plan} from '../../../core/plan.ts';
 import type {Confirmation} from './act-protocol.ts';
 
 /** Drills are watched from outside of what they break: a controller cannot be its own witness. */

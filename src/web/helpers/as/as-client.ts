@@ -3,8 +3,8 @@
 import {Readable} from 'node:stream';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import type * as z from 'zod';
-import {isHpchaError} from '../../../model/error.ts';
-import {type RefusalCode, refusals} from '../../../model/web/refusals.ts';
+import {isHpchaError} from '../../../core/error.ts';
+import {type RefusalCode, refusals} from '../../../text/web/refusals.ts';
 import type {WebContext} from '../../app/web-app.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {askerOf} from '../../session/gate.ts';

@@ -1,7 +1,7 @@
 // Requests about jobs, carried out as the account: lists, submissions, orders and the end of an output.
 
-import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../model/slurm-job.ts';
-import {begunLength, splitMotions, terminalText} from '../../../model/terminal-text.ts';
+import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
+import {begunLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
 import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../files/path-rules.ts';

@@ -1,7 +1,7 @@
 // The command `helper as`: one connection that systemd accepted, on stdin and stdout, served from root down to one Unix account.
 
 import {writeSync} from 'node:fs';
-import {HpchaError} from '../../../model/error.ts';
+import {HpchaError} from '../../../core/error.ts';
 import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
 import {loadWebSettings, settingsPath, type WebSettings} from '../../settings.ts';

@@ -1,6 +1,6 @@
 // One connection of the helper: the first request's token decides the account, rights are dropped once, then requests are answered in turn.
 
-import {isHpchaError} from '../../../model/error.ts';
+import {isHpchaError} from '../../../core/error.ts';
 import {inputFault, WebRefusal} from '../../app/web-refusal.ts';
 import {type Claims, requireSettled, type VerifyToken} from '../../session/verify-token.ts';
 import {storageFailure} from './files/walk.ts';

@@ -4,7 +4,7 @@ import {execFile} from 'node:child_process';
 import {constants, readdirSync, readFileSync} from 'node:fs';
 import {chown, mkdir, open, readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
-import {HpchaError} from '../../../model/error.ts';
+import {HpchaError} from '../../../core/error.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
 import {enterFolder, errnoOf, type HeldFolder, openMount, type Place} from './files/walk.ts';

@@ -1,7 +1,7 @@
 // One connection between a web service and the helper: JSON lines that ask and answer, length-prefixed frames where there is a body.
 
 import type {Duplex} from 'node:stream';
-import {HpchaError} from '../../../model/error.ts';
+import {HpchaError} from '../../../core/error.ts';
 
 /** A frame of this length says that the sender failed; a JSON line with the reason follows. */
 const failureMark = 0xffffffff;

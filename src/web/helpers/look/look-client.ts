@@ -1,9 +1,9 @@
 // The asking side of the look helper: a reader of this controller for a process that has no rights of its own.
 
 import {connect, type Socket} from 'node:net';
-import type {Look} from '../../../model/argv.ts';
-import {HpchaError, toHpchaError} from '../../../model/error.ts';
-import type {HostName} from '../../../model/service.ts';
+import type {Look} from '../../../core/argv.ts';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {HostName} from '../../../core/service.ts';
 import type {HostConnection, HostReader, LookResult, Output, StreamSink} from '../../../transport/host.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 import type {LookAnswer, LookQuestion} from './look-protocol.ts';

@@ -1,7 +1,7 @@
 // What travels between realtime and the look helper: one JSON line a question, one or more JSON lines an answer.
 
 import * as z from 'zod';
-import type {ErrorCode} from '../../../model/error.ts';
+import type {ErrorCode} from '../../../core/error.ts';
 import type {Output, RedisReply, SqlRow} from '../../../transport/host.ts';
 
 export const lookSocketPath = '/run/hpcha/look.sock';

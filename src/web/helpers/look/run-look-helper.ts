@@ -2,9 +2,9 @@
 
 import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
-import type {Look} from '../../../model/argv.ts';
-import {HpchaError, toHpchaError} from '../../../model/error.ts';
-import type {Secret} from '../../../model/secret.ts';
+import type {Look} from '../../../core/argv.ts';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {Secret} from '../../../core/secret.ts';
 import {patterns} from '../../../probes/catalogue.ts';
 import {peerPingLook} from '../../../probes/host/commands.ts';
 import {galeraStatusQuery, galeraVariablesQuery} from '../../../probes/mariadb/commands.ts';

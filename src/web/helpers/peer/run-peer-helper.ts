@@ -5,7 +5,7 @@ import type {Socket} from 'node:net';
 import type {Duplex, Writable} from 'node:stream';
 import {createSecureContext, TLSSocket} from 'node:tls';
 import * as z from 'zod';
-import {HpchaError, toHpchaError} from '../../../model/error.ts';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {ExecRequest, Link} from '../../../transport/link.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
 import {

@@ -1,8 +1,8 @@
 // The act helper of the browser tests' site: plans for the few actions that tests ask for, confirmed by the real rules, and runs that go on until the test ends them.
 
-import {HpchaError} from '../../../../src/model/error.ts';
-import {type Danger, type Plan, planHash} from '../../../../src/model/plan.ts';
-import type {RunMeta} from '../../../../src/run/record/run-directory.ts';
+import {HpchaError} from '../../../../src/core/error.ts';
+import {type Danger, type Plan, planHash} from '../../../../src/core/plan.ts';
+import type {RunMeta} from '../../../../src/runner/record/run-directory.ts';
 import type {ActAnswer, ActQuestion, askAct, PlanAnswer} from '../../../../src/web/helpers/act/act-protocol.ts';
 import {checkConfirmation, confirmationOf, whyNotFromWeb} from '../../../../src/web/helpers/act/web-confirmation.ts';
 import type {VerifyToken} from '../../../../src/web/session/verify-token.ts';

@@ -2,9 +2,9 @@
 
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
-import type {Finding} from '../../../../src/model/finding.ts';
-import type {Cell, Judgement, ServiceVerdict} from '../../../../src/model/verdict.ts';
-import {auditLine} from '../../../../src/run/audit/chain.ts';
+import type {Finding} from '../../../../src/core/finding.ts';
+import type {Cell, Judgement, ServiceVerdict} from '../../../../src/core/verdict.ts';
+import {auditLine} from '../../../../src/runner/audit/chain.ts';
 import type {HostReader, Output} from '../../../../src/transport/host.ts';
 import type {MetricsSources} from '../../../../src/web/metrics/register-metrics.ts';
 import type {LiveCluster, LiveClusterDeps} from '../../../../src/web/realtime/live-cluster.ts';

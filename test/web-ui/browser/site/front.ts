@@ -2,7 +2,7 @@
 
 import {createServer, type IncomingMessage, type ServerResponse} from 'node:http';
 import type {AddressInfo, Socket} from 'node:net';
-import {type WebServiceName, webServices} from '../../../../src/model/web/services.ts';
+import {type WebServiceName, webServices} from '../../../../src/core/web/services.ts';
 import type {WebApp} from '../../../../src/web/app/web-app.ts';
 
 export type Seen = {readonly method: string; readonly path: string; readonly status: number};

@@ -1,9 +1,9 @@
 // The whole site for browser tests: the real services and the built pages behind one loopback port, with everything outside of them in memory.
 
 import {chmodSync, mkdtempSync, rmSync} from 'node:fs';
-import {HpchaError} from '../../../../src/model/error.ts';
-import {Secret} from '../../../../src/model/secret.ts';
-import {type WebServiceName, webServices} from '../../../../src/model/web/services.ts';
+import {HpchaError} from '../../../../src/core/error.ts';
+import {Secret} from '../../../../src/core/secret.ts';
+import {type WebServiceName, webServices} from '../../../../src/core/web/services.ts';
 import {decodeValue} from '../../../../src/state/recording.ts';
 import {buildApp} from '../../../../src/web/app/build-app.ts';
 import type {AppDeps, RegisterService, WebApp} from '../../../../src/web/app/web-app.ts';

@@ -1,6 +1,6 @@
 // Who can sign in at the browser tests' site, and as which Unix accounts they act there.
 
-import {Secret} from '../../../../src/model/secret.ts';
+import {Secret} from '../../../../src/core/secret.ts';
 import type {Passwords} from '../../../../src/web/auth/passwords.ts';
 import type {User} from '../../../../src/web/auth/user.ts';
 import type {UnixAccount} from '../../../../src/web/helpers/as/unix-account.ts';

@@ -1,7 +1,7 @@
 // Lists a folder as the user: all of its names filtered and sorted, and the facts of one page of them.
 
 import {type BigIntStats, constants, lstatSync, opendirSync, readlinkSync, statSync} from 'node:fs';
-import {isHpchaError} from '../../../../model/error.ts';
+import {isHpchaError} from '../../../../core/error.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/entry.ts';
 import {linkTarget, type PathNames, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';

@@ -2,7 +2,7 @@
 
 import {createHash} from 'node:crypto';
 import {type FileHandle, lstat, statfs, unlink} from 'node:fs/promises';
-import {formatBytes} from '../../../../model/quantity.ts';
+import {formatBytes} from '../../../../core/quantity.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf, uploadLifeMs} from '../../../files/path-rules.ts';
 import {checkMayPlace, openTarget, placeFile} from './change.ts';

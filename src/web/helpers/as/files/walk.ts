@@ -2,8 +2,8 @@
 
 import {closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats, statSync} from 'node:fs';
 import path from 'node:path';
-import {isHpchaError} from '../../../../model/error.ts';
-import type {RefusalCode} from '../../../../model/web/refusals.ts';
+import {isHpchaError} from '../../../../core/error.ts';
+import type {RefusalCode} from '../../../../text/web/refusals.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {isBelow, linkTarget, type PathNames, pathOf, rootHolding, spellingsOf} from '../../../files/path-rules.ts';
 

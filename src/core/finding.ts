@@ -1,0 +1,85 @@
+// A Finding: one judged fact with a stable code, a level, its proof and its remedy. Its text comes from the message catalogue.
+
+import type {Instant} from './reading.ts';
+import type {HostName, ServiceId} from './service.ts';
+
+// The monitoring world's levels and how they roll up.
+
+export const levels = ['ok', 'warning', 'critical', 'unknown'] as const;
+
+/** A verdict. `unknown` is never ok: silence is not health. Exit codes 0–3 in this order. */
+export type Level = (typeof levels)[number];
+
+/** What a finding may be: a verdict's level, or `info`, which has no say in any verdict. */
+export type FindingLevel = Level | 'info';
+
+/** What one controller's cell says: a verdict, or `none` where the service is not enabled or not deployed there. */
+export type CellLevel = Level | 'none';
+
+const weight: Readonly<Record<FindingLevel | 'none', number>> = {
+  critical: 4,
+  unknown: 3,
+  warning: 2,
+  ok: 1,
+  info: 0,
+  none: 0,
+};
+
+/** Worst of the given levels: critical > unknown > warning > ok. Nothing at all rolls up to ok. */
+export function rollUp(given: Iterable<FindingLevel | 'none'>): Level {
+  let worst: Level = 'ok';
+  for (const level of given) {
+    if (level !== 'info' && level !== 'none' && weight[level] > weight[worst]) worst = level;
+  }
+  return worst;
+}
+
+/** Sorts worst first; `info` last. */
+export function compareLevels(a: FindingLevel, b: FindingLevel): number {
+  return weight[b] - weight[a];
+}
+
+/** Exit code of a look. */
+export function exitCodeOf(level: Level): 0 | 1 | 2 | 3 {
+  return ({ok: 0, warning: 1, critical: 2, unknown: 3} as const)[level];
+}
+
+export type FindingParams = Readonly<Record<string, string | number>>;
+
+/** What was asked and what came back, so that nobody has to believe a verdict. */
+export type Evidence = {
+  /** Command line or query as sent. */
+  readonly command: string;
+  /** Raw output, already free of terminal escapes, cut to a few kilobytes. */
+  readonly raw: string;
+  readonly at?: Instant;
+};
+
+export type Finding = {
+  /** Stable, CamelCase: `GaleraSplitBrain`, `VipDuplicate`. Audit and acknowledgement key off it. */
+  readonly code: string;
+  readonly level: FindingLevel;
+  readonly where: HostName | 'cluster';
+  readonly service?: ServiceId;
+  /** Fills the holes of the code's message; `{host}` is always `where`. */
+  readonly params: FindingParams;
+  readonly evidence?: Evidence;
+  /** Id of the action or command that helps. */
+  readonly remedy?: string;
+  /** Set only where the finding refuses an action and may be overridden by `--override CODE[:HOST]`. */
+  readonly overridable?: boolean;
+};
+
+/** Worst first, then by code and place, so that the same state always lists the same. */
+export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
+  return [...findings].sort(
+    (a, b) => compareLevels(a.level, b.level) || a.code.localeCompare(b.code) || a.where.localeCompare(b.where),
+  );
+}
+
+/** What makes two findings of two moments the same one: code, place, and which of several things there it is about. */
+export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'params'>): string {
+  const about =
+    params['service'] ?? params['name'] ?? params['path'] ?? (code.startsWith('Unit') ? params['unit'] : undefined);
+  return about === undefined ? `${code}@${where}` : `${code}@${where}:${about}`;
+}

@@ -1,0 +1,160 @@
+// Judges a snapshot: every service by its own judge, then what only shows across services, then the roll-up. Pure.
+
+import {vipOwners} from '../cluster/keepalived.ts';
+import {witnessOf} from '../cluster/presence.ts';
+import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
+import {seenValue} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
+import {judgeGluster} from '../probes/glusterfs/judge.ts';
+import {judgeHost} from '../probes/host/judge.ts';
+import {clusterTolerance, type JudgeInput, type JudgePart, type JudgeService} from '../probes/judge-kit.ts';
+import {judgeKeepalived} from '../probes/keepalived/judge.ts';
+import {judgeGalera} from '../probes/mariadb/judge.ts';
+import {judgeRedis} from '../probes/redis/judge.ts';
+import {judgeSlurm} from '../probes/slurm/judge.ts';
+import {judgeWeb} from '../probes/web/judge.ts';
+import {word} from '../text/cells.ts';
+import {judgeCrossService} from './cross-service.ts';
+
+// What helps on a controller in maintenance: its services are down on purpose, and it is brought back as a whole.
+
+/** `start` would bring up what somebody has taken out, perhaps to change its disk: `maintenance off` takes its place. */
+export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
+  return findings.map((finding) => {
+    const {where, remedy, code} = finding;
+    if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
+    const flag = seenValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
+    return flag === null ? finding : {...finding, remedy: `maintenance off ${where}`};
+  });
+}
+
+const judges: Readonly<Record<ServiceId, JudgeService>> = {
+  glusterfs: judgeGluster,
+  mariadb: judgeGalera,
+  redis: judgeRedis,
+  slurm: judgeSlurm,
+  keepalived: judgeKeepalived,
+  web: judgeWeb,
+  host: judgeHost,
+};
+
+/**
+ * The verdict on a snapshot. The level is the worst of all services and findings (critical > unknown > warning > ok); a
+ * service that is not enabled, not deployed or was not asked has no say. Nothing that was not seen is ever ok.
+ */
+export function judge(input: JudgeInput): Judgement {
+  const parts = judgeServices(input);
+  const services = mapParts(parts, (part) => part.verdict);
+  const cross = judgeCrossService(input, services);
+  const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
+  const findings = sortFindings(withMaintenanceRemedy(input.snapshot, all));
+  return {
+    cluster: input.config.cluster.name,
+    at: input.snapshot.at,
+    level: overallLevel(input, services, findings),
+    tolerance: clusterTolerance(services),
+    vip: {address: input.config.network.vip, owners: vipOwners(input)},
+    controllers: controllersOfJudgement(input),
+    services,
+    findings,
+  };
+}
+
+function judgeServices(input: JudgeInput): Readonly<Record<ServiceId, JudgePart>> {
+  const parts = judgeAll(input);
+  return {
+    ...parts,
+    glusterfs: unlessNowhere(input, 'glusterfs', parts.glusterfs),
+    mariadb: unlessNowhere(input, 'mariadb', parts.mariadb),
+    redis: unlessNowhere(input, 'redis', parts.redis),
+    slurm: unlessNowhere(input, 'slurm', parts.slurm),
+    keepalived: unlessNowhere(input, 'keepalived', parts.keepalived),
+    web: unlessNowhere(input, 'web', parts.web),
+  };
+}
+
+/**
+ * A service that every controller which answered calls not installed has no say, also while another controller cannot be
+ * reached: that controller has its own finding, and would otherwise be found once more by each service that never was. Only
+ * while those who answered are the more: one that was just reinstalled must not speak for two that lie dark with all the data.
+ */
+function unlessNowhere(input: JudgeInput, id: PerHostProbe & ServiceId, part: JudgePart): JudgePart {
+  const readings = input.config.nodes.controllers.map((each) => ({
+    reading: readingOf(input.snapshot, id, each.hostname),
+    reach: readingOf(input.snapshot, 'reach', each.hostname),
+  }));
+  const absent = readings.filter(({reading}) => reading.kind === 'none' && reading.why === 'not-deployed').length;
+  const dark = readings.filter(({reading}) => reading.kind === 'lost').length;
+  const silent = readings.every(
+    ({reading, reach}) => reading.kind === 'none' || (reading.kind === 'lost' && reach.kind === 'lost'),
+  );
+  if (absent === 0 || !silent) return part;
+  if (absent <= dark) return {...part, verdict: {...part.verdict, level: rollUp([part.verdict.level, 'unknown'])}};
+  const cells = Object.entries(part.verdict.controllers).map(([host, cell]): [HostName, Cell] => [
+    host,
+    cell.reading === 'lost' ? {...cell, level: 'none', word: word('not-seen')} : cell,
+  ]);
+  const controllers = Object.fromEntries(cells);
+  return {
+    verdict: {...part.verdict, level: 'none', line: word('not-deployed'), tolerance: null, controllers},
+    findings: [],
+  };
+}
+
+function judgeAll(input: JudgeInput): Readonly<Record<ServiceId, JudgePart>> {
+  return {
+    glusterfs: judges.glusterfs(input),
+    mariadb: judges.mariadb(input),
+    redis: judges.redis(input),
+    slurm: judges.slurm(input),
+    keepalived: judges.keepalived(input),
+    web: judges.web(input),
+    host: judges.host(input),
+  };
+}
+
+function mapParts(
+  parts: Readonly<Record<ServiceId, JudgePart>>,
+  pick: (part: JudgePart) => ServiceVerdict,
+): Readonly<Record<ServiceId, ServiceVerdict>> {
+  return {
+    glusterfs: pick(parts.glusterfs),
+    mariadb: pick(parts.mariadb),
+    redis: pick(parts.redis),
+    slurm: pick(parts.slurm),
+    keepalived: pick(parts.keepalived),
+    web: pick(parts.web),
+    host: pick(parts.host),
+  };
+}
+
+/** A snapshot in which nothing at all was seen rolls up to unknown, not to the ok of an empty list. */
+function overallLevel(
+  input: JudgeInput,
+  services: Readonly<Record<ServiceId, ServiceVerdict>>,
+  findings: readonly Finding[],
+): Level {
+  const given = [...Object.values(services).map((each) => each.level), ...findings.map((each) => each.level)];
+  const level = rollUp(given);
+  return level === 'ok' && !sawAnything(input) ? 'unknown' : level;
+}
+
+function sawAnything({snapshot, config}: JudgeInput): boolean {
+  return config.nodes.controllers.some((controller) =>
+    Object.values(snapshot.hosts).some((readings) => readings[controller.hostname]?.kind === 'seen'),
+  );
+}
+
+function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
+  const entries = input.config.nodes.controllers.map((controller): [HostName, Judgement['controllers'][HostName]] => [
+    controller.hostname,
+    {
+      address: controller.ip_address,
+      reach: readingOf(input.snapshot, 'reach', controller.hostname).kind,
+      confirmedLost: witnessOf(input, controller.hostname).standing === 'lost',
+    },
+  ]);
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,236 @@
+// The probes as tasks for the poller: one a probe and controller, one a probe of the whole cluster.
+
+import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
+import type {Look} from '../core/argv.ts';
+import {HpchaError} from '../core/error.ts';
+import {type Instant, type ReadError, type Reading, withLast} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {
+  emptySnapshot,
+  type PerClusterFacts,
+  type PerClusterProbe,
+  type PerHostFacts,
+  type PerHostProbe,
+  readingOf,
+  type Snapshot,
+  withHostReading,
+} from '../core/snapshot.ts';
+import {attempt} from '../probes/probe.ts';
+import {asksOn, perClusterProbes, perHostProbes} from '../probes/registry.ts';
+import {
+  addressChangesLook,
+  tasksOf,
+  unitChangesLook,
+  type Wake,
+  wakeOfAddress,
+  wakeOfJournal,
+} from '../probes/streams.ts';
+import type {HostReader, Transport} from '../transport/host.ts';
+import {collect} from './collect.ts';
+import type {ExchangeLog} from './exchange-log.ts';
+import type {PollTask} from './poller.ts';
+
+// Ends all questions to a controller at the moment at which it is known not to answer, so that a loss costs one timeout.
+
+export class HostGates {
+  readonly #open = new Map<HostName, AbortController>();
+
+  /** Aborts with the outer signal, or when the controller's reach is lost. */
+  signalFor(host: HostName, outer: AbortSignal): AbortSignal {
+    const gate = this.#open.get(host) ?? new AbortController();
+    this.#open.set(host, gate);
+    return AbortSignal.any([outer, gate.signal]);
+  }
+
+  /** Called with every reading of `reach`. */
+  settle(host: HostName, reach: Reading<unknown>): void {
+    if (reach.kind !== 'lost') return;
+    this.#open.get(host)?.abort(asError(host, reach.error));
+    this.#open.delete(host);
+  }
+}
+
+function asError(host: HostName, {code, what, hint}: ReadError): HpchaError {
+  return new HpchaError({code, where: host, what, ...(hint === undefined ? {} : {hint})});
+}
+
+export type PollTaskDeps = {
+  readonly config: ClusterConfig;
+  readonly transport: Pick<Transport, 'connection'>;
+  readonly now: () => Instant;
+  /** Keeps what was asked and answered, for the evidence pages. */
+  readonly exchanges?: ExchangeLog;
+};
+
+const perHost = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
+const perCluster = ['glusterVolume', 'slurmCluster'] as const;
+
+/**
+ * Intervals while the controllers' own change streams are open (watch-changes.ts): at most 20 s, so that the judges' history
+ * still holds the reading before each one (snapshot-history.ts) and nothing gets stale (last-seen.ts). They are multiples of each
+ * other, because the poller asks what is watched at the same moments.
+ */
+export const watchedMs: Readonly<Record<PerHostProbe | PerClusterProbe, number>> = {
+  reach: 10_000,
+  host: 20_000,
+  glusterfs: 10_000,
+  mariadb: 10_000,
+  redis: 5000,
+  slurm: 10_000,
+  keepalived: 10_000,
+  web: 10_000,
+  survey: 0,
+  galeraRecovery: 0,
+  glusterVolume: 20_000,
+  slurmCluster: 20_000,
+};
+
+/** Everything that the console keeps asking. What is not enabled on a controller is not asked there. */
+export function pollTasks(deps: PollTaskDeps): readonly PollTask[] {
+  const {controllers} = deps.config.nodes;
+  const hostTasks = hostPollTasks(controllers, deps);
+  return [...hostTasks, ...perCluster.map((id) => clusterTask(id, deps))];
+}
+
+/** What is asked of these controllers alone; nothing about the cluster as a whole. */
+export function hostPollTasks(controllers: readonly ControllerConfig[], deps: PollTaskDeps): readonly PollTask[] {
+  const gates = new HostGates();
+  return controllers.flatMap((controller) =>
+    perHost.filter((id) => asksOn(id, controller, deps.config)).map((id) => hostTask(id, controller, gates, deps)),
+  );
+}
+
+/** The snapshot before anything was asked: what is not enabled reads so from the beginning. */
+export function initialSnapshot({config, now}: Pick<PollTaskDeps, 'config' | 'now'>): Snapshot {
+  let snapshot = emptySnapshot(config.cluster.name, now());
+  for (const controller of config.nodes.controllers) {
+    for (const id of perHost) {
+      if (asksOn(id, controller, config)) continue;
+      snapshot = withHostReading(snapshot, id, controller.hostname, {kind: 'none', why: 'not-enabled'});
+    }
+  }
+  return snapshot;
+}
+
+function hostTask<P extends PerHostProbe>(
+  id: P,
+  controller: ControllerConfig,
+  gates: HostGates,
+  {config, transport, now, exchanges}: PollTaskDeps,
+): PollTask {
+  const host = controller.hostname;
+  const definition = perHostProbes[id];
+  return {
+    key: `${id}@${host}`,
+    intervalMs: definition.intervalMs,
+    watchedMs: watchedMs[id],
+    async read(snapshot, outer) {
+      const reach = readingOf(snapshot, 'reach', host);
+      // A controller that does not answer a ping is not asked six more questions until it does.
+      const known = id !== 'reach' && reach.kind === 'lost' ? {...reach, at: now()} : undefined;
+      const reader = (): HostReader => transport.connection(host).reader;
+      const talk = known === undefined ? exchanges?.begin(id, host, reader()) : undefined;
+      const reading: Reading<PerHostFacts[P]> =
+        known === undefined
+          ? await attempt<PerHostFacts[P]>(
+              async (signal) => definition.read(talk?.reader ?? reader(), {config, controller}, signal),
+              {
+                where: host,
+                timeoutMs: definition.timeoutMs,
+                now,
+                signal: id === 'reach' ? outer : gates.signalFor(host, outer),
+              },
+            )
+          : {kind: 'lost', error: known.error, at: known.at};
+      talk?.keep();
+      if (id === 'reach') gates.settle(host, reading);
+      return {
+        answered: reading.kind !== 'lost',
+        fold: (latest) => withHostReading(latest, id, host, withLast(reading, readingOf(latest, id, host))),
+      };
+    },
+  };
+}
+
+function clusterTask<P extends PerClusterProbe>(id: P, {config, transport, now, exchanges}: PollTaskDeps): PollTask {
+  return {
+    key: id,
+    intervalMs: perClusterProbes[id].intervalMs,
+    watchedMs: watchedMs[id],
+    async read(snapshot, signal) {
+      // The collector knows whom to ask and whom to ask next; what was seen before decides the order.
+      const talk = exchanges?.beginShared(id, transport);
+      const deps = {config, transport: talk?.transport ?? transport, now, previous: snapshot};
+      const collected = await collect([id], deps, signal);
+      talk?.keep();
+      const reading: Reading<PerClusterFacts[P]> = collected.shared[id];
+      return {
+        answered: reading.kind !== 'lost',
+        fold: (latest) => ({...latest, shared: {...latest.shared, [id]: withLast(reading, latest.shared[id])}}),
+      };
+    },
+  };
+}
+
+// Listens to what the controllers tell of their own accord, and wakes the probes that such a change calls for.
+
+export type ChangeWatch = {
+  /** Whether both streams of that controller are open. */
+  isOpen(host: HostName): boolean;
+  /** Whether a change of what that poll task asks for would be told. */
+  covers(task: string): boolean;
+  stop(): void;
+};
+
+export type ChangeWatchDeps = {
+  readonly config: ClusterConfig;
+  readonly transport: Pick<Transport, 'connection'>;
+  /** Without keys: everything. */
+  poke(keys: readonly string[] | undefined): void;
+  /** Told whenever the streams of a controller begin or cease to be heard. */
+  told(host: HostName, open: boolean, why: string | null): void;
+};
+
+type Ear = {readonly open: Set<string>; heard: boolean};
+
+/** Opens two streams a controller and keeps them open. A controller that cannot be followed is polled as before. */
+export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
+  const abort = new AbortController();
+  const {config, transport} = deps;
+  const hosts = config.nodes.controllers.map(({hostname}) => hostname);
+  const ears = new Map<HostName, Ear>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
+
+  const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
+    const sink = {
+      onLine: (line: string) => deps.poke(tasksOf(wakeOf(line), host, hosts)),
+      onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
+        if (state.kind === 'open') ear.open.add(look.name);
+        else ear.open.delete(look.name);
+        const heard = ear.open.size === looksOf.length;
+        if (heard === ear.heard) return;
+        ear.heard = heard;
+        deps.told(host, heard, state.error?.message ?? null);
+        // What happened before the first line, or while nothing was heard, is found by asking.
+        deps.poke(undefined);
+      },
+    };
+    transport.connection(host).follow(look, sink, abort.signal);
+  };
+
+  const looksOf: readonly (readonly [Look, (line: string) => Wake])[] = [
+    [addressChangesLook, (line) => wakeOfAddress(line, config.network.vip)],
+    [unitChangesLook, wakeOfJournal],
+  ];
+  for (const [host, ear] of ears) for (const [look, wakeOf] of looksOf) follow(host, ear, look, wakeOf);
+
+  const isOpen = (host: HostName): boolean => ears.get(host)?.heard === true;
+  return {
+    isOpen,
+    covers(task) {
+      const host = task.includes('@') ? task.slice(task.indexOf('@') + 1) : undefined;
+      // A cluster-wide question is watched only where every controller is heard.
+      return host === undefined ? hosts.every(isOpen) : isOpen(host);
+    },
+    stop: () => abort.abort(),
+  };
+}

@@ -1,0 +1,129 @@
+// Asks an action with fresh evidence: the same for the command line, the console, and the Runner that asks it again.
+
+import type {ActionContext} from '../actions/action.ts';
+import {plannerOf} from '../actions/registry.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {ActionInput, ActionRequest} from '../core/action-offer.ts';
+import type {PlanResult} from '../core/plan.ts';
+import {foldRunEvent, noProgress} from '../core/run-event.ts';
+import type {HostName} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import {collect} from '../monitor/collect.ts';
+import {pastOperations} from '../runner/audit/copies.ts';
+import {systemClock} from '../runner/clock.ts';
+import {followJournal} from '../runner/record/journal.ts';
+import {readMeta, runState} from '../runner/record/run-directory.ts';
+import {pauseUnlessAborted} from '../transport/deadline.ts';
+import type {Transport} from '../transport/host.ts';
+
+// The run that an action's input names: what its journal tells, and whether more can come of it.
+
+/** Empty where the input names none, or none that can be read here. */
+export async function namedRun(
+  input: ActionInput,
+  state: string,
+): Promise<Pick<ActionContext<ActionInput>, 'run' | 'runIsOver'>> {
+  const id = input['run'];
+  if (typeof id !== 'string' || !/^[0-9a-f]{4,16}$/.test(id)) return {};
+  let run = noProgress;
+  try {
+    // Asked first: what a Runner that is gone has written is all there.
+    const meta = await readMeta(state, id);
+    const runIsOver = meta !== null && (await runState(meta)) !== 'running';
+    // Aborted from the start: it yields what is there and does not wait for more.
+    for await (const followed of followJournal(state, id, systemClock, AbortSignal.abort())) {
+      if (followed.kind === 'event') run = foldRunEvent(run, followed.event);
+    }
+    return {run, runIsOver};
+  } catch (thrown) {
+    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return {};
+    throw thrown;
+  }
+}
+
+// How long evidence with holes in it is collected again before a refusal that rests on it is believed.
+
+/** A machine that is there answers in the end, as do its services; one that may be there gets the time of a slow login. */
+const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
+
+/**
+ * Milliseconds from the first look; 0: one look more, whatever it takes. A controller that did not answer us in time but answers the
+ * pings of its peers is busy, not gone. Where nobody was reached there is nobody to hear it: a busy network looks the same.
+ */
+export function patienceFor(snapshot: Snapshot): number {
+  const reach = Object.entries(snapshot.hosts.reach);
+  const heard = (host: HostName): readonly boolean[] =>
+    reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
+  const each = reach.map(([host, reading]): keyof typeof patienceMs => {
+    if (reading.kind !== 'lost') return 'there';
+    if (reading.error.code !== 'timeout') return 'gone';
+    const pings = heard(host);
+    if (pings.includes(true)) return 'there';
+    return pings.includes(false) ? 'gone' : 'unheard';
+  });
+  return Math.min(patienceMs.there, ...each.map((state) => patienceMs[state]));
+}
+
+export type {ActionRequest} from '../core/action-offer.ts';
+
+/** What the action said, and the evidence that it said it about. */
+export type Asked = {readonly answer: PlanResult; readonly snapshot: Snapshot};
+
+export type AskDeps = {
+  readonly config: ClusterConfig;
+  readonly transport: Transport;
+  /** Where the journals of this machine's runs lie: an action may be about one of them. */
+  readonly state: string;
+};
+
+/** What was given up on a busy machine still runs there and is not asked again until it ends: a look at once would see nothing new. */
+const pauseMs = 1_500;
+
+/** A controller that does not answer has nothing to tell that the others do not know. */
+const pastMs = 5_000;
+
+/** Collects fresh evidence and asks the action. */
+export async function askAction(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<PlanResult> {
+  return (await askWithEvidence(request, deps, signal)).answer;
+}
+
+/**
+ * The same, with the evidence. A refusal on evidence with holes is asked again: one look that came too late on a busy machine
+ * is no reason to send somebody away (a first bad sample is looked at again).
+ */
+export async function askWithEvidence(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<Asked> {
+  const since = performance.now();
+  const {transport, state, config} = deps;
+  const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
+  // Beside the looks, and no longer than they take on a cluster that has lost a controller.
+  const soon = AbortSignal.any([signal, AbortSignal.timeout(pastMs)]);
+  const remembered = pastOperations(state, config.cluster.name, controllers, soon);
+  const run = await namedRun(request.input, state);
+  for (let looks = 1; ; looks += 1) {
+    const snapshot = await look(request, deps, signal);
+    const past = await remembered;
+    const answer = planOf(request, snapshot, config, {past, ...run});
+    if (answer.kind !== 'refusal' || !hasHoles(snapshot) || signal.aborted) return {answer, snapshot};
+    if (looks > 1 && performance.now() - since > patienceFor(snapshot)) return {answer, snapshot};
+    await pauseUnlessAborted(pauseMs, signal);
+  }
+}
+
+function look(request: ActionRequest, {config, transport}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
+  return collect(plannerOf(request.action).needs, {config, transport, now: () => Date.now()}, signal);
+}
+
+function hasHoles(snapshot: Snapshot): boolean {
+  const perHost = Object.values(snapshot.hosts).flatMap((column) => Object.values(column));
+  return [...perHost, ...Object.values(snapshot.shared)].some((reading) => reading.kind === 'lost');
+}
+
+function planOf(
+  request: ActionRequest,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  known: Pick<ActionContext<ActionInput>, 'run' | 'runIsOver' | 'past'>,
+): PlanResult {
+  const {input, overrides} = request;
+  return plannerOf(request.action).plan({snapshot, config, input, overrides, ...known});
+}

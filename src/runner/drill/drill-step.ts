@@ -1,0 +1,84 @@
+// Gives a Runner's steps the power to carry out drills: the engine with this run's permit, lock, journal and plans.
+
+import type {DrillSpec} from '../../core/drill/drill.ts';
+import {type DrillReport, worstRto} from '../../core/drill/report.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Plan, PlanResult, Step} from '../../core/plan.ts';
+import {findingText} from '../../text/findings.ts';
+import {type ExecuteDeps, executePlan} from '../execute-plan.ts';
+import type {Applied} from '../operations/contract.ts';
+import {actorText, type RunRequest} from '../run-request.ts';
+import type {DrillDeps, DrillSupport} from './drill-deps.ts';
+import {writeReport} from './drill-store.ts';
+import {carryOutDrill} from './engine.ts';
+
+// Joins the engine with a Runner's step: carries the drill out, keeps its report, and says in one line how it went.
+
+/** Rejects with `command` for a drill that failed: its report is kept all the same. */
+export async function runDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Applied> {
+  const report = await carryOutDrill(spec, deps, signal);
+  await writeReport(deps.state, report);
+  const saw = summary(report);
+  if (report.result === 'passed') return {saw};
+  throw new HpchaError({code: 'command', where: spec.drill, what: saw, hint: `hpcha-tui drill report ${deps.runId}`});
+}
+
+function summary({drill, result, services, healMs}: DrillReport): string {
+  const figures = services.map((service) => {
+    const rto = worstRto(service);
+    const loss = service.loss === null ? '' : `, lost ${service.loss.lost} of ${service.loss.acked}`;
+    return `${service.service} ${rto === null ? 'did not come back' : `${(rto / 1000).toFixed(2)} s`}${loss}`;
+  });
+  const healed = healMs === null ? 'not green again' : `green ${(healMs / 1000).toFixed(1)} s after restore`;
+  return `${drill} ${result}: ${figures.join('; ')}; ${healed}`;
+}
+
+type CarryOut = NonNullable<ExecuteDeps['drill']>;
+
+type DrillStepDeps = ExecuteDeps & {
+  /** Adds the generated secrets that a plan names: those of the drill's own plan are not those of the plans that bring the cluster back. */
+  provide(plan: Plan, signal: AbortSignal): Promise<void>;
+};
+
+/** For `ExecuteDeps.drill`. Plans that bring the cluster back run under this run's own lock, their steps as lines of progress. */
+export function drillStep(request: RunRequest, support: DrillSupport, deps: DrillStepDeps): CarryOut {
+  return (step: Step, spec: DrillSpec, progress: (line: string) => void, signal: AbortSignal): Promise<Applied> =>
+    runDrill(
+      spec,
+      {
+        ...{support, step: step.id, progress},
+        ...{runId: request.runId, state: request.state, cluster: request.cluster},
+        ...{by: actorText(request.actor), reason: request.reason ?? null},
+        ...{clock: deps.clock, permit: deps.permit, secrets: deps.secrets},
+        connection: deps.connection,
+        emit: deps.emit,
+        stopRequested: deps.stopRequested,
+        carryOut: (answer, ending) => carryOut(answer, deps, progress, ending),
+      },
+      signal,
+    );
+}
+
+async function carryOut(
+  answer: PlanResult,
+  deps: DrillStepDeps,
+  progress: (line: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  if (answer.kind === 'refusal') {
+    const what = answer.findings.map((finding) => findingText(finding)).join('; ');
+    throw new HpchaError({code: 'refused', where: 'drill', what});
+  }
+  const {plan} = answer;
+  const titles = new Map(plan.steps.map((step) => [step.id, `${step.on} ${step.title}`]));
+  const emit: ExecuteDeps['emit'] = (event) => {
+    if (event.type === 'step-finished' && event.result !== 'unchanged')
+      progress(`${titles.get(event.step) ?? event.step}: ${event.result}`);
+  };
+  await deps.provide(plan, signal);
+  // Who asks for the drill to end wants the cluster back: that part is not ended early.
+  const {result, bad} = await executePlan(plan, {...deps, emit, stopRequested: () => null}, signal);
+  if (result === 'done') return;
+  const saw = bad.map(({step, saw: text}) => `${step.on} ${step.title}: ${text}`).join('\n');
+  throw new HpchaError({code: 'command', where: 'drill', what: `${plan.title} ended ${result}: ${saw}`});
+}

@@ -1,0 +1,189 @@
+// The fault itself: armed before it is done, done on one or all of its hosts, taken back by the script that was armed.
+
+import type {DrillSpec} from '../../core/drill/drill.ts';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {HostName} from '../../core/service.ts';
+import {commandFailed, script} from '../operations/contract.ts';
+import type {DrillDeps, Power} from './drill-deps.ts';
+import {pause} from './stream.ts';
+
+// The dead-man: restores by itself, on the target, when nobody tells it not to. Plain shell and systemd, so it needs nothing of us.
+
+/**
+ * What the timer runs: gluster refuses while another transaction is in progress, and nobody else may be left to try again. Ten minutes,
+ * or until the script is taken away.
+ */
+const persist = 'i=0; until sh "$1"; do i=$((i+1)); if [ ! -e "$1" ] || [ $i -ge 60 ]; then exit 1; fi; sleep 10; done';
+
+/**
+ * $1 run, $2 seconds, $3 what the timer runs; stdin: the restore script. Prints `armed` only when the timer was seen to run. What the timer
+ * starts are plain words: systemd reads the unit again whenever something is masked, as drills do, and takes what was quoted in it for
+ * something else (systemd 252: "Ignoring unknown escape sequences", and the script is no script any more).
+ */
+const armScript = `set -e
+d=/var/lib/hpcha/drill/$1
+mkdir -p -m 0700 "$d" /run/hpcha
+cat > "$d/restore.sh"
+printf '%s\n' "$3" > "$d/until-restored.sh"
+chmod 0700 "$d/restore.sh" "$d/until-restored.sh"
+date +%s > /var/lib/hpcha/drill.last
+systemd-run --quiet --collect --unit "hpcha-drill-$1-restore" --on-active="$2" --timer-property=AccuracySec=500ms sh "$d/until-restored.sh" "$d/restore.sh"
+systemctl is-active --quiet "hpcha-drill-$1-restore.timer"
+echo "$1" > "/run/hpcha/drill-$1"
+echo armed`;
+
+/** $1 run. The same script that the timer would run; the timer is stopped only when it went through. The log is what it said. */
+const restoreNow = `d=/var/lib/hpcha/drill/$1
+sh "$d/restore.sh"; rc=$?
+[ $rc -ne 0 ] || systemctl stop "hpcha-drill-$1-restore.timer" 2>/dev/null || true
+tail -n 20 "$d/restore.log" 2>/dev/null
+exit $rc`;
+
+const clear = `systemctl stop "hpcha-drill-$1-restore.timer" 2>/dev/null || true
+rm -rf "/var/lib/hpcha/drill/$1" "/run/hpcha/drill-$1"
+rmdir /var/lib/hpcha/drill 2>/dev/null || true`;
+
+/** Idempotent, logs, and takes its own mark away only when the restoring went through. */
+export function restoreScript(runId: string, body: string): string {
+  return `#!/bin/sh
+# Undoes drill ${runId}. Run by its timer, or by whoever comes first; running it again does no harm.
+exec >> /var/lib/hpcha/drill/${runId}/restore.log 2>&1
+date
+${body}
+rc=$?
+echo "restored: $rc"
+[ "$rc" -ne 0 ] || rm -f /run/hpcha/drill-${runId}
+exit "$rc"
+`;
+}
+
+/** Rejects where the timer could not be seen running; then nothing may be injected. */
+export async function armDeadMan(host: HostName, spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
+  const argv = script('hpcha-drill-arm', armScript, deps.runId, String(spec.ttlSeconds), persist);
+  const {writer} = deps.connection(host);
+  const stdin = restoreScript(deps.runId, spec.restore);
+  const output = await writer.run(argv, deps.permit, {stdin, timeoutMs: 20_000}, signal);
+  if (output.exitCode !== 0 || output.stdout.trim() !== 'armed') throw commandFailed(host, argv, output);
+}
+
+/** Runs the very script that the timer would run. Rejects where it failed: the timer is then still there to try again. */
+export async function restoreHost(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<void> {
+  const argv = script('hpcha-drill-restore', restoreNow, deps.runId);
+  const {writer} = deps.connection(host);
+  const output = await writer.run(argv, deps.permit, {timeoutMs: 120_000}, signal);
+  if (output.exitCode === 0) return;
+  throw commandFailed(host, argv, output);
+}
+
+export async function clearHost(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<void> {
+  const argv = script('hpcha-drill-clear', clear, deps.runId);
+  const output = await deps.connection(host).writer.run(argv, deps.permit, {timeoutMs: 20_000}, signal);
+  if (output.exitCode !== 0) throw commandFailed(host, argv, output);
+}
+
+/** Seconds since the last drill on that controller, by its own clock; null: none is known. */
+export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<number | null> {
+  const look = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
+  const output = await deps.connection(host).inspector.inspect(['sh', '-c', look], {timeoutMs: 10_000}, signal);
+  if (output.exitCode !== 0)
+    throw new HpchaError({code: 'command', where: host, what: 'when the last drill was cannot be read'});
+  const text = output.stdout.trim();
+  return text === '' ? null : Number(text);
+}
+
+/** What is armed and must be taken back: by us, or by itself. */
+export type Armed = {readonly scripted: readonly HostName[]; readonly powered: readonly PoweredOff[]};
+type PoweredOff = {readonly host: HostName; readonly disarm: () => Promise<void>};
+
+/** Rejects where a dead-man cannot be armed: then nothing is injected. */
+export async function arm(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Armed> {
+  const scripted = spec.injections.filter(({via}) => via === 'script').map(({on}) => on);
+  await Promise.all(scripted.map((host) => armDeadMan(host, spec, deps, signal)));
+  const powered: PoweredOff[] = [];
+  for (const {via, on} of spec.injections) {
+    if (via === 'power') powered.push({host: on, disarm: await powerOf(spec, deps).arm(on, spec.ttlSeconds)});
+  }
+  return {scripted, powered};
+}
+
+/** `onEffect` is called in the moment in which the fault takes effect, once a host. */
+export async function inject(
+  spec: DrillSpec,
+  deps: DrillDeps,
+  signal: AbortSignal,
+  onEffect: () => void,
+): Promise<void> {
+  await Promise.all(
+    spec.injections.map(async (injection) => {
+      if (injection.via === 'power') return powerOf(spec, deps).off(injection.on, onEffect);
+      const argv = script('hpcha-drill-inject', injection.script);
+      const onLine = (line: string): void => {
+        if (line.trim() === 'injecting') onEffect();
+      };
+      const {writer} = deps.connection(injection.on);
+      const output = await writer.run(argv, deps.permit, {timeoutMs: 60_000, onLine}, signal);
+      if (output.exitCode !== 0) throw commandFailed(injection.on, argv, output);
+    }),
+  );
+  await mustStillAnswer(spec, deps, signal);
+}
+
+/** A fault may cut a controller off from its peers, never from us: otherwise only its dead-man could help it. */
+async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
+  for (const {via, on} of spec.injections) {
+    if (via === 'power') continue;
+    const {inspector} = deps.connection(on);
+    const answer = inspector.inspect(['true'], {timeoutMs: 2_000}, signal);
+    await answer.catch((thrown: unknown) => {
+      const what = `after the fault ${on} no longer answers us (${toHpchaError(thrown, on).what}); its dead-man restores it`;
+      throw new HpchaError({code: 'unreachable', where: on, what});
+    });
+  }
+}
+
+/** So long after the dead-man's time a target that came back by itself has answered too. */
+const afterDeadManMs = 60_000;
+
+/**
+ * Tries until the dead-man has long done it: a controller that was just broken, or whose ssh is gone, may answer late, and only
+ * whoever saw it restored can tell how it healed. Rejects where nobody could.
+ */
+export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | null): Promise<void> {
+  if (armed === null) return;
+  const until = performance.now() + spec.ttlSeconds * 1_000 + afterDeadManMs;
+  await Promise.all([
+    ...armed.scripted.map((host) => again(() => restoreHost(host, deps, AbortSignal.timeout(150_000)), deps, until)),
+    ...armed.powered.map(({host, disarm}) =>
+      again(
+        async () => {
+          await deps.support.power?.on(host);
+          await disarm();
+        },
+        deps,
+        until,
+      ),
+    ),
+  ]);
+}
+
+async function again(act: () => Promise<void>, deps: DrillDeps, until: number): Promise<void> {
+  for (;;) {
+    try {
+      return await act();
+    } catch (thrown) {
+      if (performance.now() > until) throw thrown;
+      deps.progress(`restoring failed, trying again: ${toHpchaError(thrown, 'drill').message}`);
+      await pause(2_000, AbortSignal.timeout(60_000));
+    }
+  }
+}
+
+function powerOf(spec: DrillSpec, deps: DrillDeps): Power {
+  const {power} = deps.support;
+  if (power !== null) return power;
+  throw new HpchaError({
+    code: 'refused',
+    where: spec.drill,
+    what: 'nobody here can take power from a controller and give it back: only a lab on this machine can',
+  });
+}

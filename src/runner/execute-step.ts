@@ -1,0 +1,315 @@
+// One step: look, ask what must hold before, make the difference, and see that it holds. Exit code 0 is not success.
+
+import type {DrillSpec} from '../core/drill/drill.ts';
+import {type HpchaError, toHpchaError} from '../core/error.ts';
+import type {Check, CheckResult, Permit} from '../core/operation.ts';
+import type {Step} from '../core/plan.ts';
+import type {StepResult} from '../core/run-event.ts';
+import type {SecretValues} from '../core/secret.ts';
+import type {HostName} from '../core/service.ts';
+import type {CheckRegistry} from '../transport/check-registry.ts';
+import type {HostConnection, HostInspector, HostReader} from '../transport/host.ts';
+import type {Clock} from './clock.ts';
+import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
+import {applyOperation, inspectOperation} from './operations/registry.ts';
+import {clearMark, leaveMarks} from './operations/units.ts';
+import type {ProgramSource} from './program-file.ts';
+
+// Asks checks, once or until they hold or the time is over; what was seen last goes into the journal.
+
+export type CheckDeps = {
+  readonly checks: CheckRegistry;
+  readonly clock: Clock;
+  reader(host: HostName): HostReader;
+  inspector(host: HostName): HostInspector;
+};
+
+export type ChecksSeen = {
+  /** `yes`: all hold. `no`: at least one was seen not to. `unknown`: none was refuted, at least one could not be asked. */
+  readonly holds: CheckResult['holds'];
+  /** One line a check that does not hold; all of them when all do. */
+  readonly saw: string;
+  /** Names of those that do not hold. */
+  readonly waitingFor: string;
+};
+
+/** One question may not eat the time of the others. */
+const askTimeoutMs = 15_000;
+const firstPauseMs = 150;
+const longestPauseMs = 1_000;
+/** How often a wait says that it still waits. */
+const progressEveryMs = 5_000;
+
+/** Asks every check once, side by side. */
+export async function askChecks(
+  checks: readonly Check[],
+  home: HostName,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<ChecksSeen> {
+  const answers = await Promise.all(
+    checks.map(async (check) => ({check, result: await ask(check, home, deps, signal)})),
+  );
+  const failing = answers.filter(({result}) => result.holds !== 'yes');
+  const shown = failing.length === 0 ? answers : failing;
+  return {
+    holds: failing.length === 0 ? 'yes' : failing.some(({result}) => result.holds === 'no') ? 'no' : 'unknown',
+    saw: shown.map(({check, result}) => `${checkText(check)}: ${result.saw}`).join('\n'),
+    waitingFor: failing.map(({check}) => checkText(check)).join(', '),
+  };
+}
+
+export type WaitOptions = {
+  readonly timeoutMs: number;
+  readonly progress: (line: string) => void;
+  /** Whether somebody no longer wants to wait. */
+  readonly isEnough: () => boolean;
+};
+
+/** Polls until all hold, `timeoutMs` is over or it is enough; the last answers decide. Always asks at least once. */
+export async function waitForChecks(
+  checks: readonly Check[],
+  home: HostName,
+  options: WaitOptions,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<ChecksSeen> {
+  const start = deps.clock.now();
+  let said = start;
+  let pause = firstPauseMs;
+  for (;;) {
+    const seen = await askChecks(checks, home, deps, signal);
+    const now = deps.clock.now();
+    if (seen.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.isEnough()) return seen;
+    if (now - said >= progressEveryMs) {
+      said = now;
+      const of = `${seconds(now - start)} s of ${seconds(options.timeoutMs)} s`;
+      options.progress(`waiting for ${seen.waitingFor}, ${of}: ${seen.saw.split('\n')[0] ?? ''}`);
+    }
+    await deps.clock.sleep(Math.min(pause, Math.max(1, options.timeoutMs - (now - start))), signal);
+    pause = Math.min(longestPauseMs, pause * 1.5);
+  }
+}
+
+async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortSignal): Promise<CheckResult> {
+  const question = deps.checks.get(check.name);
+  if (question === undefined) return {holds: 'unknown', saw: 'this program knows no check of that name'};
+  const host = check.on ?? home;
+  const bounded = AbortSignal.any([signal, AbortSignal.timeout(askTimeoutMs)]);
+  const context = {host, reader: deps.reader, inspector: deps.inspector};
+  try {
+    return await question(context, check.args, bounded);
+  } catch (thrown) {
+    return {holds: 'unknown', saw: toHpchaError(thrown, host).message};
+  }
+}
+
+function checkText(check: Check): string {
+  const args = Object.values(check.args).map(String).join(' ');
+  const name = args === '' ? check.name : `${check.name} ${args}`;
+  return check.on === undefined ? name : `${name} on ${check.on}`;
+}
+
+function seconds(ms: number): number {
+  return Math.round(ms / 1000);
+}
+
+export type StepDeps = CheckDeps & {
+  readonly secrets: SecretValues;
+  readonly permit: Permit;
+  connection(host: HostName): HostConnection;
+  /** A reason not to begin another step, nor to wait for what this one leads to; null: go on. */
+  stopRequested(): string | null;
+  /** What a `program` operation sends, when the Runner was given it. */
+  readonly program?: ProgramSource;
+  /** Called before a step changes anything; resolves with what went wrong in it, or null. */
+  readonly announce?: (step: Step, signal: AbortSignal) => Promise<string | null>;
+  /** What carries out drills, when the Runner was given what that takes. */
+  readonly drill?: (
+    step: Step,
+    spec: DrillSpec,
+    progress: (line: string) => void,
+    signal: AbortSignal,
+  ) => Promise<Applied>;
+};
+
+export type StepOutcome = {
+  /** `skipped`: only a wait, which was ended by a request to stop. */
+  readonly result: StepResult;
+  readonly diff?: string;
+  readonly saw?: string;
+};
+
+/** After the connection broke in the middle of a change: how long to wait for the host before calling it unknown. */
+const returnTimeoutMs = 30_000;
+/** A state that follows its command a little later (a peer that connects) is waited for this long. */
+const settleTimeoutMs = 20_000;
+
+type Progress = (line: string) => void;
+
+/** Never throws: whatever happens is an outcome that says what was seen. */
+export async function executeStep(
+  step: Step,
+  deps: StepDeps,
+  progress: Progress,
+  signal: AbortSignal,
+): Promise<StepOutcome> {
+  const run = new StepRun(step, deps, progress, signal);
+  try {
+    return await run.go();
+  } catch (thrown) {
+    return {result: 'failed', saw: errorText(toHpchaError(thrown, step.on))};
+  }
+}
+
+class StepRun {
+  private readonly step: Step;
+  private readonly deps: StepDeps;
+  private readonly progress: Progress;
+  private readonly signal: AbortSignal;
+  private readonly deadline: number;
+
+  constructor(step: Step, deps: StepDeps, progress: Progress, signal: AbortSignal) {
+    this.step = step;
+    this.deps = deps;
+    this.progress = progress;
+    this.signal = signal;
+    this.deadline = deps.clock.now() + step.timeoutMs;
+  }
+
+  async go(): Promise<StepOutcome> {
+    const {step, deps, signal} = this;
+    // What proves by doing (verify) may act on what an earlier step has just made visible elsewhere: nothing is cached.
+    const inspection = await inspectOperation(step.operation, this.looking(), signal);
+    if (!inspection.needed) return this.settled('unchanged', {});
+    if (step.before.length > 0) {
+      const before = await askChecks(step.before, step.on, deps, signal);
+      if (before.holds !== 'yes')
+        return {result: 'failed', saw: `not begun, because this must hold before:\n${before.saw}`};
+    }
+    return this.change(inspection);
+  }
+
+  private async change(inspection: Inspection): Promise<StepOutcome> {
+    const shown = inspection.diff === undefined ? {} : {diff: inspection.diff};
+    const context = this.acting();
+    const unannounced = (await this.deps.announce?.(this.step, this.signal)) ?? null;
+    if (unannounced !== null) this.progress(unannounced);
+    await leaveMarks(inspection.marks ?? marksOf(this.step), context, this.signal);
+    let applied: Applied;
+    try {
+      applied = await applyOperation(this.step.operation, context, this.signal);
+    } catch (thrown) {
+      const error = toHpchaError(thrown, this.step.on);
+      return {...(await this.afterBreak(error)), ...shown};
+    }
+    const result = leavesAsItWas(this.step) ? 'unchanged' : 'changed';
+    return {...(await this.settled(result, applied)), ...shown};
+  }
+
+  /** A refused or failed command is a failure. A broken connection says nothing: look again before saying anything. */
+  private async afterBreak(error: HpchaError): Promise<StepOutcome> {
+    const inTheDark = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
+    if (!inTheDark) return {result: 'failed', saw: errorText(error)};
+    if (leavesAsItWas(this.step)) return {result: 'unknown', saw: errorText(error)};
+    this.progress(`${error.what}; looking whether it happened all the same`);
+    const until = this.deps.clock.now() + Math.min(returnTimeoutMs, Math.max(0, this.left()));
+    do {
+      try {
+        const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
+        if (!again.needed) return await this.settled('changed', {saw: `${error.what}; it was seen to have happened`});
+        return {result: 'unknown', saw: `${errorText(error)}\nit is not done (yet): running the same again is safe`};
+      } catch (thrown) {
+        this.progress(toHpchaError(thrown, this.step.on).message);
+      }
+      await this.deps.clock.sleep(1_000, this.signal);
+    } while (this.deps.clock.now() < until && !this.signal.aborted);
+    return {
+      result: 'unknown',
+      saw: `${errorText(error)}\n${this.step.on} did not answer again: whether it happened is not known`,
+    };
+  }
+
+  /** Success has to be seen: the step's checks, or where it has none the operation's own look. */
+  private async settled(result: 'changed' | 'unchanged', applied: Applied): Promise<StepOutcome> {
+    const saw = applied.saw === undefined || applied.saw === '' ? {} : {saw: applied.saw};
+    if (this.step.after.length > 0) {
+      const isEnough = (): boolean => this.deps.stopRequested() !== null;
+      const options = {timeoutMs: Math.max(0, this.left()), progress: this.progress, isEnough};
+      const seen = await waitForChecks(this.step.after, this.step.on, options, this.deps, this.signal);
+      const stop = this.deps.stopRequested();
+      if (seen.holds !== 'yes' && stop !== null && this.left() > 0) {
+        const what = joined(applied.saw, `${stop}\nthese were not waited for any longer:\n${seen.saw}`);
+        return {result: leavesAsItWas(this.step) ? 'skipped' : 'unknown', saw: what};
+      }
+      if (seen.holds !== 'yes') {
+        const what = joined(applied.saw, `these did not come true in time:\n${seen.saw}`);
+        return {result: seen.holds === 'no' ? 'failed' : 'unknown', saw: what};
+      }
+    } else if (result === 'changed' && provesItself(this.step)) {
+      const open = await this.stillNeeded();
+      if (open !== null)
+        return {result: 'failed', saw: joined(applied.saw, `the command ended well, but nothing came of it:\n${open}`)};
+    }
+    for (const mark of applied.clears ?? []) await clearMark(mark, this.acting(), this.signal);
+    return {result, ...saw};
+  }
+
+  private async stillNeeded(): Promise<string | null> {
+    const until = this.deps.clock.now() + Math.min(settleTimeoutMs, Math.max(0, this.left()));
+    for (;;) {
+      const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
+      if (!again.needed) return null;
+      if (this.deps.clock.now() >= until || this.signal.aborted) return again.diff ?? 'it is still needed';
+      await this.deps.clock.sleep(300, this.signal);
+    }
+  }
+
+  private left(): number {
+    return this.deadline - this.deps.clock.now();
+  }
+
+  private looking() {
+    const {connection, secrets, program} = this.deps;
+    return {inspector: connection(this.step.on).inspector, secrets, ...(program === undefined ? {} : {program})};
+  }
+
+  private acting(): ApplyContext {
+    const {writer} = this.deps.connection(this.step.on);
+    const timeoutMs = Math.max(1_000, this.left());
+    const {drill} = this.deps;
+    const drills =
+      drill === undefined
+        ? {}
+        : {drill: (spec: DrillSpec, signal: AbortSignal) => drill(this.step, spec, this.progress, signal)};
+    return {...this.looking(), writer, permit: this.deps.permit, timeoutMs, progress: this.progress, ...drills};
+  }
+}
+
+/** A restart is proved by its checks alone (its mark is removed after them); a reload leaves nothing to look at. */
+function provesItself({operation}: Step): boolean {
+  return !(
+    operation.kind === 'restart' ||
+    operation.kind === 'verify' ||
+    operation.kind === 'drill' ||
+    (operation.kind === 'unit' && operation.state === 'reloaded')
+  );
+}
+
+/** What proves or rehearses something takes it back itself, and is never looked at for what it left. */
+function leavesAsItWas({operation}: Step): boolean {
+  return operation.kind === 'verify' || operation.kind === 'drill';
+}
+
+function marksOf({operation}: Step): readonly string[] {
+  return 'marks' in operation ? (operation.marks ?? []) : [];
+}
+
+function errorText(error: HpchaError): string {
+  const place = error.where === '' ? '' : `${error.where}: `;
+  return error.hint === undefined ? `${place}${error.what}` : `${place}${error.what}\ndo: ${error.hint}`;
+}
+
+function joined(first: string | undefined, second: string): string {
+  return first === undefined || first === '' ? second : `${first}\n${second}`;
+}

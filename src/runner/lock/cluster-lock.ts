@@ -1,0 +1,272 @@
+// The cluster-wide lock: held by units on the controllers for the operation's life, refreshed and released by the Runner.
+
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Permit} from '../../core/operation.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import type {HostConnection} from '../../transport/host.ts';
+import type {Clock} from '../clock.ts';
+import {commandFailed, script} from '../operations/contract.ts';
+import type {StopReasons} from '../stop-reasons.ts';
+import {
+  acquireScript,
+  beatScript,
+  commitScript,
+  holders,
+  lockedError,
+  type OpRecord,
+  releaseScript,
+  seeLocks,
+  silentAfterSeconds,
+} from './see-locks.ts';
+
+export type ClusterLock = {
+  readonly hosts: readonly HostName[];
+  readonly epoch: number;
+  /** Gives a sign on every controller that holds it, and hears whether it is still ours. */
+  beat(doing: string, timeoutMs: number): Promise<LockAnswer>;
+  release(signal: AbortSignal): Promise<void>;
+};
+
+/** `held`: a majority said so just now. `silent`: nobody denied it, but too few answered to know. */
+export type LockAnswer =
+  | {readonly kind: 'held' | 'silent'}
+  | {readonly kind: 'taken' | 'released'; readonly why: string};
+
+export type LockRequest = {
+  readonly record: Omit<OpRecord, 'epoch'>;
+  /** All controllers in inventory order, so that two who ask at once meet at the first. */
+  readonly controllers: readonly HostConnection[];
+  /** Controllers that the plan touches: without their lock it must not begin. */
+  readonly targets: readonly HostName[];
+};
+
+type Attempt =
+  | {readonly kind: 'held'; readonly connection: HostConnection; readonly epoch: number}
+  | {readonly kind: 'busy'; readonly connection: HostConnection}
+  | {readonly kind: 'lost'; readonly connection: HostConnection; readonly error: HpchaError};
+
+const timeoutMs = 20_000;
+
+/**
+ * Takes the lock on every reachable controller. Rejects with `locked` (who, since when, what) where another holds it, and with
+ * `unreachable` where fewer than a majority or not all targets could be locked; what was taken is then released.
+ */
+export async function acquireLock(request: LockRequest, permit: Permit, signal: AbortSignal): Promise<ClusterLock> {
+  // Whoever was asked may hold it, also where the answer was lost: released is everywhere.
+  const asked: HostConnection[] = [];
+  try {
+    const attempts: Attempt[] = [];
+    for (const connection of request.controllers) {
+      asked.push(connection);
+      const attempt = await attemptOn(connection, request.record, permit, signal);
+      attempts.push(attempt);
+      if (attempt.kind === 'busy') throw await whoHolds(request, signal);
+    }
+    refuseTooFew(request, attempts);
+    const epoch = Math.max(...attempts.map((attempt) => (attempt.kind === 'held' ? attempt.epoch : 0))) + 1;
+    const record = {...request.record, epoch};
+    const committed = await Promise.all(attempts.map((attempt) => commit(attempt, record, permit, signal)));
+    refuseTooFew(request, committed);
+    const connections = committed.filter(({kind}) => kind === 'held').map(({connection}) => connection);
+    return heldLock({connections, asked, epoch}, request, permit);
+  } catch (thrown) {
+    await releaseAll(asked, request.record.opId, permit, AbortSignal.timeout(timeoutMs));
+    throw thrown;
+  }
+}
+
+async function attemptOn(
+  connection: HostConnection,
+  record: LockRequest['record'],
+  permit: Permit,
+  signal: AbortSignal,
+): Promise<Attempt> {
+  const argv = script('hpcha-lock', acquireScript, record.opId);
+  const stdin = `${JSON.stringify({...record, epoch: 0})}\n`;
+  try {
+    const output = await connection.writer.run(argv, permit, {stdin, timeoutMs}, signal);
+    if (output.exitCode === 0) return {kind: 'held', connection, epoch: Number(output.stdout.trim()) || 0};
+    if (output.exitCode === 75) return {kind: 'busy', connection};
+    throw commandFailed(connection.host, argv, output);
+  } catch (thrown) {
+    return lostOn(connection, thrown);
+  }
+}
+
+/** A controller that is half dead (its disk fails, its commands do) counts as a dead one: the others decide. */
+function lostOn(connection: HostConnection, thrown: unknown): Attempt {
+  const lost = ['unreachable', 'timeout', 'auth', 'host-key', 'command'];
+  if (!isHpchaError(thrown) || !lost.includes(thrown.code)) throw thrown;
+  return {kind: 'lost', connection, error: thrown};
+}
+
+async function whoHolds(request: LockRequest, signal: AbortSignal): Promise<HpchaError> {
+  const sights = await seeLocks(
+    request.controllers.map(({inspector}) => inspector),
+    signal,
+  );
+  const others = holders(sights).filter((holder) => holder.lock.record?.opId !== request.record.opId);
+  if (others.length > 0) return lockedError(others);
+  return new HpchaError({
+    code: 'locked',
+    where: 'lock',
+    what: 'another operation held the lock and has just ended',
+    hint: 'run the same again',
+  });
+}
+
+function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly Attempt[]): void {
+  const lost = attempts.filter((attempt) => attempt.kind === 'lost');
+  const majority = majorityOf(controllers.length);
+  const missing = lost.filter(({connection}) => targets.includes(connection.host));
+  if (attempts.length - lost.length >= majority && missing.length === 0) return;
+  const what = lost.map(({connection, error}) => `${connection.host}: ${error.what}`).join('; ');
+  throw new HpchaError({
+    code: 'unreachable',
+    where: 'lock',
+    what: `the lock needs ${majority} of ${controllers.length} controllers and every one that will be changed; ${what}`,
+    hint: lost[0]?.error.hint ?? 'bring them back, then run the same again',
+  });
+}
+
+/** Says on a controller that holds it what it is held for. */
+async function commit(attempt: Attempt, record: OpRecord, permit: Permit, signal: AbortSignal): Promise<Attempt> {
+  if (attempt.kind !== 'held') return attempt;
+  const {connection} = attempt;
+  const argv = script('hpcha-lock-commit', commitScript, record.opId, String(record.epoch));
+  const stdin = `${JSON.stringify(record)}\n`;
+  try {
+    const output = await connection.writer.run(argv, permit, {stdin, timeoutMs}, signal);
+    if (output.exitCode !== 0) throw commandFailed(connection.host, argv, output);
+    return attempt;
+  } catch (thrown) {
+    return lostOn(connection, thrown);
+  }
+}
+
+type Taken = {
+  readonly connections: readonly HostConnection[];
+  readonly asked: readonly HostConnection[];
+  readonly epoch: number;
+};
+
+function heldLock({connections, asked, epoch}: Taken, {record, controllers}: LockRequest, permit: Permit): ClusterLock {
+  const majority = majorityOf(controllers.length);
+  return {
+    hosts: connections.map(({host}) => host),
+    epoch,
+    async beat(doing, timeoutMs) {
+      const signs = await Promise.all(connections.map((each) => beatOn(each, record.opId, doing, permit, timeoutMs)));
+      const stolen = connections.filter((_each, index) => signs[index] === 'stolen').map(({host}) => host);
+      if (stolen.length > 0)
+        return {kind: 'taken', why: `another operation has taken the lock on ${stolen.join(', ')}`};
+      // A controller that was powered off comes back without the lock; one that is silent may have it or not.
+      if (signs.filter((sign) => sign !== 'gone').length < majority)
+        return {kind: 'released', why: 'the lock was released on a majority of the controllers'};
+      return {kind: signs.filter((sign) => sign === 'held').length >= majority ? 'held' : 'silent'};
+    },
+    release: (signal) => releaseAll(asked, record.opId, permit, signal),
+  };
+}
+
+async function beatOn(
+  connection: HostConnection,
+  opId: string,
+  doing: string,
+  permit: Permit,
+  timeoutMs: number,
+): Promise<'held' | 'gone' | 'stolen' | 'silent'> {
+  const options = {stdin: `${doing}\n`, timeoutMs};
+  const signal = AbortSignal.timeout(timeoutMs + 500);
+  try {
+    const output = await connection.writer.run(script('hpcha-lock-beat', beatScript, opId), permit, options, signal);
+    const said = output.stdout.trim();
+    return said === 'held' || said === 'gone' || said === 'stolen' ? said : 'silent';
+  } catch (thrown) {
+    // A controller that cannot be reached right now is a matter for the step that needs it, not for the lock.
+    if (!isHpchaError(thrown)) throw thrown;
+    return 'silent';
+  }
+}
+
+/** Best effort on each: what cannot be reached keeps its lock until a person releases it, and says so by its age. */
+async function releaseAll(
+  connections: readonly HostConnection[],
+  opId: string,
+  permit: Permit,
+  signal: AbortSignal,
+): Promise<void> {
+  const argv = script('hpcha-lock-release', releaseScript, opId);
+  await Promise.allSettled(connections.map(({writer}) => writer.run(argv, permit, {timeoutMs: 10_000}, signal)));
+}
+
+// Gives the lock's sign of life every five seconds while a run lives, and knows whether the lock is still the run's own.
+
+const everyMs = 5_000;
+/** A sign that hangs must not delay the next one; a machine that is too busy for that is asked with more patience. */
+const answerMs = {sure: 4_000, unsure: 15_000} as const;
+/** A confirmation is good for so long: well before anybody is told that the lock is orphaned and may be released. */
+const goodForMs = (silentAfterSeconds - 10) * 1_000;
+/** Looks, one a second, until a run that is cut off ends, and until a way back is gone without an answer. */
+const patience = {onward: 600, back: 15} as const;
+
+/** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
+export type LockSign = {
+  /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
+  untilSure(say: (line: string) => void): Promise<void>;
+  /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
+  isTaken(): Promise<boolean>;
+};
+
+/** Begins at once; `stop` resolves when no sign is on its way any more. */
+export function keepSign(
+  lock: ClusterLock,
+  clock: Clock,
+  doing: () => string,
+  stops: Pick<StopReasons, 'lockLost' | 'reason'>,
+): LockSign & {stop(): Promise<void>} {
+  const ending = new AbortController();
+  let heldAt = clock.now();
+  let taken = false;
+  const isSure = (): boolean => {
+    // A clock that was set back tells nothing.
+    const age = clock.now() - heldAt;
+    return age >= 0 && age < goodForMs;
+  };
+  const loop = async (): Promise<void> => {
+    while (!ending.signal.aborted) {
+      await clock.sleep(everyMs, ending.signal);
+      if (ending.signal.aborted) return;
+      const begun = clock.now();
+      const answer = await lock.beat(doing(), isSure() ? answerMs.sure : answerMs.unsure);
+      if (answer.kind === 'held') heldAt = begun;
+      if (answer.kind === 'taken') taken = true;
+      if (answer.kind === 'taken' || answer.kind === 'released') stops.lockLost(answer.why);
+    }
+  };
+  /** Counted in looks: after a laptop has slept, its clock says that all patience is over. */
+  const wait = async (looks: number, isOver: () => boolean): Promise<void> => {
+    for (let look = 0; look < looks && !isSure() && !isOver(); look += 1) await clock.sleep(1_000, ending.signal);
+  };
+  let doubt: Promise<void> | null = null;
+  const running = loop();
+  return {
+    async untilSure(say) {
+      if (isSure()) return;
+      say('waiting until a majority of the controllers confirms the lock');
+      await wait(patience.onward, () => stops.reason() !== null);
+      if (!isSure() && stops.reason() === null)
+        stops.lockLost('a majority of the controllers does not answer: whether the lock is still held is not known');
+    },
+    async isTaken() {
+      // Once a run: a service may stand still until its ways back are gone, and the others may be dead for good.
+      doubt ??= isSure() ? null : wait(patience.back, () => taken);
+      await doubt;
+      return taken;
+    },
+    async stop() {
+      ending.abort();
+      await running;
+    },
+  };
+}

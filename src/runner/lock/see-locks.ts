@@ -1,0 +1,240 @@
+// Who holds the lock, on which controllers, since when, and whether anybody is still behind it.
+
+import * as z from 'zod';
+import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {HostName} from '../../core/service.ts';
+import type {HostInspector} from '../../transport/host.ts';
+import {script} from '../operations/contract.ts';
+
+// What a held lock says about itself: /run/hpcha/op.json on every controller that holds it.
+
+const opSchema = z.object({
+  opId: z.string(),
+  epoch: z.number(),
+  action: z.string(),
+  title: z.string(),
+  operator: z.string(),
+  consoleHost: z.string(),
+  reason: z.string().optional(),
+  /** On the console's clock, for showing; ages are computed by the controller's. */
+  startedAt: z.string(),
+  planHash: z.string(),
+  pid: z.number(),
+});
+
+export type OpRecord = z.output<typeof opSchema>;
+
+/** One controller's lock as it was seen there. */
+export type LockSeen =
+  | {readonly kind: 'free'}
+  | {
+      readonly kind: 'held';
+      /** null: something holds it, but what it says about itself cannot be read. */
+      readonly record: OpRecord | null;
+      /** Seconds on the controller's own clock (docs/services.md#locks): since it was taken, since the Runner's last sign. */
+      readonly ageSeconds: number;
+      readonly beatSeconds: number;
+      /** Whether the unit that holds it is running. */
+      readonly unitActive: boolean;
+      readonly doing: string;
+    };
+
+export type LockHeld = Extract<LockSeen, {kind: 'held'}>;
+
+/** A Runner gives a sign every five seconds; after six missed ones it is taken for gone, which releases nothing. */
+export const silentAfterSeconds = 30;
+
+/** Its unit is gone, or its Runner has been silent for long. Never stolen: a person looks and releases it. */
+export function isOrphaned(lock: LockHeld): boolean {
+  return !lock.unitActive || lock.beatSeconds > silentAfterSeconds;
+}
+
+/** Parses what the look script prints: `key=value` lines, then the record. */
+export function parseLock(text: string): LockSeen {
+  if (text.trim() === 'free') return {kind: 'free'};
+  const start = text.indexOf('{');
+  const head = start === -1 ? text : text.slice(0, start);
+  const values = new Map(
+    head.split('\n').map((line) => {
+      const at = line.indexOf('=');
+      return [line.slice(0, at), line.slice(at + 1)] as const;
+    }),
+  );
+  return {
+    kind: 'held',
+    record: start === -1 ? null : parseRecord(text.slice(start)),
+    ageSeconds: Number(values.get('age') ?? '0'),
+    beatSeconds: Number(values.get('beat') ?? '0'),
+    unitActive: values.get('unit') === 'active',
+    doing: values.get('doing') ?? '',
+  };
+}
+
+function parseRecord(text: string): OpRecord | null {
+  try {
+    const parsed = opSchema.safeParse(JSON.parse(text));
+    return parsed.success ? parsed.data : null;
+  } catch {
+    // Not JSON: a half-written or foreign file. The lock is held all the same, by whom is not known.
+    return null;
+  }
+}
+
+// The plain shell on the controllers that holds, shows, refreshes and releases the lock; nothing of ours runs there.
+
+/**
+ * $1: id; stdin: op.json. The unit holds flock for as long as it lives, whatever becomes of our connection. `ln` claims
+ * op.json atomically: it fails where one is left of somebody else, also when his unit is gone (then the lock is orphaned). flock waits a
+ * second, because whoever looks (below) holds it for a moment too: of five that asked at once none got the lock, when the ones refused on the
+ * first controller looked at the second just as the one that held the first came there.
+ * Ends with 0 (held, prints the highest epoch seen here) or 75.
+ */
+export const acquireScript = `set -e
+d=/run/hpcha
+mkdir -p "$d"
+cat > "$d/op.$1.json"
+[ ! -e "$d/op.json" ] || { rm -f "$d/op.$1.json"; exit 75; }
+systemd-run --quiet --collect --unit "hpcha-op-$1" --property=Type=exec \\
+  flock -w 1 -E 75 "$d/op.lock" sh -c 'ln "$0/op.$1.json" "$0/op.json" 2>/dev/null || exit 75; : > "$0/op.beat"; exec sleep infinity' "$d" "$1" || true
+i=0
+while [ $i -lt 100 ]; do
+  if [ "$d/op.json" -ef "$d/op.$1.json" ]; then
+    rm -f "$d/op.$1.json"
+    cat /var/lib/hpcha/epoch 2>/dev/null || echo 0
+    exit 0
+  fi
+  systemctl is-active --quiet "hpcha-op-$1" || [ "$d/op.json" -ef "$d/op.$1.json" ] || break
+  sleep 0.05; i=$((i+1))
+done
+systemctl stop "hpcha-op-$1" 2>/dev/null || true
+rm -f "$d/op.$1.json"
+exit 75`;
+
+/**
+ * $1: id, $2: epoch; stdin: op.json with its epoch. The lock itself is in memory (/run) and goes by the id: a disk that cannot take the
+ * epoch keeps nobody from moving the services away from it, at the worst a number stands twice in the audit journal.
+ */
+export const commitScript = `set -e
+d=/run/hpcha
+grep -q "\\"opId\\":\\"$1\\"" "$d/op.json"
+cat > "$d/op.$1.json"
+mv "$d/op.$1.json" "$d/op.json"
+: > "$d/op.beat"
+e=/var/lib/hpcha/epoch
+{ mkdir -p /var/lib/hpcha && printf '%s\\n' "$2" > $e.new && sync $e.new && mv $e.new $e; } || true`;
+
+/** $1: id; stdin: what is being done. Prints held, gone (a reboot, or released by hand) or stolen. */
+export const beatScript = `d=/run/hpcha
+if grep -q "\\"opId\\":\\"$1\\"" "$d/op.json" 2>/dev/null; then cat > "$d/op.beat" && echo held
+elif [ -e "$d/op.json" ]; then echo stolen
+else echo gone; fi`;
+
+/** See src/core/order.ts. */
+const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
+
+/** $1: id. Releases only what that operation holds; its claim goes first, so that an attempt that is still on its way takes nothing. */
+export const releaseScript = `d=/run/hpcha
+rm -f "$d/op.$1.json"
+if grep -q "\\"opId\\":\\"$1\\"" "$d/op.json" 2>/dev/null; then
+  rm -f "$d/op.json" "$d/op.beat"
+  ${endOrders}
+fi
+systemctl stop "hpcha-op-$1" 2>/dev/null || true`;
+
+/** Releases whatever is there, also what cannot be read: for `runs release` alone. */
+export const clearScript = `d=/run/hpcha
+id=$(sed -n 's/.*"opId":"\\([0-9a-f]*\\)".*/\\1/p' "$d/op.json" 2>/dev/null | head -n 1)
+rm -f "$d/op.json" "$d/op.beat"
+${endOrders}
+[ -z "$id" ] || systemctl stop "hpcha-op-$id" 2>/dev/null || true`;
+
+/** Looks only. Ages on this machine's own clock. */
+export const lookScript = `d=/run/hpcha
+if [ ! -e "$d/op.json" ]; then
+  if [ -e "$d/op.lock" ] && ! flock -n -s "$d/op.lock" true; then echo unit=active; exit 0; fi
+  echo free; exit 0
+fi
+now=$(date +%s)
+id=$(sed -n 's/.*"opId":"\\([0-9a-f]*\\)".*/\\1/p' "$d/op.json" | head -n 1)
+echo "age=$((now - $(stat -c %Y "$d/op.json")))"
+echo "beat=$((now - $(stat -c %Y "$d/op.beat" 2>/dev/null || stat -c %Y "$d/op.json")))"
+echo "unit=$(systemctl is-active "hpcha-op-$id" 2>/dev/null)"
+echo "doing=$(head -c 200 "$d/op.beat" 2>/dev/null | head -n 1)"
+cat "$d/op.json"`;
+
+export type LockSight = {
+  readonly host: HostName;
+  readonly seen: LockSeen | {readonly kind: 'lost'; readonly error: HpchaError};
+};
+
+/** Looks at the lock on all given controllers side by side; one that does not answer is `lost`, not free. */
+export async function seeLocks(
+  inspectors: readonly HostInspector[],
+  signal: AbortSignal,
+): Promise<readonly LockSight[]> {
+  return Promise.all(
+    inspectors.map(async (inspector) => {
+      try {
+        const output = await inspector.inspect(script('hpcha-lock-look', lookScript), {timeoutMs: 10_000}, signal);
+        return {host: inspector.host, seen: parseLock(output.stdout)};
+      } catch (thrown) {
+        return {host: inspector.host, seen: {kind: 'lost' as const, error: toHpchaError(thrown, inspector.host)}};
+      }
+    }),
+  );
+}
+
+/** One operation that holds the lock somewhere. */
+export type Holder = {readonly lock: LockHeld; readonly hosts: readonly HostName[]; readonly orphaned: boolean};
+
+/** The operations behind the locks, each with the controllers that it holds; orphaned only if it is so everywhere. */
+export function holders(sights: readonly LockSight[]): readonly Holder[] {
+  const found = new Map<string, {lock: LockHeld; hosts: HostName[]; orphaned: boolean}>();
+  for (const {host, seen} of sights) {
+    if (seen.kind !== 'held') continue;
+    const id = seen.record?.opId ?? `unknown on ${host}`;
+    const known = found.get(id);
+    if (known === undefined) found.set(id, {lock: seen, hosts: [host], orphaned: isOrphaned(seen)});
+    else {
+      known.hosts.push(host);
+      known.orphaned = known.orphaned && isOrphaned(seen);
+      if (seen.beatSeconds < known.lock.beatSeconds) known.lock = seen;
+    }
+  }
+  return [...found.values()];
+}
+
+/** `alice@admin: setup, run 7f3a1c, for 2 min 13 s, on server1 server2 (reason: …); now: stage 3 of 14` */
+export function holderText({lock, hosts}: Holder): string {
+  const {record} = lock;
+  const where = `on ${hosts.join(', ')}`;
+  if (record === null) return `something that does not say what it is, ${where}`;
+  const reason = record.reason === undefined ? '' : `, reason: ${record.reason}`;
+  const doing = lock.doing === '' ? '' : `; last said ${span(lock.beatSeconds)} ago: ${lock.doing}`;
+  return `${record.operator}: ${record.action}, run ${record.opId}, since ${record.startedAt} (${span(lock.ageSeconds)})${reason}, ${where}${doing}`;
+}
+
+/** What a second run says when it finds the lock held. */
+export function lockedError(found: readonly Holder[]): HpchaError {
+  const orphaned = found.length > 0 && found.every((holder) => holder.orphaned);
+  const first = found[0]?.lock.record;
+  const id = first?.opId ?? '';
+  const what = `the cluster is locked by ${found.map(holderText).join('; and by ')}`;
+  if (orphaned) {
+    return new HpchaError({
+      code: 'locked',
+      where: 'lock',
+      what: `${what}. Its Runner has not given a sign for ${span(found[0]?.lock.beatSeconds ?? 0)}: the lock is orphaned`,
+      hint: `look how far it came (on ${first?.consoleHost ?? 'its console'}: hpcha-tui runs show ${id}), then: hpcha-tui runs release ${id}`.trim(),
+    });
+  }
+  const hint = `wait for it, or watch it on ${first?.consoleHost ?? 'its console'}: hpcha-tui runs attach ${id}`.trim();
+  return new HpchaError({code: 'locked', where: 'lock', what, hint});
+}
+
+export function span(seconds: number): string {
+  const whole = Math.max(0, Math.round(seconds));
+  if (whole < 60) return `${whole} s`;
+  if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;
+  return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
+}

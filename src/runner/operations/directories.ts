@@ -1,0 +1,199 @@
+// The `directory` operation: a directory with its mode and owner, and unwritable while nothing is mounted on it.
+
+import {HpchaError} from '../../core/error.ts';
+import type {DirectoryOperation, MountOperation} from '../../core/operation.ts';
+import {quote, readFstabField} from '../../core/quoting.ts';
+import type {HostInspector} from '../../transport/host.ts';
+import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind, script} from './contract.ts';
+import {octal, plainDiff} from './files.ts';
+
+/** Prints `none`, `other`, `mounted`, or mode|owner|group|immutable|some of what lies in it. findmnt reads a table, it does not touch the mount. */
+const look = `
+if findmnt -n --mountpoint "$1" >/dev/null 2>&1; then echo mounted; exit 0; fi
+[ -e "$1" ] || [ -L "$1" ] || { echo none; exit 0; }
+[ -d "$1" ] || { echo other; exit 0; }
+i=no; case "$(lsattr -d "$1" 2>/dev/null | cut -d' ' -f1)" in *i*) i=yes;; esac
+is=$(stat -L -c "%a|%U|%G|$i" "$1") || exit 1
+echo "$is|$(ls -A "$1" | head -n 4 | tr '\\n' ' ')"
+`;
+
+/** With a zero more than a mode has, chmod also takes away the set-group-ID bit that a new directory has from the one above it (chmod(1)). */
+const make = `
+set -e
+[ -d "$1" ] && chattr -i "$1" 2>/dev/null || true
+mkdir -p "$1"
+chown "$3:$4" "$1"
+chmod "0$2" "$1"
+if [ "$5" = yes ]; then chattr +i "$1"; fi
+`;
+
+type Seen =
+  | {readonly kind: 'none'}
+  | {readonly kind: 'mounted'}
+  | {
+      readonly kind: 'directory';
+      readonly mode: string;
+      readonly owner: string;
+      readonly group: string;
+      readonly immutable: boolean;
+      /** The first names in it; '' where it is empty. */
+      readonly holds: string;
+    };
+
+export const directoryKind: OperationKind<DirectoryOperation> = {
+  async inspect(wanted, {inspector}, signal) {
+    const seen = await see(wanted.path, inspector, signal);
+    if (seen.kind === 'none') return {needed: true, diff: `${wanted.path}: new directory ${described(wanted)}\n`};
+    // What is mounted there has an owner and a mode of its own, and the directory below it cannot be seen.
+    if (seen.kind === 'mounted') return {needed: false};
+    refuseHiding(wanted, seen, inspector.host);
+    const differs =
+      octal(seen.mode) !== octal(wanted.mode) ||
+      seen.owner !== wanted.owner ||
+      seen.group !== wanted.group ||
+      (wanted.immutableWhenUnmounted === true && !seen.immutable);
+    if (!differs) return {needed: false};
+    const before = `${seen.mode} ${seen.owner}:${seen.group}${seen.immutable ? ' immutable' : ''}`;
+    return {needed: true, diff: `${wanted.path}: ${before} → ${described(wanted)}\n`};
+  },
+
+  async apply(wanted, context, signal) {
+    const immutable = wanted.immutableWhenUnmounted === true ? 'yes' : 'no';
+    const argv = script('hpcha-directory', make, wanted.path, wanted.mode, wanted.owner, wanted.group, immutable);
+    await mustRun(context, argv, signal);
+    return {};
+  },
+};
+
+async function see(path: string, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
+  const output = await inspector.inspect(
+    script('hpcha-directory-look', look, path),
+    {timeoutMs: inspectTimeoutMs},
+    signal,
+  );
+  const text = output.stdout.trim();
+  if (text === 'none') return {kind: 'none'};
+  if (text === 'mounted') return {kind: 'mounted'};
+  const [mode, owner, group, immutable, ...rest] = text.split('|');
+  if (output.exitCode !== 0 || mode === undefined || owner === undefined || group === undefined) {
+    const what =
+      text === 'other' ? `${path} is there but no directory` : `cannot look at ${path}: ${lastLines(output.stderr, 3)}`;
+    throw new HpchaError({code: 'command', where: inspector.host, what});
+  }
+  return {kind: 'directory', mode, owner, group, immutable: immutable === 'yes', holds: rest.join('|').trim()};
+}
+
+/** What lies in a mount point is out of reach once something is mounted there: local homes, and the keys to log in with. */
+function refuseHiding(wanted: DirectoryOperation, seen: Extract<Seen, {kind: 'directory'}>, host: string): void {
+  // One that is immutable already was taken as a mount point before, and nothing has been added since.
+  if (wanted.immutableWhenUnmounted !== true || seen.immutable || seen.holds === '') return;
+  const what = `${wanted.path} holds ${seen.holds}, which a mount there would hide`;
+  const hint = `move it away on ${host}, or choose another mount point`;
+  throw new HpchaError({code: 'refused', where: host, what, hint});
+}
+
+function described(wanted: DirectoryOperation): string {
+  return `${wanted.mode} ${wanted.owner}:${wanted.group}${wanted.immutableWhenUnmounted === true ? ' immutable' : ''}`;
+}
+
+// The `mount` operation: one line of /etc/fstab and the mount itself.
+
+/**
+ * By its unit, as at boot. What `mount` starts belongs to the session that called it: at the next shutdown a file system in user space would
+ * end with that session, before those who still write there have stopped.
+ */
+const start = `unit=$(systemd-escape -p --suffix=mount "$1") || exit 1
+systemctl start "$unit" && exit 0
+journalctl -u "$unit" -n 5 -o cat --no-pager >&2
+exit 1`;
+
+export const mountKind: OperationKind<MountOperation> = {
+  async inspect(mount, {inspector}, signal) {
+    const [table, mounted] = await Promise.all([
+      inspector.readFile('/etc/fstab', signal),
+      mountedSource(mount.path, inspector, signal),
+    ]);
+    refuseOtherSource(mount, mounted, inspector.host);
+    if (mounted === null) await refuseLink(mount.path, inspector, signal);
+    const before = table?.content ?? '';
+    const after = withEntry(before, mount);
+    const parts = [
+      ...(before === after ? [] : [plainDiff('/etc/fstab', before, after)]),
+      ...(mounted === null ? [`mount ${mount.source} on ${mount.path}\n`] : []),
+    ];
+    return parts.length === 0 ? {needed: false} : {needed: true, diff: parts.join('')};
+  },
+
+  async apply(mount, context, signal) {
+    const table = await context.inspector.readFile('/etc/fstab', signal);
+    const before = table?.content ?? '';
+    const after = withEntry(before, mount);
+    if (before !== after) {
+      const file = {path: '/etc/fstab', content: after, mode: table?.mode ?? '0644', owner: 'root', group: 'root'};
+      await context.writer.writeFile(file, context.permit, signal);
+    }
+    // Also where the line was there: a run that died right after writing it, or somebody's editor, told systemd nothing of it.
+    await mustRun(context, ['systemctl', 'daemon-reload'], signal);
+    if ((await mountedSource(mount.path, context.inspector, signal)) === null) {
+      await mustRun(context, script('hpcha-mount', start, mount.path), signal);
+    }
+    return {};
+  },
+};
+
+/** The kernel's own table, which answers also when the mount itself hangs; null when nothing is mounted there. */
+async function mountedSource(path: string, inspector: HostInspector, signal: AbortSignal): Promise<string | null> {
+  const argv = ['findmnt', '-n', '-o', 'SOURCE,FSTYPE', '--mountpoint', path] as const;
+  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
+  if (output.exitCode > 1) throw commandFailed(inspector.host, argv, output);
+  const lines = output.stdout.split('\n').filter((line) => line.trim() !== '' && !line.includes(' autofs'));
+  return lines.at(-1)?.trim().split(/\s+/)[0] ?? null;
+}
+
+/**
+ * systemd names the unit by where the path leads, and starts the one that the path itself names: that does not exist. Asked only while
+ * nothing is mounted: whoever touches a mount that hangs, hangs with it.
+ */
+async function refuseLink(path: string, inspector: HostInspector, signal: AbortSignal): Promise<void> {
+  const argv = ['realpath', '--canonicalize-missing', path] as const;
+  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
+  if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
+  const real = output.stdout.replace(/\n$/, '');
+  if (real === path) return;
+  const what = `${path} leads to ${real} by a symbolic link, and nothing can be mounted through one at boot`;
+  throw new HpchaError({
+    code: 'refused',
+    where: inspector.host,
+    what,
+    hint: `set storage.gluster.mount_point: ${real}`,
+  });
+}
+
+function refuseOtherSource(mount: MountOperation, mounted: string | null, host: string): void {
+  if (mounted === null || isSame(mount, mounted)) return;
+  const what = `${mounted} is mounted on ${mount.path}, where ${mount.source} belongs`;
+  const hint = `unmount it on ${host} if it may go: umount ${mount.path}`;
+  throw new HpchaError({code: 'refused', where: host, what, hint});
+}
+
+/** Any server of the pool gives the same volume. One of another cluster may have a volume of the same name. */
+function isSame({source, servers}: MountOperation, mounted: string): boolean {
+  const [wanted, found] = [partsOf(source), partsOf(mounted)];
+  return found.name === wanted.name && [wanted.server, ...servers].includes(found.server);
+}
+
+function partsOf(source: string): {readonly server: string; readonly name: string} {
+  const cut = source.indexOf(':');
+  return {server: source.slice(0, Math.max(0, cut)), name: source.slice(cut + 1).replace(/^\//, '')};
+}
+
+function withEntry(before: string, mount: MountOperation): string {
+  const fields = [mount.source, mount.path, mount.fstype, mount.options].map(quote.fstab);
+  const entry = `${fields.join(' ')} 0 0`;
+  const lines = before.split('\n');
+  // With a slash at its end it is the same place, and a second line would be one too many.
+  const placeOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
+  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && placeOf(line) === mount.path);
+  if (at !== -1) return lines.with(at, entry).join('\n');
+  return before === '' || before.endsWith('\n') ? `${before}${entry}\n` : `${before}\n${entry}\n`;
+}

@@ -1,0 +1,279 @@
+// The `package` operation: what is missing gets installed, and nothing that a package ships is started by that.
+
+import {randomBytes} from 'node:crypto';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
+import type {HostInspector} from '../../transport/host.ts';
+import {digestOf, sendProgram} from '../program-file.ts';
+import {
+  type ApplyContext,
+  commandFailed,
+  type InspectContext,
+  inspectTimeoutMs,
+  lastLines,
+  mustRun,
+  type OperationKind,
+  script,
+} from './contract.ts';
+
+// The shell script that installs Debian packages without letting any of them start a service.
+
+/** First line of our policy, by which a leftover is recognised. */
+const policyMark = '# hpcha: no service is started by a package while it is being installed';
+
+/**
+ * Two things are different for the installation, in a mount namespace of its own: when it dies, however it dies, nothing is left.
+ *
+ * No starts: invoke-rc.d and deb-systemd-invoke ask /usr/sbin/policy-rc.d before they start or restart anything; 101 forbids it
+ * (Debian policy-rc.d specification). The mount needs something to be mounted on: an empty file that cannot be executed means
+ * nothing to anybody, and an administrator's own policy is untouched.
+ *
+ * No enabling of services: a package enables what it ships, so a controller that lost its power between installation and
+ * configuration would come back with a database, a Redis and a slurmctld in the distribution's defaults. deb-systemd-helper
+ * writes into a copy of /etc/systemd/system; what is not the link of a service (timers such as logrotate's) is copied back.
+ */
+const outer = (names: readonly string[]): string => `set -eu
+mkdir -p /run/hpcha
+policy=/run/hpcha/policy-rc.d
+printf '#!/bin/sh\\n%s\\nexit 101\\n' '${policyMark}' > "$policy"
+chmod 0755 "$policy"
+units=/run/hpcha/install-units
+rm -rf "$units"
+cp -a /etc/systemd/system "$units"
+ours=no
+if [ ! -e /usr/sbin/policy-rc.d ]; then : > /usr/sbin/policy-rc.d; fi
+if [ ! -s /usr/sbin/policy-rc.d ]; then ours=yes; fi
+set +e
+unshare --mount --propagation slave sh -c 'mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount --bind /run/hpcha/install-units /etc/systemd/system && . /run/hpcha/install.sh' hpcha-install ${names.join(' ')}
+code=$?
+if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
+(cd "$units" && find . \\( -type f -o -type l ! -name '*.service' \\) -exec cp -an --parents -t /etc/systemd/system {} +)
+rm -rf "$units" "$policy" /run/hpcha/install.sh
+systemctl daemon-reload
+exit $code
+`;
+
+/**
+ * Half-configured packages of an earlier attempt are finished first. The package lists are fetched only when there are none,
+ * when they are a week old, or when apt cannot find or fetch something with them: fetching costs seconds a machine.
+ * needrestart (Ubuntu) would restart services behind our back: it is told not to.
+ */
+const inner = `
+export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
+wait='-o DPkg::Lock::Timeout=300'
+keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
+install() { apt-get $wait $keep install -y -q --no-install-recommends "$@" 2>&1; }
+update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
+if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
+  n=0
+  until dpkg --configure -a --force-confdef --force-confold; do
+    n=$((n+1)); [ $n -lt 5 ] || break; sleep 2
+  done
+  [ -z "$(dpkg --audit 2>&1)" ] || apt-get $wait $keep install -y -q -f
+fi
+fresh=$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -7 2>/dev/null | head -n 1)
+updated=no
+if [ -z "$fresh" ]; then update || true; updated=yes; fi
+log=$(mktemp /run/hpcha/apt.XXXXXX)
+install "$@" > "$log"; code=$?
+cat "$log"
+if [ $code -ne 0 ] && [ $updated = no ] && grep -Eq 'Unable to locate|no installation candidate|Failed to fetch|Unable to fetch|unmet dependencies|was not found' "$log"; then
+  update || true
+  install "$@"; code=$?
+fi
+if [ $code -ne 0 ] && grep -Eq 'dpkg was interrupted|fix-broken|unmet dependencies' "$log"; then
+  dpkg --configure -a --force-confdef --force-confold
+  apt-get $wait $keep install -y -q -f && { install "$@"; code=$?; }
+fi
+rm -f "$log"
+exit $code
+`;
+
+/** Names must already be known to be package names: they go into a script. */
+export function installScript(names: readonly string[]): string {
+  return `mkdir -p /run/hpcha
+cat > /run/hpcha/install.sh <<'END_OF_INSTALL'
+${inner}
+END_OF_INSTALL
+${outer(names)}`;
+}
+
+// A long command that does not care whether the connection of the Runner survives: it runs as a transient unit.
+
+/** Under /run: gone with a reboot, like the job itself. */
+const directory = '/run/hpcha/jobs';
+
+/**
+ * `--collect` lets systemd forget the unit also when it failed; what is left is its output and its exit code in two files.
+ * The exit code is renamed into place, so that it is there whole or not at all.
+ */
+const begin = `set -e
+mkdir -p -m 0700 "$1"
+cat > "$1/$2.sh"
+: > "$1/$2.out"
+systemd-run --quiet --collect --unit "hpcha-job-$2" \\
+  --property="StandardOutput=file:$1/$2.out" --property="StandardError=file:$1/$2.out" \\
+  sh -c 'sh "$1/$2.sh"; echo $? > "$1/$2.new"; mv "$1/$2.new" "$1/$2.rc"' hpcha-job "$1" "$2"`;
+
+/** Waits about $3 seconds; prints the exit code, `running`, or `gone` when the unit vanished without leaving one. */
+const wait = `end=$(($(date +%s) + $3))
+while [ ! -e "$1/$2.rc" ] && [ "$(date +%s)" -lt "$end" ]; do
+  for i in 1 2 3 4 5 6 7 8; do [ -e "$1/$2.rc" ] || sleep 0.1; done
+  if [ ! -e "$1/$2.rc" ] && ! systemctl is-active --quiet "hpcha-job-$2"; then
+    sleep 0.2; [ -e "$1/$2.rc" ] || { echo gone; tail -n 3 "$1/$2.out" 2>/dev/null; exit 0; }
+  fi
+done
+if [ -e "$1/$2.rc" ]; then cat "$1/$2.rc"; tail -c 4000 "$1/$2.out"; else echo running; tail -n 1 "$1/$2.out"; fi`;
+
+const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
+
+/** How often a job's last line comes back while it runs. */
+const longestWaitSeconds = 3;
+
+export type JobResult = {readonly exitCode: number; readonly tail: string};
+
+/**
+ * Runs a POSIX shell script on the host as root and waits for its end, over as many connections as that takes.
+ * Rejects with `unreachable` or `timeout` while its end has not been seen: the caller must call that unknown.
+ */
+export async function runJob(body: string, context: ApplyContext, signal: AbortSignal): Promise<JobResult> {
+  const id = randomBytes(6).toString('hex');
+  const deadline = performance.now() + context.timeoutMs;
+  await mustRun(context, script('hpcha-job-begin', begin, directory, id), signal, {stdin: body});
+  let shown = '';
+  while (performance.now() < deadline) {
+    const seen = await lookAtJob(id, context, deadline, signal);
+    if (seen.kind === 'ended') {
+      await mustRun(context, script('hpcha-job-clear', clear, directory, id), signal);
+      return seen;
+    }
+    if (seen.kind === 'gone') {
+      const what = `the job on ${context.writer.host} was stopped from outside (a reboot, or systemctl stop): ${seen.tail}`;
+      throw new HpchaError({code: 'unreachable', where: context.writer.host, what});
+    }
+    if (seen.tail !== '' && seen.tail !== shown) context.progress(seen.tail);
+    shown = seen.tail;
+  }
+  const what = `still running after ${Math.round(context.timeoutMs / 1000)} s as unit hpcha-job-${id}: ${shown}`;
+  throw new HpchaError({
+    code: 'timeout',
+    where: context.writer.host,
+    what,
+    hint: 'wait for it to end, then run the same again',
+  });
+}
+
+type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: string};
+
+async function lookAtJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
+  const turn = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
+  const argv = script('hpcha-job-wait', wait, directory, id, String(turn));
+  try {
+    const output = await mustRun(context, argv, signal, {timeoutMs: 15_000});
+    const [first = '', ...rest] = output.stdout.split('\n');
+    if (first === 'running' || first === 'gone') return {kind: first, tail: lastLines(rest.join('\n'), 3)};
+    return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 25)};
+  } catch (thrown) {
+    // The job goes on without us: a lost connection is a reason to connect again, not a verdict.
+    const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
+    if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
+    await pause(1000, signal);
+    return {kind: 'running', tail: `connection lost, connecting again`};
+  }
+}
+
+function pause(ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(done, ms);
+    signal.addEventListener('abort', done, {once: true});
+    function done(): void {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', done);
+      resolve();
+    }
+  });
+}
+
+export const packageKind: OperationKind<PackageOperation> = {
+  async inspect(wanted, {inspector}, signal) {
+    const missing = await missingOf(wanted.names, inspector, signal);
+    if (missing.length === 0) return {needed: false};
+    return {needed: true, diff: `install ${missing.join(' ')}\n`};
+  },
+
+  async apply(wanted, context, signal) {
+    const missing = await missingOf(wanted.names, context.inspector, signal);
+    if (missing.length === 0) return {};
+    const result = await runJob(installScript(missing), context, signal);
+    if (result.exitCode === 0) return {};
+    const what = `apt-get install of ${missing.join(' ')} ended with exit code ${result.exitCode}:\n${result.tail}`;
+    throw new HpchaError({code: 'command', where: context.writer.host, what, hint: hintFor(result.tail)});
+  },
+};
+
+/** Half-installed and half-configured packages count as missing. */
+async function missingOf(
+  names: readonly string[],
+  inspector: HostInspector,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  for (const name of names) refuseOddName(name, inspector.host);
+  const argv = ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', '--', ...names] as const;
+  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
+  // 1: at least one of them is unknown to dpkg; the others are printed all the same.
+  if (output.exitCode > 1) throw commandFailed(inspector.host, argv, output);
+  const installed = new Set(
+    output.stdout.split('\n').flatMap((line) => {
+      const [name, status] = line.split(' ');
+      return name !== undefined && status === 'installed' ? [name] : [];
+    }),
+  );
+  return names.filter((name) => !installed.has(name));
+}
+
+function refuseOddName(name: string, host: string): void {
+  if (/^[a-z0-9][a-z0-9+.-]+$/.test(name)) return;
+  throw new HpchaError({code: 'bug', where: host, what: `"${name}" is not a package name`});
+}
+
+function hintFor(tail: string): string {
+  if (/No space left|not enough free space/i.test(tail))
+    return 'make room (df -h /, apt-get clean), then run the same again';
+  if (/Could not get lock|Unable to acquire the dpkg/i.test(tail))
+    return 'another package manager is at work; wait for it, then run the same again';
+  if (/Unable to locate|no installation candidate|Failed to fetch|Could not resolve|Unable to fetch/i.test(tail)) {
+    return 'check the package sources (/etc/apt/sources.list.d) and the network of this machine';
+  }
+  return 'see /var/log/apt/term.log on this machine';
+}
+
+// The `program` operation: the single executable of this build at its place on a controller; compared by sha256, sent once.
+
+export const programKind: OperationKind<ProgramOperation> = {
+  async inspect({path}, context, signal) {
+    const wanted = await digestOf(await localProgram(context));
+    const there = await context.inspector.inspect(['sha256sum', path], {timeoutMs: inspectTimeoutMs}, signal);
+    const found = there.exitCode === 0 ? (there.stdout.trim().split(/\s+/)[0] ?? '') : '';
+    if (found === wanted) return {needed: false};
+    return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};
+  },
+
+  async apply({path}, context, signal) {
+    const {writer, permit} = context;
+    const local = await localProgram(context);
+    context.progress('copying the program, once for this build');
+    await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
+    return {saw: `sha256 ${(await digestOf(local)).slice(0, 12)}`};
+  },
+};
+
+async function localProgram({program, inspector}: InspectContext): Promise<string> {
+  const source = (await program?.()) ?? {path: null, why: 'this run was not given the program to send'};
+  if (source.path !== null) return source.path;
+  throw new HpchaError({
+    code: 'missing',
+    where: inspector.host,
+    what: source.why,
+    hint: 'npm run package, then the same again',
+  });
+}

@@ -1,0 +1,131 @@
+// The journal: one JSON line an event, on disk before the next step begins, without any secret in it.
+
+import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
+import {open} from 'node:fs/promises';
+import {join} from 'node:path';
+import {type HpchaError, toHpchaError} from '../../core/error.ts';
+import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
+import type {Clock} from '../clock.ts';
+import type {Redact} from '../redact.ts';
+import {readMeta, runDirectory, runState} from './run-directory.ts';
+
+export type Journal = {
+  emit(body: RunEventBody): void;
+  /** Why it can no longer be written (a full disk); the Runner then begins no further step. */
+  failure(): HpchaError | null;
+  events(): readonly RunEvent[];
+  close(): void;
+};
+
+/** What nobody misses after a power failure. */
+const unsynced = new Set<RunEvent['type']>(['step-progress', 'heartbeat', 'drill-tick']);
+
+/** One line of progress may be chatty; the file stays bounded all the same. */
+const longestText = 64 * 1024;
+
+/** Opens a new journal in that directory. Synchronous on purpose: an event is on disk before what comes after it. */
+export function openJournal(directory: string, clock: Clock, redact: Redact): Journal {
+  const file = openSync(join(directory, 'journal.jsonl'), 'ax', 0o600);
+  const events: RunEvent[] = [];
+  let failure: HpchaError | null = null;
+  return {
+    emit(body) {
+      const event: RunEvent = {...cleaned(body, redact), seq: events.length, at: clock.now()};
+      events.push(event);
+      try {
+        writeSync(file, `${JSON.stringify(event)}\n`);
+        if (!unsynced.has(event.type)) fdatasyncSync(file);
+      } catch (thrown) {
+        failure ??= toHpchaError(thrown, 'journal');
+      }
+    },
+    failure: () => failure,
+    events: () => events,
+    close: () => closeSync(file),
+  };
+}
+
+/** Everything that was seen on a host is searched for secrets; a plan holds references only and is left as it is. */
+function cleaned(body: RunEventBody, redact: Redact): RunEventBody {
+  switch (body.type) {
+    case 'step-progress':
+      return {...body, line: short(redact(body.line))};
+    case 'step-finished':
+      return {
+        ...body,
+        ...(body.diff === undefined ? {} : {diff: short(redact(body.diff))}),
+        ...(body.saw === undefined ? {} : {saw: short(redact(body.saw))}),
+      };
+    case 'run-finished':
+      return {
+        ...body,
+        ...(body.account === undefined ? {} : {account: redact(body.account)}),
+        ...stopped(body, redact),
+      };
+    default:
+      return body;
+  }
+}
+
+function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: Redact) {
+  if (body.stop === undefined) return {};
+  return {stop: {...body.stop, what: redact(body.stop.what)}};
+}
+
+function short(text: string): string {
+  return text.length <= longestText ? text : `${text.slice(0, longestText)}… (cut)`;
+}
+
+// Follows a journal from its first line to the end of the run; says so when its Runner is gone without a word.
+
+export type Followed =
+  | {readonly kind: 'event'; readonly event: RunEvent}
+  /** Its process is no longer there and the journal has no end: nobody knows more than the journal says. */
+  | {readonly kind: 'gone'};
+
+const pollMs = 100;
+const aliveEveryMs = 1_000;
+
+/** Yields what is there and what comes, until `run-finished`, until the Runner is gone, or until the signal aborts. */
+export async function* followJournal(
+  state: string,
+  runId: string,
+  clock: Clock,
+  signal: AbortSignal,
+): AsyncGenerator<Followed> {
+  const file = await open(join(runDirectory(state, runId), 'journal.jsonl'), 'r');
+  try {
+    let position = 0;
+    let rest = '';
+    let askedAt = clock.now();
+    let gone = false;
+    const buffer = Buffer.alloc(256 * 1024);
+    const decoder = new TextDecoder();
+    for (;;) {
+      const {bytesRead} = await file.read(buffer, 0, buffer.length, position);
+      position += bytesRead;
+      const lines = (rest + decoder.decode(buffer.subarray(0, bytesRead), {stream: true})).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) {
+        const event: RunEvent = JSON.parse(line);
+        yield {kind: 'event', event};
+        if (event.type === 'run-finished') return;
+      }
+      if (bytesRead > 0) continue;
+      if (gone) {
+        yield {kind: 'gone'};
+        return;
+      }
+      if (signal.aborted) return;
+      if (clock.now() - askedAt >= aliveEveryMs) {
+        askedAt = clock.now();
+        const meta = await readMeta(state, runId);
+        // One more read after the process was seen to be gone: it may have written its last lines just before.
+        gone = meta === null || (await runState(meta)) !== 'running';
+      }
+      await clock.sleep(pollMs, signal);
+    }
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,107 @@
+// What is true now, in words, when a run did not come to its end: what was done, what was not, what to do next.
+
+import {createHash} from 'node:crypto';
+import {isHpchaError} from '../core/error.ts';
+import type {Plan} from '../core/plan.ts';
+import type {RunEvent} from '../core/run-event.ts';
+import type {HostInspector} from '../transport/host.ts';
+import type {AuditBody} from './audit/chain.ts';
+import {type Execution, hostsOfPlan} from './execute-plan.ts';
+import type {Redact} from './redact.ts';
+import {actorText, type RunRequest} from './run-request.ts';
+
+/** Restarts that are still owed, by host; `null` for a host that does not answer. */
+export type Pending = ReadonlyMap<string, readonly string[] | null>;
+
+/** Looks at the restart marks of all hosts of a plan. */
+export async function seePending(inspectors: readonly HostInspector[], signal: AbortSignal): Promise<Pending> {
+  const seen = await Promise.all(
+    inspectors.map(async (inspector) => {
+      try {
+        const argv = ['find', '/var/lib/hpcha/pending', '-type', 'f', '-printf', '%f\\n'] as const;
+        const output = await inspector.inspect(argv, {timeoutMs: 8_000}, signal);
+        return [inspector.host, output.stdout.split('\n').filter((line) => line !== '')] as const;
+      } catch (thrown) {
+        if (!isHpchaError(thrown)) throw thrown;
+        return [inspector.host, null] as const;
+      }
+    }),
+  );
+  return new Map(seen);
+}
+
+/** A few lines for a person: each is a sentence about the cluster, not about this program. */
+export function accountOf(plan: Plan, execution: Execution, pending: Pending): string {
+  const {counts, bad, results, stoppedBy} = execution;
+  const lines = bad.map(({step, result, saw}) => {
+    const how = result === 'unknown' ? 'it is not known how it ended' : 'failed';
+    return `${step.on}: ${step.title}: ${how}: ${saw}`;
+  });
+  if (stoppedBy !== null) lines.push(`stopped before the next step: ${stoppedBy}`);
+  const done = plan.stages.filter((stage) =>
+    plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),
+  );
+  const open = plan.stages.filter((stage) => !done.includes(stage));
+  lines.push(
+    `${counts.changed} steps changed something, ${counts.unchanged} had nothing to change, ${counts.skipped} were not begun`,
+  );
+  if (open.length > 0) lines.push(`not finished: ${few(open.map((stage) => stage.title))}`);
+  for (const [host, marks] of pending) {
+    if (marks === null) lines.push(`${host} does not answer: what is true there is not known`);
+    else if (marks.length > 0)
+      lines.push(`${host}: still to be restarted because its configuration changed: ${marks.join(', ')}`);
+  }
+  lines.push('nothing is rolled back; running the same again does what is still missing');
+  return lines.join('\n');
+}
+
+/** The first few by name: what comes after them is known from the plan. */
+function few(titles: readonly string[]): string {
+  const shown = titles.slice(0, 4).join('; ');
+  return titles.length <= 4 ? shown : `${shown}; and ${titles.length - 4} stages after that`;
+}
+
+function isDone(result: string | undefined): boolean {
+  return result === 'changed' || result === 'unchanged';
+}
+
+// What the audit journal tells of a run: taken from the run's own journal, with every secret masked.
+
+/** Lines of what was seen that are kept; the run's own journal has all of it. */
+const mostLines = 40;
+const longestLine = 300;
+
+type Known = 'epoch' | 'result' | 'counts' | 'tookMs' | 'stop' | 'copies';
+
+export function auditBody(request: RunRequest, events: readonly RunEvent[], redact: Redact): Omit<AuditBody, Known> {
+  const {plan, runId, cluster, actor, reason, planHash} = request;
+  return {
+    schema: 1,
+    at: new Date(events.at(-1)?.at ?? 0).toISOString(),
+    opId: runId,
+    cluster,
+    operator: actorText(actor),
+    reason: reason === undefined ? null : redact(reason),
+    action: plan.action,
+    title: redact(plan.title),
+    danger: plan.danger,
+    targets: [...hostsOfPlan(plan)],
+    planHash,
+    decidedBy: {...plan.decidedBy},
+    saw: sawLines(request, events, redact),
+    journal: createHash('sha256').update(JSON.stringify(events)).digest('hex'),
+  };
+}
+
+/** What failed and why, and what a proof or a measurement has seen. */
+function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
+  return events
+    .flatMap((event): readonly string[] => {
+      if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
+      const step = plan.steps.find(({id}) => id === event.step);
+      if (step === undefined) return [];
+      const tells = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
+      return tells ? [`${step.on}: ${step.title}: ${event.result}: ${redact(event.saw).slice(0, longestLine)}`] : [];
+    })
+    .slice(0, mostLines);
+}

@@ -1,0 +1,242 @@
+// Messages about Galera by code: findings, what stands against bringing it back, copies of its databases.
+
+import type {Messages} from '../../core/message.ts';
+
+export const galeraMessages: Messages = {
+  GaleraNotDeployedHere: {
+    en: 'Galera is not deployed on {host}, though the cluster has it',
+    ko: '클러스터에는 Galera가 있지만 {host}에는 배포되지 않았습니다',
+  },
+  GaleraSplitBrain: {
+    en: 'Galera has split ({kind}): {names} are Primary apart from each other. Stop the writers; do not restart anything',
+    ko: 'Galera 스플릿 브레인({kind}): {names}이(가) 서로 분리된 채 Primary입니다. 쓰기를 멈추고 아무것도 재시작하지 마십시오',
+  },
+  GaleraViewsDiffer: {
+    en: 'Primary members disagree on who is in the cluster ({names}): a change of view, or the start of a split',
+    ko: 'Primary 구성원들의 멤버 목록이 다릅니다({names}): 뷰 변경 중이거나 분리의 시작입니다',
+  },
+  GaleraNonPrimary: {
+    en: 'no Primary component: {names} run but refuse queries. Do not restart them',
+    ko: 'Primary 컴포넌트가 없습니다: {names}이(가) 실행 중이지만 쿼리를 거부합니다. 재시작하지 마십시오',
+  },
+  GaleraAllDown: {
+    en: 'all {count} database servers were seen to be down; what brings them back: {remedy}',
+    ko: '데이터베이스 서버 {count}대가 모두 다운된 것이 확인되었습니다. 되살리는 명령: {remedy}',
+  },
+  GaleraUnobservable: {
+    en: 'no database server answers, and {names} cannot be seen: this is not "all down", never bootstrap on it',
+    ko: '응답하는 데이터베이스 서버가 없고 {names}은(는) 확인할 수 없습니다: "모두 다운"이 아니므로 절대 부트스트랩하지 마십시오',
+  },
+  GaleraPartitionMinority: {
+    en: '{host} is not in the Primary component ({status}): it serves nothing while the others do',
+    ko: '{host}이(가) Primary 컴포넌트에 없습니다({status}): 다른 서버만 서비스 중입니다',
+  },
+  GaleraNodeDown: {
+    en: 'MariaDB on {host} does not run ({state})',
+    ko: '{host}의 MariaDB가 실행 중이 아닙니다({state})',
+  },
+  GaleraNodeLost: {
+    en: 'Galera has lost {host}: the other members no longer list it',
+    ko: 'Galera에서 {host}이(가) 이탈했습니다: 다른 구성원의 목록에 없습니다',
+  },
+  GaleraUnknownMember: {
+    en: 'Galera lists {host} as a member, but no server runs there',
+    ko: 'Galera는 {host}을(를) 구성원으로 표시하지만 그곳에는 서버가 실행 중이 아닙니다',
+  },
+  GaleraForeignNode: {
+    en: 'somebody else is in this Galera cluster: {names} (configured members: {wanted})',
+    ko: '설정에 없는 노드가 Galera 클러스터에 있습니다: {names} (설정된 구성원: {wanted})',
+  },
+  GaleraSizeCritical: {
+    en: 'Galera lives on with {size} of {wanted} members: nothing else may fail',
+    ko: 'Galera 구성원이 {wanted} 중 {size}뿐입니다: 더 이상 고장이 나면 안 됩니다',
+  },
+  GaleraArbitratorMissing: {
+    en: 'the arbitrator on {host} is not in the Galera cluster ({state})',
+    ko: '{host}의 중재자(arbitrator)가 Galera 클러스터에 없습니다({state})',
+  },
+  GaleraEvenSize: {
+    en: '{count} database servers without an arbitrator: if they lose each other, both halves stop',
+    ko: '중재자 없이 데이터베이스 서버가 {count}대입니다: 서로 단절되면 양쪽 모두 멈춥니다',
+  },
+  GaleraJoining: {
+    en: 'MariaDB on {host} is joining: it receives the data and does not serve yet',
+    ko: '{host}의 MariaDB가 합류 중입니다: 데이터를 받는 중이라 아직 서비스하지 않습니다',
+  },
+  GaleraDonor: {
+    en: '{host} is the donor of a state transfer ({state})',
+    ko: '{host}이(가) 상태 전송의 제공자입니다({state})',
+  },
+  GaleraSqlSilent: {
+    en: 'MariaDB on {host} runs but does not answer: {error}',
+    ko: '{host}의 MariaDB가 실행 중이지만 응답하지 않습니다: {error}',
+  },
+  GaleraNotSynced: {en: '{host} is not synced: {state}', ko: '{host}이(가) 동기화되지 않았습니다: {state}'},
+  GaleraInconsistent: {
+    en: '{host} holds data that differ from the cluster ({state}): it must be rebuilt from another member',
+    ko: '{host}의 데이터가 클러스터와 다릅니다({state}): 다른 구성원에서 다시 받아야 합니다',
+  },
+  GaleraNotReady: {
+    en: '{host} refuses queries: {fields} is OFF',
+    ko: '{host}이(가) 쿼리를 거부합니다: {fields}이(가) OFF입니다',
+  },
+  GaleraOwnHistory: {
+    en: 'the data of {host} have a history of their own ({own}, the cluster {cluster})',
+    ko: '{host}의 데이터 이력이 클러스터와 다릅니다 ({own}, 클러스터 {cluster})',
+  },
+  GaleraEvicted: {
+    en: '{host} has evicted members: {list}. They must be restarted',
+    ko: '{host}이(가) 구성원을 축출했습니다: {list}. 해당 서버를 재시작해야 합니다',
+  },
+  GaleraQueue: {
+    en: 'the {queue} queue of {host} is {length} long',
+    ko: '{host}의 {queue} 큐 길이가 {length}입니다',
+  },
+  GaleraLinkFlaps: {
+    en: 'the group communication of {host} is in state {state}: a link flaps',
+    ko: '{host}의 그룹 통신 상태가 {state}입니다: 링크가 불안정합니다',
+  },
+  GaleraPeerDelayed: {
+    en: '{host} hears some members late: {delayed}',
+    ko: '{host}에서 일부 구성원의 응답이 지연됩니다: {delayed}',
+  },
+  GaleraDesynced: {
+    en: '{host} is desynchronised ({count}) without a transfer: a backup may have left it so',
+    ko: '{host}이(가) 전송 없이 비동기화(desync) 상태입니다({count}): 백업이 남긴 것일 수 있습니다',
+  },
+  GaleraFlowControl: {
+    en: '{host} was held back by flow control {percent} % of the time',
+    ko: '{host}이(가) 전체 시간의 {percent} % 동안 흐름 제어로 지연되었습니다',
+  },
+  GaleraConnections: {
+    en: '{host} uses {used} of {most} connections ({percent} %)',
+    ko: '{host}이(가) 연결 {most}개 중 {used}개를 사용 중입니다 ({percent} %)',
+  },
+  GaleraLag: {
+    en: 'members are {count} transactions apart',
+    ko: '구성원 간 트랜잭션 차이가 {count}개입니다',
+  },
+  GaleraAddressEmpty: {
+    en: 'the files of {host} name no members ("{address}"): its next start would begin a second cluster',
+    ko: '{host}의 설정에 구성원 목록이 없습니다("{address}"): 다음 시작 시 두 번째 클러스터가 만들어집니다',
+  },
+  GaleraAddressIncomplete: {
+    en: 'wsrep_cluster_address of {host} lacks {names}',
+    ko: '{host}의 wsrep_cluster_address에 {names}이(가) 빠져 있습니다',
+  },
+  GaleraStaleBootstrap: {
+    en: 'something on {host} would make its next start a bootstrap: {what}',
+    ko: '{host}의 다음 시작을 부트스트랩으로 만드는 잔여물이 있습니다: {what}',
+  },
+  GaleraIgnoresQuorum: {
+    en: '{option} is on at {host}: a partition would let both sides write',
+    ko: '{host}에 {option}이(가) 켜져 있습니다: 분리되면 양쪽 모두 쓰기를 허용합니다',
+  },
+  GaleraFlushOff: {
+    en: 'innodb_flush_log_at_trx_commit is 0 on {host}: a power cut of all controllers loses acknowledged commits',
+    ko: '{host}의 innodb_flush_log_at_trx_commit이 0입니다: 동시 정전 시 완료된 커밋을 잃습니다',
+  },
+  GaleraReadOnly: {en: 'MariaDB on {host} is read-only', ko: '{host}의 MariaDB가 읽기 전용입니다'},
+  GaleraRejectsQueries: {
+    en: 'MariaDB on {host} rejects queries (wsrep_reject_queries={value})',
+    ko: '{host}의 MariaDB가 쿼리를 거부합니다 (wsrep_reject_queries={value})',
+  },
+  GaleraNamesDiffer: {
+    en: 'database servers are configured for different clusters: {names}',
+    ko: '데이터베이스 서버들이 서로 다른 클러스터 이름으로 설정되어 있습니다: {names}',
+  },
+  GaleraVersionsDiffer: {
+    en: 'members run different versions: {versions}. Finish the upgrade',
+    ko: '구성원들의 버전이 서로 다릅니다: {versions}. 업그레이드를 마치십시오',
+  },
+  GaleraSlowDetection: {
+    en: 'evs.suspect_timeout is {suspect} on {host}: after the abrupt loss of a member all writes stand still for about {seconds} s. Phase 2 sets 1.5 s',
+    ko: '{host}의 evs.suspect_timeout이 {suspect}입니다. 멤버를 갑자기 잃으면 모든 쓰기가 약 {seconds}초 멈춥니다. 2단계가 1.5초로 설정합니다',
+  },
+};
+
+// Messages of refusals and notes about bringing Galera back, by code: what stands against it, and what to do.
+
+export const recoverGaleraMessages: Messages = {
+  GaleraPrimaryExists: {
+    en: '{names} are in a Primary component and serve. With a Primary nothing is ever bootstrapped; a stopped node is started into it (start --phase 2).',
+    ko: '{names}이(가) Primary 컴포넌트에서 서비스 중입니다. Primary가 있으면 절대 부트스트랩하지 않습니다. 중지된 노드는 합류시키십시오(start --phase 2).',
+  },
+  GaleraUnseenWithPrimary: {
+    en: '{host} cannot be reached from here ({why}), while {names} are Primary: unreachable is not down. Repair the way to {host}; its database needs no bootstrap.',
+    ko: '여기서 {host}에 접속할 수 없지만({why}) {names}이(가) Primary입니다. 접속 불가는 다운이 아닙니다. {host}(으)로 가는 경로를 고치십시오. 부트스트랩은 필요 없습니다.',
+  },
+  GaleraBootstrapSplit: {
+    en: 'Two database clusters serve writes apart from each other ({sides}). Bootstrapping would make it worse: stop the writers and use resolve-split-brain.',
+    ko: '서로 떨어진 데이터베이스 클러스터 두 개가 쓰기를 받고 있습니다({sides}). 부트스트랩은 상황을 악화시킵니다. 쓰기를 멈추고 resolve-split-brain을 쓰십시오.',
+  },
+  GaleraBootstrapBusy: {
+    en: 'The database on {host} is on its way ({state}). Wait until it has arrived or given up, then run this again; killing it in a state transfer makes its data worthless.',
+    ko: '{host}의 데이터베이스가 진행 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 상태 전송 중에 강제 종료하면 데이터를 쓸 수 없게 됩니다.',
+  },
+  GaleraUnseen: {
+    en: '{host} could not be looked at ({why}); it may be alive, or ahead of the others. Make it reachable. Only if you have seen with your own eyes that it is powered off: --override GaleraUnseen:{host}; commits that only {host} holds are then lost.',
+    ko: '{host}을(를) 확인할 수 없습니다({why}). 살아 있거나 더 앞서 있을 수 있습니다. 접속 가능하게 하십시오. 전원이 꺼진 것을 직접 확인한 경우에만 --override GaleraUnseen:{host}을(를) 쓰십시오. {host}에만 있는 커밋은 잃게 됩니다.',
+  },
+  GaleraUnseenAlive: {
+    en: '{host} cannot be reached from here ({why}), but its database port answers {names}: it is alive and may be serving. Repair the way to it; there is no override for this.',
+    ko: '여기서 {host}에 접속할 수 없지만({why}) 데이터베이스 포트가 {names}에 응답합니다. 살아서 서비스 중일 수 있습니다. 경로를 고치십시오. 무시할 수 없는 조건입니다.',
+  },
+  GaleraBelowMajority: {
+    en: 'Only {count} of {total} database controllers can be seen: commits that a majority acknowledged may be held by {names} alone. Bring one of them back. If that is impossible: --override GaleraBelowMajority.',
+    ko: '데이터베이스 컨트롤러 {total}대 중 {count}대만 확인됩니다. 과반이 승인한 커밋이 {names}에만 있을 수 있습니다. 그중 하나를 복구하십시오. 불가능하면 --override GaleraBelowMajority를 쓰십시오.',
+  },
+  GaleraNothingToLead: {
+    en: 'No database node holds data that a cluster could start from. A first cluster is made by setup (start --phase 2), which sees that really everybody is empty.',
+    ko: '클러스터를 시작할 데이터가 있는 데이터베이스 노드가 없습니다. 첫 클러스터는 setup(start --phase 2)이 모두 비어 있음을 확인하고 만듭니다.',
+  },
+  GaleraHistoriesApart: {
+    en: 'The databases have different histories ({sides}): whoever joins the other loses its own. A person has to choose which one lives: resolve-split-brain --keep UUID.',
+    ko: '데이터베이스들의 이력이 서로 다릅니다({sides}). 합류하는 쪽은 자기 이력을 잃습니다. 남길 이력은 사람이 골라야 합니다: resolve-split-brain --keep UUID.',
+  },
+  GaleraRecoveryFailed: {
+    en: 'How far {host} came cannot be recovered ({why}): it may be ahead of the others. Look at its error log. To go on without its data: --override GaleraRecoveryFailed:{host}; its data are put aside, and it receives a full copy.',
+    ko: '{host}의 위치를 복구할 수 없습니다({why}). 다른 노드보다 앞서 있을 수 있습니다. 오류 로그를 확인하십시오. 그 데이터를 포기하고 진행하려면 --override GaleraRecoveryFailed:{host}. 데이터를 따로 보관하고 전체 사본을 받습니다.',
+  },
+  GaleraFlagsContradict: {
+    en: 'More than one node claims to have left last ({hosts}): flags were set by hand, so none of them proves anything. To let the positions decide: --override GaleraFlagsContradict.',
+    ko: '마지막으로 나갔다고 주장하는 노드가 둘 이상입니다({hosts}). 손으로 설정된 표시는 증거가 아닙니다. 위치로 결정하려면 --override GaleraFlagsContradict를 쓰십시오.',
+  },
+  GaleraFlagStale: {
+    en: '{host} is ahead: it holds {own}, while {candidate}, which claims to have left last, holds {candidateAt}. Starting from {candidate} would lose commits. To start from the furthest instead: --override GaleraFlagStale:{host}.',
+    ko: '{host}이(가) 더 앞서 있습니다({own}). 마지막으로 나갔다고 주장하는 {candidate}은(는) {candidateAt}입니다. {candidate}에서 시작하면 커밋을 잃습니다. 가장 앞선 노드에서 시작하려면 --override GaleraFlagStale:{host}.',
+  },
+  GaleraGrastateUnreadable: {
+    en: 'grastate.dat on {host} cannot be read as one. Look at it, and at what wrote it, before anything starts there.',
+    ko: '{host}의 grastate.dat를 해석할 수 없습니다. 시작하기 전에 내용과 원인을 확인하십시오.',
+  },
+  GaleraComponentsApart: {
+    en: 'The {count} servers that run are not alone in one component (sizes as they see them: {sides}): making one side Primary could be the split. Mend the network between them on port 4567, or reach the member that is not seen, then run this again.',
+    ko: '실행 중인 서버 {count}대가 하나의 컴포넌트를 이루지 않습니다(각자 보는 크기: {sides}). 한쪽을 Primary로 만들면 분리될 수 있습니다. 4567 포트의 네트워크를 고치거나 보이지 않는 구성원에 접속 가능하게 한 뒤 다시 실행하십시오.',
+  },
+  GaleraMemberDeaf: {
+    en: '{host} gets no answer from the database of {peer}: the component would fall apart again. Mend the network between them, then run this again.',
+    ko: '{host}이(가) {peer}의 데이터베이스에서 응답을 받지 못합니다. 컴포넌트가 다시 깨집니다. 두 노드 사이 네트워크를 고친 뒤 다시 실행하십시오.',
+  },
+};
+
+// Messages about copies of the databases and the way back, by code.
+
+export const backupMessages: Messages = {
+  BackupNowhere: {
+    en: 'No controller has a database that is Synced in the Primary component: a copy of another one could be old. Bring Galera back first: bootstrap-galera or start.',
+    ko: 'Primary 컴포넌트에서 Synced인 데이터베이스가 없습니다. 다른 상태의 백업은 오래된 내용일 수 있습니다. 먼저 bootstrap-galera 또는 start로 Galera를 복구하십시오.',
+  },
+  BackupLeftOut: {
+    en: 'The databases on {hosts} are not Synced, or were not seen: no copy is made there.',
+    ko: '{hosts}의 데이터베이스는 Synced가 아니거나 확인되지 않아 백업하지 않습니다.',
+  },
+  RestoreNowhere: {
+    en: 'No database on {hosts} is Synced in the Primary component. Copies are brought back into a cluster that serves: run start or bootstrap-galera first.',
+    ko: '{hosts}에 Primary 컴포넌트에서 Synced인 데이터베이스가 없습니다. 복원은 서비스 중인 클러스터에서 합니다. 먼저 start 또는 bootstrap-galera를 실행하십시오.',
+  },
+  RestoreNoCopy: {
+    en: 'There is no copy {name} on {hosts}. The table lists those there are. One that you put there by hand is found with --host as well.',
+    ko: '{hosts}에 백업 {name}이(가) 없습니다. 표에 있는 백업을 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
+  },
+};

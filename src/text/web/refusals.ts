@@ -1,0 +1,56 @@
+// All refusals of the web services by code: status and words. A service adds a table of its own here.
+
+import type {FindingParams} from '../../core/finding.ts';
+import {fillTemplate, type Language} from '../../core/message.ts';
+import {ruleText} from './field-rules.ts';
+import {fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
+import {authRefusals, type RefusalStatus, type RefusalText, sessionRefusals} from './session-refusals.ts';
+
+// Reasons that stand inside of a refusal's sentence (`{why}`), in Korean: a service gives them in English, as they are logged.
+
+const inKorean: Readonly<Record<string, string>> = {
+  'too short': '너무 짧습니다',
+  'too long': '너무 깁니다',
+  'contains the name': '사용자 이름이 들어 있습니다',
+  'too easy to guess': '추측하기 쉽습니다',
+  'the same as before': '이전 비밀번호와 같습니다',
+  'no valid account name': '계정 이름 형식이 아닙니다',
+  'there is no such account': '없는 계정입니다',
+  'its uid cannot be read': 'uid를 확인할 수 없습니다',
+  'it is an account of the system': '시스템 계정입니다',
+  'it is nobody': 'nobody 계정입니다',
+  'it has no shell': '로그인 셸이 없습니다',
+};
+
+/** What a program said itself stays as it is. */
+export function reasonInKorean(english: string): string {
+  return inKorean[english] ?? english;
+}
+
+export const refusals = {
+  ...sessionRefusals,
+  ...authRefusals,
+  ...fileRefusals,
+  ...workRefusals,
+  ...liveRefusals,
+} as const satisfies Readonly<Record<string, RefusalText>>;
+
+export type RefusalCode = keyof typeof refusals;
+
+/** What the client is told: the status, and the sentences in its language. */
+export function refusalWords(
+  code: RefusalCode,
+  params: FindingParams,
+  language: Language,
+): {readonly status: RefusalStatus; readonly what: string; readonly hint?: string} {
+  const text: RefusalText = refusals[code];
+  const rule = code === 'input-invalid' ? ruleText(params, language) : undefined;
+  if (rule !== undefined) return {status: text.status, what: `${params['field']}: ${rule}`};
+  const {why} = params;
+  const filled = language === 'ko' && typeof why === 'string' ? {...params, why: reasonInKorean(why)} : params;
+  return {
+    status: text.status,
+    what: fillTemplate(text.what[language], filled),
+    ...(text.hint === undefined ? {} : {hint: fillTemplate(text.hint[language], params)}),
+  };
+}

@@ -1,0 +1,229 @@
+// Refusals about the request itself and who is asking, those of the service Auth, and the shape of every table of refusals.
+
+import type {Message} from '../../core/message.ts';
+
+export const sessionRefusals = {
+  'not-signed-in': {
+    status: 401,
+    what: {en: 'you are not signed in', ko: '로그인되어 있지 않습니다'},
+    hint: {en: 'sign in', ko: '로그인하십시오'},
+  },
+  'token-invalid': {
+    status: 401,
+    what: {en: 'the access token is not valid', ko: '액세스 토큰이 유효하지 않습니다'},
+    hint: {en: 'sign in again', ko: '다시 로그인하십시오'},
+  },
+  'token-expired': {
+    status: 401,
+    what: {en: 'the access token has expired', ko: '액세스 토큰이 만료되었습니다'},
+    hint: {en: 'refresh it, or sign in again', ko: '토큰을 갱신하거나 다시 로그인하십시오'},
+  },
+  'session-ended': {
+    status: 401,
+    what: {en: 'this session has been ended', ko: '이 세션은 종료되었습니다'},
+    hint: {en: 'sign in again', ko: '다시 로그인하십시오'},
+  },
+  'password-change-required': {
+    status: 403,
+    what: {en: 'the password has to be changed first', ko: '먼저 비밀번호를 변경해야 합니다'},
+    hint: {en: 'choose a password of your own', ko: '본인의 비밀번호를 새로 정하십시오'},
+  },
+  'role-insufficient': {
+    status: 403,
+    what: {en: 'this needs the role {needed}; yours is {has}', ko: '{needed} 역할이 필요합니다(현재 역할: {has})'},
+    hint: {en: 'ask an administrator for the role', ko: '관리자에게 역할을 요청하십시오'},
+  },
+  'no-unix-account': {
+    status: 403,
+    what: {en: 'no Unix account is bound to {name}', ko: '{name} 사용자에게 연결된 Unix 계정이 없습니다'},
+    hint: {en: 'ask an administrator to bind one', ko: '관리자에게 계정 연결을 요청하십시오'},
+  },
+  'csrf-missing': {
+    status: 403,
+    what: {en: 'the request carries no valid CSRF token', ko: '요청에 올바른 CSRF 토큰이 없습니다'},
+    hint: {en: 'reload the page', ko: '페이지를 새로 고치십시오'},
+  },
+  'account-changed': {
+    status: 409,
+    what: {
+      en: 'another user has signed in in this browser since, so nothing was done',
+      ko: '이 브라우저에 다른 사용자가 로그인하여 요청을 실행하지 않았습니다',
+    },
+    hint: {en: 'reload the page', ko: '페이지를 새로 고치십시오'},
+  },
+  'origin-foreign': {
+    status: 403,
+    what: {en: 'the request comes from another site', ko: '다른 사이트에서 온 요청입니다'},
+    hint: {en: 'open this site by one of its own names', ko: '이 사이트의 정식 주소로 접속하십시오'},
+  },
+  'sessions-unknown': {
+    status: 503,
+    what: {
+      en: 'whether this session is still valid cannot be asked just now, so nothing is changed',
+      ko: '세션이 아직 유효한지 지금 확인할 수 없어 아무것도 변경하지 않습니다',
+    },
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
+  },
+  'request-malformed': {
+    status: 400,
+    what: {en: 'the request is not understood: {why}', ko: '요청을 이해할 수 없습니다: {why}'},
+  },
+  'input-invalid': {
+    status: 422,
+    what: {en: '{field}: {why}', ko: '{field}: {why}'},
+  },
+  'not-found': {
+    status: 404,
+    what: {en: 'there is nothing here', ko: '찾을 수 없습니다'},
+  },
+  'body-too-large': {
+    status: 413,
+    what: {en: 'the request is larger than {limit} bytes', ko: '요청이 {limit}바이트를 넘습니다'},
+  },
+  'body-too-slow': {
+    status: 408,
+    what: {en: 'the request took too long to arrive', ko: '요청이 제시간에 도착하지 않았습니다'},
+  },
+  'too-many-requests': {
+    status: 429,
+    what: {
+      en: 'too many requests; again in {seconds} s',
+      ko: '요청이 너무 많습니다. {seconds}초 뒤에 다시 시도하십시오',
+    },
+  },
+  stopping: {
+    status: 503,
+    what: {en: 'this service is stopping', ko: '서비스가 중지되는 중입니다'},
+    hint: {en: 'try again: another controller answers', ko: '다시 시도하십시오. 다른 컨트롤러가 응답합니다'},
+  },
+  internal: {
+    status: 500,
+    what: {en: 'the service failed; request {id}', ko: '서비스 오류입니다(요청 {id})'},
+    hint: {
+      en: 'journalctl -u hpcha-web@{service} on {node} has the reason under that request',
+      ko: '{node}에서 journalctl -u hpcha-web@{service}로 해당 요청의 원인을 확인하십시오',
+    },
+  },
+} as const satisfies RefusalTable;
+
+// Refusals of the service Auth: signing in, passwords, users.
+
+export const authRefusals = {
+  'sign-in-failed': {
+    status: 401,
+    what: {en: 'name or password is wrong', ko: '이름 또는 비밀번호가 올바르지 않습니다'},
+  },
+  'locked-out': {
+    status: 429,
+    what: {
+      en: 'too many failed attempts; again in {seconds} s',
+      ko: '로그인 실패가 너무 많습니다. {seconds}초 뒤에 다시 시도하십시오',
+    },
+    hint: {en: 'an administrator can lift the wait of a user', ko: '관리자가 사용자의 대기를 해제할 수 있습니다'},
+  },
+  'sign-in-busy': {
+    status: 503,
+    what: {en: 'too many people sign in at once', ko: '동시에 로그인하는 사용자가 너무 많습니다'},
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
+  },
+  'session-store-down': {
+    status: 503,
+    what: {en: 'Redis, which keeps the sessions, does not answer', ko: '세션을 보관하는 Redis가 응답하지 않습니다'},
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
+  },
+  'user-store-down': {
+    status: 503,
+    what: {
+      en: 'the database, which keeps the users, does not answer',
+      ko: '사용자 정보를 보관하는 데이터베이스가 응답하지 않습니다',
+    },
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
+  },
+  'user-store-busy': {
+    status: 503,
+    what: {
+      en: 'too many ask the database, which keeps the users, at once',
+      ko: '사용자 정보를 보관하는 데이터베이스에 요청이 너무 많습니다',
+    },
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
+  },
+  'refresh-invalid': {
+    status: 401,
+    what: {en: 'the session can not be continued', ko: '세션을 계속할 수 없습니다'},
+    hint: {en: 'sign in again', ko: '다시 로그인하십시오'},
+  },
+  'refresh-reused': {
+    status: 401,
+    what: {
+      en: 'this session was used from two places and has been ended',
+      ko: '이 세션이 두 곳에서 사용되어 종료되었습니다',
+    },
+    hint: {
+      en: 'sign in again; if that was not you, change the password',
+      ko: '다시 로그인하십시오. 본인이 아니라면 비밀번호를 변경하십시오',
+    },
+  },
+  'password-wrong': {
+    status: 403,
+    what: {en: 'the present password is wrong', ko: '현재 비밀번호가 올바르지 않습니다'},
+  },
+  'password-weak': {
+    status: 422,
+    what: {en: 'the new password will not do: {why}', ko: '새 비밀번호를 사용할 수 없습니다: {why}'},
+    hint: {
+      en: 'at least {length} characters, not the name and not the old one',
+      ko: '{length}자 이상, 이름이나 이전 비밀번호와 달라야 합니다',
+    },
+  },
+  'user-unknown': {
+    status: 404,
+    what: {en: 'there is no such user', ko: '해당 사용자가 없습니다'},
+  },
+  'user-exists': {
+    status: 409,
+    what: {en: 'the name or the Unix account is taken', ko: '이름 또는 Unix 계정이 이미 사용 중입니다'},
+  },
+  'last-admin': {
+    status: 409,
+    what: {en: 'this is the last administrator', ko: '마지막 관리자입니다'},
+    hint: {en: 'make another administrator first', ko: '먼저 다른 관리자를 지정하십시오'},
+  },
+  'unix-account-unfit': {
+    status: 422,
+    what: {
+      en: 'the Unix account {account} will not do: {why}',
+      ko: 'Unix 계정 {account}을(를) 사용할 수 없습니다: {why}',
+    },
+    hint: {
+      en: 'an account of the controllers with uid 1000 or more and a shell',
+      ko: '컨트롤러에 있는 uid 1000 이상의, 셸이 있는 계정이어야 합니다',
+    },
+  },
+  'oidc-failed': {
+    status: 502,
+    what: {en: 'the outside provider could not sign you in', ko: '외부 인증 제공자로 로그인하지 못했습니다'},
+    hint: {en: 'try again, or sign in with name and password', ko: '다시 시도하거나 이름과 비밀번호로 로그인하십시오'},
+  },
+  'oidc-no-user': {
+    status: 403,
+    what: {
+      en: 'the outside provider knows you, but there is no user of that name here',
+      ko: '외부 제공자의 계정과 같은 이름의 사용자가 없습니다',
+    },
+    hint: {en: 'ask an administrator to create the user', ko: '관리자에게 사용자 생성을 요청하십시오'},
+  },
+} as const satisfies RefusalTable;
+
+// Why a web service says no: the shape of one entry of the table of refusals (refusals.ts).
+
+/** The HTTP statuses of the contract (docs/architecture.md#errors); 408 and 500 are the server's own. */
+export type RefusalStatus = 400 | 401 | 403 | 404 | 408 | 409 | 413 | 422 | 429 | 500 | 502 | 503;
+
+/** `{name}` in a text is filled from the refusal's parameters. */
+export type RefusalText = {
+  readonly status: RefusalStatus;
+  readonly what: Message;
+  readonly hint?: Message;
+};
+
+export type RefusalTable = Readonly<Record<string, RefusalText>>;
