@@ -87,10 +87,10 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   operate: {rooms: ['core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {rooms: ['core', 'text', 'transport'], types: ['config'], packages: ['execa', 'diff', 'zod', 'env-paths']},
-  state: {rooms: ['core', 'text', 'monitor'], packages: []},
+  state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
-    rooms: ['core', 'text', 'state', 'keys'],
+    rooms: ['core', 'text', 'incidents', 'state', 'keys'],
     packages: [...react, 'string-width'],
     noNode: ['*'],
     banned: [clock, timers, {pattern: /\bawait\b/, why: 'await'}, {pattern: /\bprocess\./, why: 'process'}],

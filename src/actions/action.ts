@@ -3,7 +3,9 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
+import type {Reading} from '../core/reading.ts';
 import type {PastOperation, RunProgress} from '../core/run-event.ts';
+import type {ServiceId} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 
 export type ActionContext<Input> = {
@@ -48,25 +50,11 @@ export type Phase = {
   plan(snapshot: Snapshot, config: ClusterConfig): PhasePart;
 };
 
-// Which refusals the operator takes upon himself: only findings that say they may be, by their code and place.
-
-/**
- * `--override CODE:HOST`, or `CODE` alone where the finding is about the whole cluster. What is said of one controller counts for that
- * one: another may fall silent between two looks, and nobody has vouched for it.
- */
-export function isOverridden({code, where, overridable}: Finding, overrides: readonly string[]): boolean {
-  if (overridable !== true) return false;
-  return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
-}
-
-export type Weighed = {
-  /** What still stands against it. */
-  readonly against: readonly Finding[];
-  /** What was taken upon by an override; the plan repeats it as a warning. */
-  readonly accepted: readonly Finding[];
-};
-
-export function weigh(findings: readonly Finding[], overrides: readonly string[]): Weighed {
-  const accepted = findings.filter((finding) => isOverridden(finding, overrides));
-  return {against: findings.filter((finding) => !accepted.includes(finding)), accepted};
+/** Controllers on which that service could not be read. While there is one, no refusal may say that "nobody" has or does something. */
+export function unasked(snapshot: Snapshot, service: ServiceId): readonly Finding[] {
+  return Object.entries<Reading<unknown>>(snapshot.hosts[service]).flatMap(([where, reading]): readonly Finding[] =>
+    reading.kind === 'lost'
+      ? [{code: 'ReadingLost', level: 'unknown', where, service, params: {service, error: reading.error.what}}]
+      : [],
+  );
 }

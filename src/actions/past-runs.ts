@@ -3,10 +3,11 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-offer.ts';
 import type {Finding} from '../core/finding.ts';
+import {weigh} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
-import {type ActionContext, weigh} from './action.ts';
+import type {ActionContext} from './action.ts';
 
 // Which operations stand in each other's way for a while, and for how long: cooldowns by class (docs/services.md#cooldowns).
 

@@ -1,10 +1,10 @@
 // Setup and start: composes the phases of a range into one plan, or refuses with everything that stands against it.
 
-import {type Finding, sortFindings} from '../core/finding.ts';
+import {type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
-import {type Action, type ActionContext, isOverridden, type Phase, type PhasePart} from './action.ts';
+import type {Action, ActionContext, Phase, PhasePart} from './action.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {preparePhase} from './host/deploy.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';

@@ -7,6 +7,7 @@ import {withStanding} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Secret} from '../core/secret.ts';
+import {IncidentTracker} from '../incidents/tracker.ts';
 import {ExchangeLog} from '../monitor/exchange-log.ts';
 import {judge} from '../monitor/judge.ts';
 import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
@@ -110,7 +111,7 @@ async function siteOf(
 ): Promise<ConsoleSite> {
   const memory = await openMemory(loaded.config.cluster.name, io.env);
   const deps = composeDeps({loaded, transport, answers, io, watchOnly, memory, recorder, told});
-  return {deps, history: memory.history, alerts: memory.alerts};
+  return {deps, history: memory.history, alerts: memory.alerts, incidents: memory.incidents};
 }
 
 type Composition = {
@@ -144,13 +145,14 @@ function composeDeps(composition: Composition): ConsoleDeps {
       const poke = (keys: readonly string[] | undefined): void => poller?.poke(keys);
       const standing = new StandingDrills(() => readStanding(config.cluster.name, io.env), failed);
       const changes = watchChanges({config, transport: composition.transport, poke, told: heard});
+      const tracker = new IncidentTracker(config);
       poller = startPoller({
         tasks: pollTasks({config, transport: composition.transport, now: Date.now, exchanges}),
         isWatched: changes.covers,
         initial: initialSnapshot({config, now: Date.now}),
         judge: (snapshot, history) => withStanding(judge({snapshot, config, history}), standing.at(Date.now())),
         now: Date.now,
-        listener,
+        listener: (judgement, snapshot) => listener(tracker.follow(judgement, snapshot), snapshot),
         failed,
       });
       const {stop} = poller;

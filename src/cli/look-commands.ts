@@ -5,6 +5,7 @@ import {findConfig} from '../config/find-config.ts';
 import {nearestWord} from '../config/nearest.ts';
 import {HpchaError} from '../core/error.ts';
 import type {CliIo} from './io.ts';
+import type {RunCommand} from './options.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
 import type {StatusDeps} from './status.ts';
 
@@ -142,11 +143,24 @@ export function addReplayCommands(program: Command, bind: Bind): void {
     program
       .command('replay [file]')
       .description('play what a console recorded; without a file list the recordings of this machine')
-      .option('--speed <n>', 'times as fast, 0.25 to 64', speed, 1),
+      .option('--speed <n>', 'times as fast, 0.25 to 64', speed, 1)
+      .option('--judge', "judge its readings by today's rules, and show where the verdict differs"),
     async (io, options, words) => {
       const {listRecordings, runReplay} = await import('./replay.ts');
       return words[0] === undefined ? listRecordings(io, options) : runReplay(io, options, words[0]);
     },
+  );
+  const incidents = program
+    .command('incidents')
+    .description('what happened while a console of this machine watched')
+    .option('--markdown', 'ready to paste into a ticket');
+  const tell: RunCommand = async (io, options, [id]) => (await import('./incidents.ts')).runIncidents(io, options, id);
+  bind(incidents, tell);
+  bind(
+    incidents
+      .command('show <id>')
+      .description('cause, course, gaps and what may be lost; a part of the id is enough, or "last"'),
+    tell,
   );
   bind(
     program

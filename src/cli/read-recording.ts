@@ -21,6 +21,7 @@ import {
 } from '../state/recording.ts';
 import {type RecordedEvent, type Recording, ReplayPlayer} from '../state/replay-player.ts';
 import {uiText} from '../text/console.ts';
+import {incidentText} from '../text/incidents.ts';
 import {planWords} from '../text/plans.ts';
 
 /** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
@@ -244,6 +245,8 @@ function tell(entry: FeedEntry, language: Language): string {
       return `VIP ${placeText(entry.from, language)} → ${placeText(entry.to, language)}`;
     case 'reach':
       return `${entry.host} ${uiText(language, entry.answers ? 'feed.reach-seen' : 'feed.reach-lost')}`;
+    case 'incident':
+      return `${entry.host} ${incidentText(language, `stage.${entry.stage}`)}`;
     case 'stream':
       return `${entry.host} ${uiText(language, entry.open ? 'feed.stream-open' : 'feed.stream-lost')}`;
     case 'cell':

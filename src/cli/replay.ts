@@ -14,6 +14,7 @@ import {completeLine, readLine} from './console/command-line.ts';
 import {runConsole} from './console/run-console.ts';
 import {chooseScreen, screenFlags} from './console/terminal.ts';
 import type {CliIo} from './io.ts';
+import {judgeRecording, rejudgedText} from './judge-recording.ts';
 import type {CommandOptions} from './options.ts';
 import {readRecording, summariseRecording} from './read-recording.ts';
 
@@ -173,6 +174,11 @@ export async function runReplay(io: CliIo, options: CommandOptions, path: string
   const recording = await readRecording(path);
   const speed = typeof options['speed'] === 'number' ? options['speed'] : 1;
   const choice = chooseScreen(io.env, screenFlags(options));
+  if (options['judge'] === true) {
+    const voice = {language: choice.language, zoneOffsetMinutes: recording.head.zoneOffsetMinutes};
+    io.stdout(rejudgedText(judgeRecording(recording, path), options.json, voice));
+    return 0;
+  }
   if (!io.stdoutIsTty || !io.stdinIsTty || options.json) {
     io.stdout(summariseRecording(recording, {json: options.json, language: choice.language}));
     return 0;

@@ -7,6 +7,7 @@ import {foldRunEvent, noProgress, type RunProgress, runJson} from '../core/run-e
 import {systemClock} from '../runner/clock.ts';
 import {followJournal} from '../runner/record/journal.ts';
 import {
+  damagedRuns,
   findRun,
   listMetas,
   type RunMeta,
@@ -23,6 +24,8 @@ import {attachRun, linesOf} from './run/follow-run.ts';
 
 export async function runRunsList(io: CliIo, options: CommandOptions): Promise<number> {
   const metas = await listMetas(stateDirectory(io.env));
+  for (const path of await damagedRuns(stateDirectory(io.env)))
+    io.stderr(`${planWords(`left out, because its meta.json is damaged: ${path}`, languageOf(options, io.env))}\n`);
   const rows = await Promise.all(metas.map(async (meta) => ({...meta, state: await runState(meta)})));
   if (options.json) {
     io.stdout(`${JSON.stringify({schema: 1, runs: rows})}\n`);

@@ -5,8 +5,10 @@ import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import {services as allServices, type ServiceId} from '../core/service.ts';
 import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../core/verdict.ts';
+import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
+import {incidentText} from '../text/incidents.ts';
 
 // The facts of one service as a small table: a line a fact, a column a controller.
 
@@ -216,13 +218,30 @@ function padded(text: Text, width: number): string {
 function findingLines(judgement: Judgement, options: StatusTextOptions): readonly string[] {
   const {findings} = judgement;
   if (findings.length === 0) return [];
-  return ['', ...findings.flatMap((finding) => findingBlock(finding, options))];
+  const voice = {language: options.language, zoneOffsetMinutes: 0};
+  const blocks = headlines(judgement).flatMap((head) => {
+    const effects = consequencesOf(head.heads, judgement);
+    // What is critical is never one step away.
+    const shown = effects.filter(({level}) => options.all || level === 'critical');
+    const rest = [...new Set(effects.filter((each) => !shown.includes(each)).map(({code}) => code))];
+    const count = incidentText(options.language, 'consequences', {count: effects.length});
+    return [
+      ...findingBlock(head, options, shown.length > 0 ? undefined : storyLine(head, judgement, voice)),
+      ...shown.flatMap((each) => findingBlock(each, options).map((line) => `    ${line}`)),
+      ...(rest.length === 0 ? [] : [options.paint.dim(`    ${count} (--all): ${rest.join(' ')}`)]),
+    ];
+  });
+  return ['', ...blocks];
 }
 
-function findingBlock(finding: Finding, {paint, language, all}: StatusTextOptions): readonly string[] {
+function findingBlock(
+  finding: Finding,
+  {paint, language, all}: StatusTextOptions,
+  sentence = findingText(finding, language),
+): readonly string[] {
   const words = statusWords[language];
   const level = `${glyphs[finding.level]} ${words.level[finding.level]}`;
-  const head = `${paint.level(finding.level, level)}  ${finding.where}  ${findingText(finding, language)}  ${paint.dim(finding.code)}`;
+  const head = `${paint.level(finding.level, level)}  ${finding.where}  ${sentence}  ${paint.dim(finding.code)}`;
   const remedy = finding.remedy === undefined ? [] : [`    ${words.remedy}: ${remedyCommand(finding.remedy)}`];
   const proof =
     !all || finding.evidence === undefined ? [] : [finding.evidence.command, ...finding.evidence.raw.split('\n')];

@@ -7,6 +7,7 @@ import {exitCodeOf} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
+import {IncidentTracker} from '../incidents/tracker.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
 import {lookProbes, probesOf} from '../probes/registry.ts';
@@ -48,7 +49,7 @@ export async function runStatus(deps: StatusDeps, options: StatusOptions): Promi
     readStanding(deps.config.cluster.name, deps.env),
   ]);
   const judgement = withStanding(
-    looked.judgement,
+    new IncidentTracker(deps.config).follow(looked.judgement, looked.snapshot),
     standing.filter(({service}) => only === undefined || service === only),
   );
   // Cancelled half-way: what was not read is lost, and a verdict on that would be about us, not about the cluster.

@@ -1,6 +1,7 @@
 // How many bricks may still go: quorum of each replica set and of the pool (docs/services.md#gluster-quorum).
 
 import type {ControllerConfig} from '../config/schema.ts';
+import type {GlusterVolumeFacts} from '../core/facts/services.ts';
 import type {GlusterBrickFacts, GlusterFacts} from '../core/facts.ts';
 import {entryOf} from '../core/gluster-peer.ts';
 import {type HostName, isRunning, majorityOf} from '../core/service.ts';
@@ -104,4 +105,40 @@ export function mountFault({
   if (mount.fstype !== 'fuse.glusterfs') return {kind: 'foreign', fstype: mount.fstype};
   if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? 'it does not answer'};
   return age !== null && age >= oldestWriteSeconds ? {kind: 'refuses-writes', seconds: Math.round(age)} : null;
+}
+
+type Layout = Pick<NonNullable<GlusterVolumeFacts['volume']>, 'replicaCount' | 'disperse' | 'options'>;
+
+/** The bricks that hold the same files: replicas, or the fragments of a dispersed volume. */
+export function brickSets(
+  bricks: readonly GlusterBrickFacts[],
+  {replicaCount, disperse}: Layout,
+): readonly (readonly GlusterBrickFacts[])[] {
+  return replicaSets(bricks, disperse?.count ?? replicaCount);
+}
+
+/** Whether a set takes writes. Where nobody set a quorum, two copies have none and more have `auto`. */
+export function hasQuorum(set: readonly GlusterBrickFacts[], {disperse, options}: Layout): boolean {
+  const online = set.filter((brick) => brick.online).length;
+  if (disperse !== undefined) return online >= disperse.count - disperse.redundancy;
+  const quorum = options['cluster.quorum-type'] ?? (set.length === 2 ? 'none' : 'auto');
+  return quorum === 'fixed' ? online >= (Number(options['cluster.quorum-count']) || 1) : setSlack(set, quorum) >= 0;
+}
+
+/** How many machines may go, whichever they are, before the set stops: those with most of its bricks count first. */
+export function hostSlack(set: readonly GlusterBrickFacts[], layout: Layout): number {
+  const hosts = [
+    ...Map.groupBy(
+      set.filter(({online}) => online),
+      ({host}) => host,
+    ),
+  ].sort(([, a], [, b]) => b.length - a.length);
+  const fatal = hosts.findIndex((_host, index) => {
+    const gone = hosts.slice(0, index + 1).map(([host]) => host);
+    return !hasQuorum(
+      set.map((brick) => ({...brick, online: brick.online && !gone.includes(brick.host)})),
+      layout,
+    );
+  });
+  return Math.max(0, fatal);
 }

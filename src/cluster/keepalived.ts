@@ -30,6 +30,7 @@ export function vipOwners({snapshot, config}: Observed): readonly HostName[] {
 export type VipHost = {
   readonly host: HostName;
   readonly priority: number;
+  readonly addresses: readonly string[];
   readonly reading: Reading<KeepalivedFacts>;
   /** Only what was seen now. */
   readonly facts: KeepalivedFacts | null;
@@ -51,7 +52,13 @@ export function vipView(input: Observed): VipView {
   const hosts = controllersOf(input.config, 'keepalived').map((controller): VipHost => {
     const reading = readingOf(input.snapshot, 'keepalived', controller.hostname);
     const facts = reading.kind === 'seen' ? reading.value : null;
-    return {host: controller.hostname, priority: controller.priority, reading, facts};
+    return {
+      host: controller.hostname,
+      priority: controller.priority,
+      addresses: [controller.ip_address, ...(controller.aliases ?? [])],
+      reading,
+      facts,
+    };
   });
   const owners = vipOwners(input);
   return {

@@ -141,3 +141,13 @@ export function galeraSize(config: ClusterConfig): number {
 export function serves(status: Status): boolean {
   return status['wsrep_cluster_status'] === 'Primary' && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
 }
+
+/** Members of `gcomm://a,b:4567,c?options`; null where it is no such address. */
+export function addressMembers(address: string): readonly string[] | null {
+  const match = /^gcomm:\/\/([^?]*)/.exec(address.trim());
+  if (match?.[1] === undefined) return null;
+  return match[1]
+    .split(',')
+    .map((entry) => entry.trim().replace(/:\d+$/, ''))
+    .filter((entry) => entry !== '');
+}

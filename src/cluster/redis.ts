@@ -173,3 +173,9 @@ export function namedHost(view: SentinelView): RedisHost | undefined {
 export function nameOf(hosts: readonly RedisHost[], address: string): HostName {
   return hostAt(hosts, address)?.host ?? address;
 }
+
+/** Valkey says 7.2.4 for Redis whatever its own version is. */
+export function versionIn(info: Info | null | undefined): string | null {
+  const valkey = info?.['valkey_version'];
+  return valkey === undefined ? (info?.['redis_version'] ?? null) : `Valkey ${valkey}`;
+}

@@ -41,3 +41,11 @@ export function brickControllers(config: ClusterConfig): readonly ControllerConf
   const {replica_count, arbiter} = config.storage.gluster;
   return controllersOf(config, 'glusterfs').slice(0, replica_count + (arbiter ? 1 : 0));
 }
+
+/** The controller that a service means by that name or address. */
+export function controllerNamed(config: ClusterConfig, name: string): ControllerConfig | undefined {
+  const wanted = name.toLowerCase();
+  return config.nodes.controllers.find(({hostname, ip_address, aliases = []}) =>
+    [hostname, ip_address, ...aliases].some((each) => each.toLowerCase() === wanted),
+  );
+}

@@ -72,6 +72,10 @@ const servicesSchema = z.strictObject({
 const controllerSchema = z.strictObject({
   hostname,
   ip_address: ipv4,
+  aliases: z
+    .array(z.string().regex(/^[\w.:-]{1,253}$/, 'a host name or an address'))
+    .optional()
+    .describe('Other addresses or names by which its services know it, as on a storage network.'),
   services: servicesSchema.prefault({}),
   vip_owner: z.boolean().default(false).describe('Holds the VIP at first. At most one controller.'),
   priority: z.int().min(1).max(254).optional().describe('VRRP priority, higher first. Default 100, 90, 80 … in order.'),
@@ -243,6 +247,11 @@ export const clusterSchema = z.strictObject({
   database: z
     .strictObject({
       user: plainName.default('admin'),
+      cluster_name: z
+        .string()
+        .regex(/^[\w.][\w. -]{0,62}$/, 'letters, digits, blanks and . _ -')
+        .optional()
+        .describe('wsrep_cluster_name; default: cluster.name.'),
       password: secret.optional(),
       auth_password: secret.optional().describe('Default: environment.DB_AUTH_PASSWORD.'),
       flush_at_commit: z
@@ -290,6 +299,13 @@ export const clusterSchema = z.strictObject({
   backup: backupSchema.prefault({}),
   ssh: sshSchema.prefault({}),
   thresholds: thresholdsSchema.prefault({}),
+  units: z
+    .partialRecord(
+      z.enum(['mariadb', 'garb', 'redis-server', 'redis-sentinel', 'chrony', 'ssh']),
+      z.string().regex(/^\w[\w@.-]{0,99}$/, 'the name of a unit'),
+    )
+    .optional()
+    .describe('For watching machines on which units have other names than on Debian, such as redis-server: redis.'),
   lab: z.boolean().default(false).describe('Marks a cluster on which lab-only drills may run.'),
 });
 

@@ -68,6 +68,10 @@ export type Finding = {
   readonly remedy?: string;
   /** Set only where the finding refuses an action and may be overridden by `--override CODE[:HOST]`. */
   readonly overridable?: boolean;
+  /** Id of the incident that it stands for. */
+  readonly heads?: string;
+  /** Id of the incident that explains it. */
+  readonly follows?: string;
 };
 
 /** Worst first, then by code and place, so that the same state always lists the same. */
@@ -82,4 +86,25 @@ export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'p
   const about =
     params['service'] ?? params['name'] ?? params['path'] ?? (code.startsWith('Unit') ? params['unit'] : undefined);
   return about === undefined ? `${code}@${where}` : `${code}@${where}:${about}`;
+}
+
+/**
+ * `--override CODE:HOST`, or `CODE` alone where the finding is about the whole cluster. What is said of one controller counts for that
+ * one: another may fall silent between two looks, and nobody has vouched for it.
+ */
+export function isOverridden({code, where, overridable}: Finding, overrides: readonly string[]): boolean {
+  if (overridable !== true) return false;
+  return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
+}
+
+export type Weighed = {
+  /** What still stands against it. */
+  readonly against: readonly Finding[];
+  /** What was taken upon by an override; the plan repeats it as a warning. */
+  readonly accepted: readonly Finding[];
+};
+
+export function weigh(findings: readonly Finding[], overrides: readonly string[]): Weighed {
+  const accepted = findings.filter((finding) => isOverridden(finding, overrides));
+  return {against: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }

@@ -22,3 +22,8 @@ export function isRunning(unit: Pick<UnitFacts, 'active'>): boolean {
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
+
+/** One value a service. */
+export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {
+  return Object.fromEntries(services.map((id) => [id, of(id)])) as Record<ServiceId, T>;
+}

@@ -1,6 +1,7 @@
 // Verdicts: what the judges make of a snapshot. The overview, `status` and its JSON are drawn from this alone.
 
 import type {CellLevel, Finding, Level} from './finding.ts';
+import type {Incident} from './incident.ts';
 import type {Message} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
@@ -44,6 +45,8 @@ export type Judgement = {
   readonly services: Readonly<Record<ServiceId, ServiceVerdict>>;
   /** Worst first. */
   readonly findings: readonly Finding[];
+  /** Those that go on, and those that ended a moment ago; absent before src/incidents has seen it, and from older recordings. */
+  readonly incidents?: readonly Incident[];
 };
 
 // Where the virtual address is, as far as a judgement knows: every face says it by this one rule.

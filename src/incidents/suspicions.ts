@@ -1,8 +1,10 @@
 // One moment: what may only be answers of different age is said once all sides were asked again (docs/services.md#one-moment).
 
+import type {Finding} from '../core/finding.ts';
 import {keyOf} from '../core/finding.ts';
+import type {Instant, Reading} from '../core/reading.ts';
 import {services} from '../core/service.ts';
-import type {PerHostProbe} from '../core/snapshot.ts';
+import type {PerHostProbe, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 
 /** Findings that compare what several controllers said, or two files of one, and the probe that settles each. */
@@ -41,4 +43,28 @@ export function questionsBetween(before: Judgement | null, after: Judgement): re
   const orders = fresh.length === 0 ? [] : everywhere('host');
   const moved = hosts.some((host) => before.controllers[host]?.reach !== after.controllers[host]?.reach);
   return [...new Set([...sides, ...orders, ...(moved ? services.flatMap(everywhere) : [])])];
+}
+
+/**
+ * Whether a side that the finding rests on has not been asked again since it was first found at `since`. A side that gives no answer
+ * becomes a lost reading within its probe's timeout, so nothing is held back for longer.
+ */
+export function isSuspicion({code, params}: Finding, since: Instant, snapshot: Snapshot): boolean {
+  const probe = settledBy[code];
+  if (probe === undefined) return false;
+  const stale = Object.entries<Reading<unknown>>(snapshot.hosts[probe]).filter(
+    ([, reading]) => reading.kind === 'seen' && reading.at - reading.tookMs < since,
+  );
+  // Two that hold the address by their newest word do so whatever a silent third one did.
+  if (code !== 'VipDuplicate') return stale.length > 0;
+  return (
+    String(params['owners'])
+      .split(', ')
+      .filter((owner) => !stale.some(([host]) => host === owner)).length < 2
+  );
+}
+
+/** Of a finding's key: it is suspected anew each time it comes. */
+export function needsAllSides(key: string): boolean {
+  return key.slice(0, key.indexOf('@')) in settledBy;
 }

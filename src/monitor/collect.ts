@@ -17,7 +17,7 @@ import {
 import {attempt, type ClusterProbeContext, lostReading, type OwnWords} from '../probes/probe.ts';
 import {PeerPings, ReachGate, withPings} from '../probes/reach.ts';
 import {asksOn, perClusterProbes, perHostProbes} from '../probes/registry.ts';
-import {gatherUnits} from '../probes/units.ts';
+import {gatherUnits, withUnitNames} from '../probes/units.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 
 // Reads a cluster-wide probe from one elected controller, and from the next one where that fails (docs/services.md#principles).
@@ -265,7 +265,10 @@ class Collection {
   #reader(host: HostName): HostReader {
     const known = this.#readers.get(host);
     if (known !== undefined) return known;
-    const reader = gatherUnits(this.#deps.transport.connection(host).reader, this.#gate.signalFor(host, 'shared'));
+    const reader = gatherUnits(
+      withUnitNames(this.#deps.transport.connection(host).reader, this.#deps.config),
+      this.#gate.signalFor(host, 'shared'),
+    );
     this.#readers.set(host, reader);
     return reader;
   }

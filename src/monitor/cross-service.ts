@@ -1,7 +1,7 @@
 // What only shows across services: lost, unreachable or partitioned controllers, the VIP on an unhealthy node
 // (docs/services.md#cross-service-rules).
 
-import {mountFault, peerMatrix, replicaSets, setSlack} from '../cluster/glusterfs.ts';
+import {brickSets, hasQuorum, mountFault, peerMatrix} from '../cluster/glusterfs.ts';
 import {vipOwners} from '../cluster/keepalived.ts';
 import {galeraView, serves} from '../cluster/mariadb.ts';
 import {witnessOf} from '../cluster/presence.ts';
@@ -155,8 +155,7 @@ function lacksQuorum({snapshot}: JudgeInput, {brickLinks}: GlusterFacts): boolea
   const volume = seenValue(snapshot.shared.glusterVolume)?.volume;
   if (volume === undefined || volume === null || brickLinks?.length !== volume.bricks.length) return false;
   const linked = volume.bricks.map((brick, index) => ({...brick, online: brickLinks[index] === true}));
-  const quorum = volume.options['cluster.quorum-type'];
-  return replicaSets(linked, volume.replicaCount).some((set) => setSlack(set, quorum) < 0);
+  return brickSets(linked, volume).some((set) => !hasQuorum(set, volume));
 }
 
 /** Tolerance 0 is a warning even when everything is green (docs/services.md#failure-tolerance). */

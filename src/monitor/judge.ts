@@ -5,6 +5,7 @@ import {witnessOf} from '../cluster/presence.ts';
 import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
+import {mapServices} from '../core/service.ts';
 import {type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {judgeGluster} from '../probes/glusterfs/judge.ts';
@@ -45,8 +46,8 @@ const judges: Readonly<Record<ServiceId, JudgeService>> = {
  * service that is not enabled, not deployed or was not asked has no say. Nothing that was not seen is ever ok.
  */
 export function judge(input: JudgeInput): Judgement {
-  const parts = judgeServices(input);
-  const services = mapParts(parts, (part) => part.verdict);
+  const parts = mapServices((id) => (id === 'host' ? judges[id](input) : unlessNowhere(input, id, judges[id](input))));
+  const services = mapServices((id) => parts[id].verdict);
   const cross = judgeCrossService(input, services);
   const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
   const findings = sortFindings(withMaintenanceRemedy(input.snapshot, all));
@@ -59,19 +60,6 @@ export function judge(input: JudgeInput): Judgement {
     controllers: controllersOfJudgement(input),
     services,
     findings,
-  };
-}
-
-function judgeServices(input: JudgeInput): Readonly<Record<ServiceId, JudgePart>> {
-  const parts = judgeAll(input);
-  return {
-    ...parts,
-    glusterfs: unlessNowhere(input, 'glusterfs', parts.glusterfs),
-    mariadb: unlessNowhere(input, 'mariadb', parts.mariadb),
-    redis: unlessNowhere(input, 'redis', parts.redis),
-    slurm: unlessNowhere(input, 'slurm', parts.slurm),
-    keepalived: unlessNowhere(input, 'keepalived', parts.keepalived),
-    web: unlessNowhere(input, 'web', parts.web),
   };
 }
 
@@ -100,33 +88,6 @@ function unlessNowhere(input: JudgeInput, id: PerHostProbe & ServiceId, part: Ju
   return {
     verdict: {...part.verdict, level: 'none', line: word('not-deployed'), tolerance: null, controllers},
     findings: [],
-  };
-}
-
-function judgeAll(input: JudgeInput): Readonly<Record<ServiceId, JudgePart>> {
-  return {
-    glusterfs: judges.glusterfs(input),
-    mariadb: judges.mariadb(input),
-    redis: judges.redis(input),
-    slurm: judges.slurm(input),
-    keepalived: judges.keepalived(input),
-    web: judges.web(input),
-    host: judges.host(input),
-  };
-}
-
-function mapParts(
-  parts: Readonly<Record<ServiceId, JudgePart>>,
-  pick: (part: JudgePart) => ServiceVerdict,
-): Readonly<Record<ServiceId, ServiceVerdict>> {
-  return {
-    glusterfs: pick(parts.glusterfs),
-    mariadb: pick(parts.mariadb),
-    redis: pick(parts.redis),
-    slurm: pick(parts.slurm),
-    keepalived: pick(parts.keepalived),
-    web: pick(parts.web),
-    host: pick(parts.host),
   };
 }
 

@@ -25,6 +25,7 @@ import {
   wakeOfAddress,
   wakeOfJournal,
 } from '../probes/streams.ts';
+import {withUnitNames} from '../probes/units.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 import {collect} from './collect.ts';
 import type {ExchangeLog} from './exchange-log.ts';
@@ -133,7 +134,8 @@ function hostTask<P extends PerHostProbe>(
       const reading: Reading<PerHostFacts[P]> =
         known === undefined
           ? await attempt<PerHostFacts[P]>(
-              async (signal) => definition.read(talk?.reader ?? reader(), {config, controller}, signal),
+              async (signal) =>
+                definition.read(withUnitNames(talk?.reader ?? reader(), config), {config, controller}, signal),
               {
                 where: host,
                 timeoutMs: definition.timeoutMs,

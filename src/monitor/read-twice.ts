@@ -27,14 +27,14 @@ const afterLossUntilMs = 4_200;
 /** Probes that any judgement across services leans on, so a second look at one of them is a look at all. */
 const witnesses: readonly ProbeId[] = ['reach', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'];
 
-export type LookResult = {readonly judgement: Judgement; readonly snapshot: Snapshot};
+export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 
 /** Collects and judges; where that is not ok, collects what is bad once more and judges both snapshots together. */
 export async function lookTwice(
   probes: readonly ProbeId[],
   deps: CollectDeps,
   signal: AbortSignal,
-): Promise<LookResult> {
+): Promise<JudgedSnapshot> {
   const first = await collect(probes, {timeoutMs: firstLookMs, ...deps, afterLossUntilMs}, signal);
   const judged = judge({snapshot: first, config: deps.config, history: []});
   const again = suspects(probes, judged);

@@ -1,6 +1,10 @@
 // `status --json`, schema 1: other readers depend on these names.
 
+import type {Finding} from '../core/finding.ts';
+import {currentStage} from '../core/incident.ts';
+import type {Language, Message} from '../core/message.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
+import {incidentJson, storyLine} from '../incidents/story.ts';
 import {findingText} from '../text/findings.ts';
 
 /** Services in the tolerance object, in the order of the contract. */
@@ -34,7 +38,12 @@ export function statusJson(judgement: Judgement): string {
       evidence: finding.evidence === undefined ? '' : `${finding.evidence.command}\n${finding.evidence.raw}`,
       remedy: finding.remedy ?? null,
       params: finding.params,
+      ...(finding.follows === undefined ? {} : {follows: finding.follows}),
+      ...(finding.heads === undefined ? {} : {heads: finding.heads, story: storyOf(finding, judgement)}),
     })),
+    ...(judgement.incidents === undefined
+      ? {}
+      : {incidents: judgement.incidents.filter((each) => currentStage(each) !== 'over').map(incidentJson)}),
   });
 }
 
@@ -56,4 +65,11 @@ function serviceJson(verdict: ServiceVerdict): object {
       ]),
     ),
   };
+}
+
+/** For pages, in both languages; without a time of day, because nobody here knows the reader's zone. */
+function storyOf(head: Finding, judgement: Judgement): Message {
+  const timeless = {...judgement, incidents: (judgement.incidents ?? []).map((each) => ({...each, witnessed: false}))};
+  const told = (language: Language): string => storyLine(head, timeless, {language, zoneOffsetMinutes: 0});
+  return {en: told('en'), ko: told('ko')};
 }

@@ -70,6 +70,8 @@ function keepalivedLooks(config: ClusterConfig): readonly Look[] {
     keepalived.vrrpEventsLook,
     keepalived.keepalivedClockLook,
     keepalived.keepalivedSetupLook,
+    keepalived.keepalivedConfLook(),
+    keepalived.vrrpJournalLook,
   ];
 }
 

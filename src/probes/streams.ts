@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type {Look} from '../core/argv.ts';
 import type {LogLine} from '../core/facts/host.ts';
+import {jsonOrUndefined} from '../core/json.ts';
 import type {HostName} from '../core/service.ts';
 import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
 import {managedUnits} from './host/commands.ts';
@@ -131,7 +132,7 @@ const lineSchema = z.looseObject({
 
 /** A line of `unit-changes`. What cannot be read calls for a look at everything: it is a change that nobody understands. */
 export function wakeOfJournal(line: string): Wake {
-  const told = parsedJson(line);
+  const told = jsonOrUndefined(line);
   const read = lineSchema.safeParse(told);
   if (!read.success) return everything;
   const {MESSAGE, UNIT, _SYSTEMD_UNIT: own} = read.data;
@@ -157,29 +158,23 @@ export function tasksOf(wake: Wake, host: HostName, hosts: readonly HostName[]):
   ];
 }
 
-function parsedJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    // A piece of a line that was too long, or cut by a lost connection: undefined fails the schema.
-    return undefined;
-  }
-}
-
 // Reads a line of `journalctl -o json`.
 
 /** Longer texts are cut: a screen or a ticket has no use for them, and memory is bounded. */
 export const longestText = 2000;
 
-const field = z.union([z.string(), z.array(z.number()), z.null(), z.array(z.string())]).optional();
+const value = z.union([z.string(), z.array(z.number()), z.null()]);
+/** A field that was given twice is a list of its values; null is one above 4,096 bytes (journalctl(1), json). */
+const field = z.union([value, z.array(value).transform(([first = null]) => first)]).optional();
+const label = field.transform((given) => (given === undefined || given === null ? undefined : textOf(given)));
 const schema = z.looseObject({
   __REALTIME_TIMESTAMP: z.string(),
   __CURSOR: z.string().optional(),
-  PRIORITY: z.string().optional(),
+  PRIORITY: label,
   MESSAGE: field,
-  _SYSTEMD_UNIT: z.string().optional(),
-  UNIT: z.string().optional(),
-  SYSLOG_IDENTIFIER: z.string().optional(),
+  _SYSTEMD_UNIT: label,
+  UNIT: label,
+  SYSLOG_IDENTIFIER: label,
 });
 
 /** `micros` and `cursor` tell a line that is sent again from a new one. */
@@ -187,7 +182,7 @@ export type ReadLogLine = {readonly line: LogLine; readonly micros: number; read
 
 /** null: this is no line of a journal (cut by a lost connection, or longer than a line may be). */
 export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
-  const read = schema.safeParse(parsedJson(text));
+  const read = schema.safeParse(jsonOrUndefined(text));
   if (!read.success) return null;
   const told = read.data;
   const micros = Number(told.__REALTIME_TIMESTAMP);
@@ -206,11 +201,7 @@ export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
 
 /** journald writes a message that is no clean text as a list of bytes; control characters have no place on a screen. */
 function textOf(message: z.output<typeof field>): string {
-  const first = Array.isArray(message) && typeof message[0] === 'string' ? message[0] : message;
-  const text = typeof first === 'string' ? first : new TextDecoder().decode(Uint8Array.from(numbersOf(first)));
+  if (message === null) return '[too long to show: journalctl --all has it]';
+  const text = typeof message === 'string' ? message : new TextDecoder().decode(Uint8Array.from(message ?? []));
   return text.replace(/[\x00-\x1f\x7f-\x9f\ufffd]+/g, ' ').slice(0, longestText);
-}
-
-function numbersOf(message: z.output<typeof field>): readonly number[] {
-  return Array.isArray(message) ? message.filter((one) => typeof one === 'number') : [];
 }

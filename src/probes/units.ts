@@ -1,5 +1,6 @@
 // One `systemctl show` for several units: the command, its parser, and one question for all probes that ask at the same moment.
 
+import type {ClusterConfig} from '../config/schema.ts';
 import type {Look} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import type {UnitFacts} from '../core/facts.ts';
@@ -146,4 +147,25 @@ function share(look: Look, common: LookResult, order: readonly string[], where: 
   }
   const own = (unitsOf(look) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
   return {kind: 'output', look, output: {...common.output, stdout: `${own.join('\n\n')}\n`}};
+}
+
+/** A reader for machines whose units have other names (`units` of the configuration). Answers are matched by position, so nobody else notices. */
+export function withUnitNames(inner: HostReader, {units}: ClusterConfig): HostReader {
+  if (units === undefined) return inner;
+  const names = new Map(
+    Object.entries(units).map(([ours, theirs]) => [`${ours}.service`, `${theirs.replace(/\.service$/, '')}.service`]),
+  );
+  const theirs = (look: Look): Look => {
+    const [first, ...more] = unitsOf(look)?.map((unit) => names.get(unit) ?? unit) ?? [];
+    return first === undefined ? look : unitShowLook(look.name, [first, ...more]);
+  };
+  return {
+    ...inner,
+    look: (look, signal) => inner.look(theirs(look), signal),
+    lookAll: async (looks, signal) =>
+      (await inner.lookAll(looks.map(theirs), signal)).map((result, index) => ({
+        ...result,
+        look: looks[index] ?? result.look,
+      })),
+  };
 }

@@ -1,6 +1,7 @@
 // Alerts: verdicts that got worse. Each stays until somebody has said that it was seen, and what is known about it.
 
 import {type CellLevel, compareLevels, type Finding, type Level} from '../core/finding.ts';
+import {alarmsBetween} from '../core/incident.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import type {Judgement} from '../core/verdict.ts';
@@ -37,9 +38,15 @@ export type AlertRecord =
 /** Acknowledged ones go first, then the oldest. */
 export const alertLimit = 200;
 
-/** One alert for each service whose verdict is worse than before; for the cluster only where no service explains it. */
+/** One alert an incident. Of a recording that knows none: one for each service whose verdict is worse than before; for the cluster only where no service explains it. */
 export function alertsBetween(before: Judgement | null, after: Judgement): readonly Alert[] {
   if (before === null) return [];
+  if (after.incidents !== undefined) {
+    return alarmsBetween(before.incidents ?? [], after.incidents).map(({id, cause, worst}) => {
+      const from = before.incidents?.find((old) => old.id === id && old.confirmed)?.worst ?? 'ok';
+      return {...alertOf(cause.service ?? 'cluster', from, worst, after), id: `${after.at}-${id}`, finding: cause};
+    });
+  }
   const worse = services.flatMap((service): readonly Alert[] => {
     const [from, level] = [before.services[service].level, after.services[service].level];
     // A service that was not deployed or not asked before has not become worse: it has become known.
@@ -73,7 +80,13 @@ const noFinding: Finding = {code: '', level: 'info', where: 'cluster', params: {
 
 /** The alerts with one more. What is as bad again while nobody has acknowledged it is the same alert once more. */
 export function withAlert(alerts: readonly Alert[], alert: Alert): readonly Alert[] {
-  const same = alerts.find((one) => isOpen(one) && one.subject === alert.subject && one.level === alert.level);
+  const same = alerts.find(
+    (one) =>
+      isOpen(one) &&
+      one.subject === alert.subject &&
+      one.level === alert.level &&
+      one.finding?.where === alert.finding?.where,
+  );
   if (same === undefined) return bounded([alert, ...alerts]);
   const again = {...same, latestAt: alert.at, times: same.times + 1, finding: alert.finding ?? same.finding};
   return alerts.map((one) => (one === same ? again : one));

@@ -4,6 +4,7 @@ import type {ActionOffer, ActionRequest} from '../core/action-offer.ts';
 import type {Exchange} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
 import type {LogLine} from '../core/facts/host.ts';
+import type {Incident} from '../core/incident.ts';
 import type {Message} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
@@ -137,6 +138,7 @@ export type ConsoleDeps = {
   readonly memory: {
     keepLine(line: string): Promise<void>;
     keepAlert(record: AlertRecord): Promise<void>;
+    keepIncident?(incident: Incident): Promise<void>;
   };
   /** Wall clock and the local zone's offset from UTC at that moment, in minutes. */
   now(): {readonly at: Instant; readonly zoneOffsetMinutes: number};

@@ -2,6 +2,7 @@
 
 import type {Exchange} from '../core/argv.ts';
 import type {CellLevel, FindingParams} from '../core/finding.ts';
+import type {Incident} from '../core/incident.ts';
 import type {Language, Message} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
@@ -70,6 +71,8 @@ export type ConsoleState = {
   readonly history: readonly string[];
   /** Newest first, at most `alertLimit`. */
   readonly alerts: readonly Alert[];
+  /** Newest first, those of earlier consoles too. */
+  readonly incidents: readonly Incident[];
   readonly rung: Rung | null;
   /** All clusters of this console, in the order of the command line; one where it watches one. */
   readonly sites: readonly SiteSummary[];
@@ -100,6 +103,7 @@ export type InitialState = {
   readonly mode: 'watch' | 'operate' | 'watch-only';
   readonly history?: readonly string[];
   readonly alerts?: readonly Alert[];
+  readonly incidents?: readonly Incident[];
 };
 
 export function initialState(given: InitialState): ConsoleState {
@@ -130,6 +134,7 @@ export function initialState(given: InitialState): ConsoleState {
     afterCaret: 0,
     history: given.history ?? [],
     alerts: given.alerts ?? [],
+    incidents: given.incidents ?? [],
     rung: null,
     sites: [],
     notice: null,

@@ -1,6 +1,8 @@
 // The feed of events: what changed between one judgement and the next, in the few words that an overview has room for.
 
 import type {CellLevel} from '../core/finding.ts';
+import type {IncidentStage} from '../core/incident.ts';
+import {currentStage, isOrdered} from '../core/incident.ts';
 import type {Message} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
@@ -22,6 +24,7 @@ export type FeedEntry = {readonly at: Instant; readonly level: CellLevel} & (
     }
   | {readonly kind: 'stream'; readonly host: HostName; readonly open: boolean}
   | {readonly kind: 'run'; readonly runId: string; readonly title: string; readonly state: RunState}
+  | {readonly kind: 'incident'; readonly host: HostName; readonly id: string; readonly stage: IncidentStage}
   | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
 );
 
@@ -35,6 +38,13 @@ export function feedOfJudgements(before: Judgement | null, after: Judgement): re
   }
   entries.push(...feedOfVip(vipPlaceOf(before), vipPlaceOf(after), at));
   for (const host of Object.keys(after.controllers)) entries.push(...feedOfHost(host, before, after));
+  for (const incident of after.incidents ?? []) {
+    const {id, level, confirmed, cause} = incident;
+    const stage = currentStage(incident);
+    const isKnown = before.incidents?.some((old) => old.id === id && currentStage(old) === stage) === true;
+    if (confirmed && stage !== 'holds' && !isKnown && !isOrdered(incident))
+      entries.push({at, level, kind: 'incident', host: cause.where, id, stage});
+  }
   return entries;
 }
 
@@ -70,6 +80,7 @@ function feedOfCell(host: HostName, service: ServiceId, before: Judgement, after
 function isChange(was: Cell, is: Cell, service: ServiceId): boolean {
   // A first answer is no event, and what is not enabled has none.
   if (was.reading === 'none' && (is.reading === 'none' || was.word.en === '')) return false;
+  if (was.word.en === is.word.en) return false;
   if (was.level !== is.level || was.reading !== is.reading) return true;
   return service !== 'host' && firstWord(was.word.en) !== firstWord(is.word.en);
 }

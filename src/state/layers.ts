@@ -99,6 +99,9 @@ export type Layer =
   | {readonly kind: 'reading'; readonly cursor: Cursor; readonly about: ReadingRef}
   | {readonly kind: 'runs'; readonly cursor: Cursor}
   | {readonly kind: 'events'; readonly cursor: Cursor}
+  | {readonly kind: 'incidents'; readonly cursor: Cursor}
+  /** One incident: its findings while it goes on, and its report. */
+  | {readonly kind: 'incident'; readonly cursor: Cursor; readonly id: string}
   | {readonly kind: 'sites'; readonly cursor: Cursor}
   | AcknowledgeLayer
   | {readonly kind: 'run'; readonly cursor: Cursor; readonly runId: string; readonly follow: boolean}

@@ -2,6 +2,7 @@
 
 import type {CommandId} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
+import {consequencesOf, headlines} from '../incidents/story.ts';
 import type {UiTextId} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import type {Extent} from './console-event.ts';
@@ -148,6 +149,11 @@ export function findingsOnTop(state: ConsoleState): readonly Finding[] {
     return result.kind === 'refusal' ? result.findings : result.plan.notes;
   }
   const findings = state.judgement?.findings ?? [];
+  if (layer.kind === 'incident')
+    return [...findings.filter(({heads}) => heads === layer.id), ...consequencesOf(layer.id, {findings})];
+  // Whoever searches finds consequences too.
+  if (layer.kind === 'overview' && layer.cursor.filter === '' && state.judgement !== null)
+    return headlines(state.judgement);
   if (layer.kind === 'controller') return findings.filter((finding) => finding.where === layer.host);
   return layer.kind === 'service' ? findings.filter((finding) => finding.service === layer.service) : findings;
 }

@@ -119,6 +119,9 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
       case 'keep-alert':
         keep(deps.memory.keepAlert(effect.record));
         return;
+      case 'keep-incident':
+        keep(deps.memory.keepIncident?.(effect.incident) ?? Promise.resolve());
+        return;
       case 'ring':
         targets.ring(effect.text);
         return;

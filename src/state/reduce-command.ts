@@ -59,6 +59,7 @@ function reducePages(state: ConsoleState, id: CommandId, extent: Extent): Reduct
     case 'drill':
     case 'help':
     case 'events':
+    case 'incidents':
     case 'sites':
       return openPageByWord(state, id);
     case 'refresh':

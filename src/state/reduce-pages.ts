@@ -1,6 +1,7 @@
 // Opening pages, by name or by what the cursor is on, going back, and leaving.
 
 import {type ServiceId, services} from '../core/service.ts';
+import {consequencesOf} from '../incidents/story.ts';
 import {openAcknowledge} from './alerts.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, openPage, popLayer, pushLayer} from './layers.ts';
@@ -15,7 +16,18 @@ import {type Reduction, settled, withEffect} from './reduction.ts';
 import {isGoingOn} from './run-view.ts';
 
 /** Pages that have a word of their own after `:`. */
-export const pageWords = ['overview', 'runs', 'events', 'sites', 'help', 'actions', 'phases', 'logs', 'drill'] as const;
+export const pageWords = [
+  'overview',
+  'runs',
+  'events',
+  'incidents',
+  'sites',
+  'help',
+  'actions',
+  'phases',
+  'logs',
+  'drill',
+] as const;
 export type PageWord = (typeof pageWords)[number];
 
 export function openPageByWord(state: ConsoleState, page: PageWord): Reduction {
@@ -29,6 +41,8 @@ export function openPageByWord(state: ConsoleState, page: PageWord): Reduction {
     }
     case 'events':
       return settled(layer.kind === 'events' ? state : openPage(state, {kind: 'events', cursor: atStart}));
+    case 'incidents':
+      return settled(openPage(state, {kind: 'incidents', cursor: atStart}));
     case 'sites':
       return settled(openSites(state));
     case 'help':
@@ -83,7 +97,13 @@ export function openItem(state: ConsoleState, item: string | null): Reduction {
   if (item.startsWith('choice:')) return choose(state, name);
   if (item.startsWith('run:')) return openRun(state, name);
   if (item.startsWith('step:') || item.startsWith('bad:')) return settled(openStep(state, name));
+  if (item.startsWith('incident:')) return settled(pushLayer(state, {kind: 'incident', cursor: atStart, id: name}));
   const finding = findingUnder(state, item);
+  const hasStory =
+    topLayer(state).kind === 'overview' &&
+    state.judgement !== null &&
+    consequencesOf(finding?.heads, state.judgement).length > 0;
+  if (hasStory) return openItem(state, `incident:${finding?.heads}`);
   return finding === undefined ? settled(state) : openFinding(state, finding);
 }
 

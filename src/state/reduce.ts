@@ -1,5 +1,7 @@
 // The one reducer: everything that happens goes through here, and nothing else makes a new state. Pure.
 
+import type {Incident} from '../core/incident.ts';
+import {withIncidents} from '../core/incident.ts';
 import type {ReadError} from '../core/reading.ts';
 import type {RunResult} from '../core/run-event.ts';
 import type {Snapshot} from '../core/snapshot.ts';
@@ -113,9 +115,18 @@ function judged(state: ConsoleState, {judgement, snapshot}: Extract<ConsoleEvent
     calm: calmOf(state, judgement, snapshot ?? null),
     lastWords: rememberWords(state.lastWords, judgement),
     series: recordSeries(state.series, judgement),
+    incidents: withIncidents(state.incidents, judgement.incidents ?? []),
   };
   const told = withFeed(next, feedOfJudgements(state.judgement, judgement));
-  return raiseAlerts(told, state.judgement, judgement);
+  const {state: alerted, effects} = raiseAlerts(told, state.judgement, judgement);
+  const turned = (judgement.incidents ?? []).filter(
+    (now) => now.confirmed && !state.incidents.some((old) => turnOf(old) === turnOf(now)),
+  );
+  return withEffect(alerted, ...effects, ...turned.map((incident) => ({type: 'keep-incident', incident}) as const));
+}
+
+function turnOf({id, worst, course, moves}: Incident): string {
+  return `${id} ${worst} ${course.at(-1)?.at} ${moves.length}`;
 }
 
 function calmOf({calm, judgement: before}: ConsoleState, judgement: Judgement, now: Snapshot | null): Snapshot | null {

@@ -2,6 +2,7 @@
 
 import type {ActionRequest} from '../core/action-offer.ts';
 import type {FindingParams} from '../core/finding.ts';
+import type {Incident} from '../core/incident.ts';
 import type {Plan} from '../core/plan.ts';
 import type {UiTextId} from '../text/console.ts';
 import type {AlertRecord} from './alerts.ts';
@@ -47,6 +48,7 @@ export type Effect =
   | {readonly type: 'complete-line'; readonly line: string}
   | {readonly type: 'keep-line'; readonly line: string}
   | {readonly type: 'keep-alert'; readonly record: AlertRecord}
+  | {readonly type: 'keep-incident'; readonly incident: Incident}
   | {readonly type: 'ring'; readonly text: string}
   | {readonly type: 'enter-site'; readonly name: string}
   /** What was asked for a reading and what came back, word by word. */

@@ -27,6 +27,7 @@ const worldKeys = [
   'series',
   'lastWords',
   'feed',
+  'incidents',
   'runs',
   'unheard',
   'now',
@@ -39,8 +40,8 @@ export const replayControls = ['pause', 'back', 'forward', 'earlier', 'later', '
 export type ReplayControl = (typeof replayControls)[number];
 
 export function worldOf(state: ConsoleState): ReplayWorld {
-  const {judgement, snapshot, series, lastWords, feed, runs, unheard, now, zoneOffsetMinutes} = state;
-  return {judgement, snapshot, series, lastWords, feed, runs, unheard, now, zoneOffsetMinutes};
+  const {judgement, snapshot, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;
+  return {judgement, snapshot, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes};
 }
 
 /** The console at another moment of the recording; where the viewer is stays. A run that is open is told again from its beginning. */

@@ -25,7 +25,8 @@ const bytesPerTick = 512 * 1024;
  * would outlive a console that was killed until its next line.
  */
 const guard =
-  'exec 3<&0; "$@" 3<&- </dev/null & p=$!; (cat <&3; kill "$p") >/dev/null 2>&1 & w=$!; exec 3<&-; wait "$p"; r=$?; kill "$w" 2>/dev/null; exit "$r"';
+  // The trap is for a TERM that comes before the watcher of stdin runs.
+  `trap 'kill $p $! 2>/dev/null; exit 143' TERM; exec 3<&0; "$@" 3<&- </dev/null & p=$!; (cat <&3; kill "$p") >/dev/null 2>&1 & w=$!; exec 3<&-; wait "$p"; r=$?; kill "$w" 2>/dev/null; exit "$r"`;
 
 export function guardedWords(argv: Argv): Argv {
   return withEnvironment(['sh', '-c', guard, 'hpcha', ...argv]);

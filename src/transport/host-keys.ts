@@ -4,6 +4,7 @@ import {createHash, createHmac, timingSafeEqual} from 'node:crypto';
 import {mkdir, open, readFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
+import {matchesGlob} from '../core/glob.ts';
 import {messageOf, systemCode} from './errors.ts';
 
 // Reads known_hosts files (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT) and says what they know about one host's key. Pure.
@@ -74,17 +75,9 @@ export function namesMatch(names: string, name: string): boolean {
   if (names.startsWith('|1|')) return hashMatches(names, name);
   const patterns = names.toLowerCase().split(',');
   const wanted = name.toLowerCase();
-  const hit = (pattern: string): boolean => globToRegExp(pattern).test(wanted);
+  const hit = (pattern: string): boolean => matchesGlob(wanted, pattern);
   if (patterns.some((pattern) => pattern.startsWith('!') && hit(pattern.slice(1)))) return false;
   return patterns.some((pattern) => !pattern.startsWith('!') && hit(pattern));
-}
-
-function globToRegExp(pattern: string): RegExp {
-  const source = pattern
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.');
-  return new RegExp(`^${source}$`);
 }
 
 /** HashKnownHosts: |1|salt|HMAC-SHA1(salt, name), both base64. */

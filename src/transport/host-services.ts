@@ -1,6 +1,6 @@
 // The SQL and Redis servers of one host: one warm connection each for looking, another one for changing.
 
-import {HpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
@@ -35,18 +35,29 @@ export class HostServices {
     // The server itself refuses to change anything in such a session. SET is answered in every state of Galera, SELECT is not.
     const prepare = ['SET SESSION TRANSACTION READ ONLY'];
     const redact = redactor(secrets);
+    // On a cluster that others built root may have a password instead of the socket's trust, and there is no monitoring account.
+    const password = secrets.get('database.password');
+    const byPassword =
+      password === undefined ? {} : {otherwise: {...rootLogin, account: async () => ({user: 'root', password})}};
     this.#readingSql = new SqlClient(
       link,
-      this.#isRootLogin() ? {...rootLogin, prepare} : {...monitorLogin(looks), prepare},
+      {...(this.#isRootLogin() ? rootLogin : monitorLogin(looks)), ...byPassword, prepare},
       redact,
     );
-    this.#changingSql = new SqlClient(link, {...rootLogin, prepare: []}, redact);
+    this.#changingSql = new SqlClient(link, {...rootLogin, ...byPassword, prepare: []}, redact);
   }
 
   /** A reader's question. As root over the unix socket, else with the monitoring account. */
   query(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
     assertReadingSql(sql, this.#link.host);
-    return this.#readingSql.query(sql, timeoutMs, signal);
+    const asked = this.#readingSql.query(sql, timeoutMs, signal);
+    if (this.#isRootLogin()) return asked;
+    // Neither account lets us in: root by the socket is what a server has that nobody has set up otherwise.
+    return orElse(
+      asked,
+      ({code, what}) => code === 'auth' || what.includes(monitorSecretFile),
+      () => this.#byClient(sql, timeoutMs, signal),
+    );
   }
 
   /** The same question with root's eyes: accounts and grants are not for the monitoring account. */
@@ -54,13 +65,13 @@ export class HostServices {
     assertReadingSql(sql, this.#link.host);
     return this.#isRootLogin()
       ? this.#readingSql.query(sql, timeoutMs, signal)
-      : this.#byClient(sql, timeoutMs, signal);
+      : this.#throughSudo(sql, timeoutMs, signal);
   }
 
   change(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
     return this.#isRootLogin()
       ? this.#changingSql.query(sql, timeoutMs, signal)
-      : this.#byClient(sql, timeoutMs, signal);
+      : this.#throughSudo(sql, timeoutMs, signal);
   }
 
   redis(port: number, command: RedisWords, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
@@ -92,6 +103,14 @@ export class HostServices {
     const client = new RedisClient(this.#link, port, this.#secrets.get('redis.password'));
     this.#redis.set(key, client);
     return client;
+  }
+
+  #throughSudo(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
+    return orElse(
+      this.#byClient(sql, timeoutMs, signal),
+      ({what}) => what.includes('ERROR 1045'),
+      () => this.#changingSql.query(sql, timeoutMs, signal),
+    );
   }
 
   /** Through sudo and the mariadb client, with the statement on stdin: it may hold a password. */
@@ -148,4 +167,17 @@ function monitorLogin(looks: Looks): Omit<SqlLogin, 'prepare'> {
 function redactor(secrets: SecretValues): (text: string) => string {
   const values = [...secrets.values()].map((secret) => secret.reveal()).filter((value) => value.length >= 4);
   return (text) => values.reduce((masked, value) => masked.replaceAll(value, '•••'), text);
+}
+
+async function orElse<T>(
+  first: Promise<T>,
+  isDenied: (error: HpchaError) => boolean,
+  second: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await first;
+  } catch (thrown) {
+    if (!isHpchaError(thrown) || !isDenied(thrown)) throw thrown;
+    return second();
+  }
 }

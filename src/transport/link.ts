@@ -10,7 +10,7 @@ export const outputLimitBytes = 1024 * 1024;
 export type ExecRequest = {
   readonly argv: Argv;
   /** Sent to the command's stdin, which is then closed. Without it stdin is empty. */
-  readonly stdin?: string;
+  readonly stdin?: string | Buffer;
   /** Keeps stdin open until the end, so that the command sees its closing as "they are gone". */
   readonly holdStdin?: boolean;
   /** Milliseconds for the command itself; waiting for the connection has its own limit. */

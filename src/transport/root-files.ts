@@ -1,6 +1,6 @@
 // What is read and written of a file as root, and the name that it may have.
 
-import {Buffer} from 'node:buffer';
+import {Buffer, isUtf8} from 'node:buffer';
 import {randomBytes} from 'node:crypto';
 import {HpchaError} from '../core/error.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
@@ -103,7 +103,7 @@ function parseFiles(answer: Buffer, count: number): readonly (FileRead | null)[]
     const [mode = '', owner = '', group = '', size = ''] = fact;
     const from = at;
     at += Number(size);
-    return {mode, owner, group, content: answer.toString('utf8', from, at)};
+    return {mode, owner, group, content: textOfBytes(answer.subarray(from, at))};
   });
   return at === answer.length ? files : null;
 }
@@ -163,13 +163,13 @@ export async function writeRootFiles(
   const nonce = randomBytes(9).toString('hex');
   const words = files.flatMap(({path, mode, owner, group, content}) => [
     ...[absolute(path, where), mode, owner, group],
-    String(Buffer.byteLength(content, 'utf8')),
+    String(bytesOfText(content).length),
   ]);
   const output = await rights.run(
     {
       argv: ['sh', '-c', writeScript, 'sh', nonce, ...words],
       as: 'any',
-      stdin: `${files.map(({content}) => content).join('')}${nonce}\n`,
+      stdin: bytesOfText(`${files.map(({content}) => content).join('')}${nonce}\n`),
       timeoutMs: writeMs + channelGraceMs,
     },
     signal,
@@ -189,4 +189,25 @@ export async function writeRootFiles(
 
 function diskHint(said: string): {hint?: string} {
   return /No space left/i.test(said) ? {hint: 'the disk is full: df -h and df -i on that host'} : {};
+}
+
+/** Lines that are no UTF-8 (a comment in CP949) keep each high byte as a lone surrogate, which no text has: written back, they are as they were. */
+export function textOfBytes(bytes: Buffer): string {
+  if (isUtf8(bytes)) return bytes.toString('utf8');
+  const lines = bytes
+    .toString('latin1')
+    .split('\n')
+    .map((line) => {
+      const raw = Buffer.from(line, 'latin1');
+      return isUtf8(raw)
+        ? raw.toString('utf8')
+        : line.replaceAll(/[\x80-\xff]/g, (char) => String.fromCharCode(0xdc00 + char.charCodeAt(0)));
+    });
+  return lines.join('\n');
+}
+
+export function bytesOfText(text: string): Buffer {
+  return Buffer.concat(
+    text.split(/([\udc80-\udcff]+)/u).map((piece, index) => Buffer.from(piece, index % 2 === 0 ? 'utf8' : 'latin1')),
+  );
 }

@@ -111,7 +111,8 @@ export class RootRights {
       );
     }
     const nonce = randomBytes(12).toString('hex');
-    const payload = `${password.reveal()}\n${nonce}\n${stdin ?? ''}`;
+    const head = `${password.reveal()}\n${nonce}\n`;
+    const payload = Buffer.isBuffer(stdin) ? Buffer.concat([Buffer.from(head), stdin]) : head + (stdin ?? '');
     const words = wrap(guarded(account, nonce, argv));
     return this.#checked(argv, await this.#link.exec({...request, argv: words, stdin: payload}, signal));
   }

@@ -2,7 +2,7 @@
 
 import type {Duplex} from 'node:stream';
 import type {Connection, QueryError} from 'mysql2';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {bounded} from './deadline.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
@@ -24,6 +24,8 @@ export type SqlLogin = {
   readonly target: StreamTarget;
   /** Asked at every new connection, because the password may be looked up on the host. */
   account(signal: AbortSignal): Promise<SqlAccount>;
+  /** Tried where this login cannot be had or is denied. */
+  readonly otherwise?: Omit<SqlLogin, 'prepare'>;
   /** Statements that prepare the session. */
   readonly prepare: readonly string[];
 };
@@ -55,11 +57,21 @@ export class SqlClient {
     this.#warm.close();
   }
 
-  async #open(signal: AbortSignal): Promise<OpenedClient<Connection>> {
+  async #open(signal: AbortSignal, login: Omit<SqlLogin, 'prepare'> = this.#login): Promise<OpenedClient<Connection>> {
+    try {
+      return await this.#logIn(login, signal);
+    } catch (thrown) {
+      if (login.otherwise === undefined || !isHpchaError(thrown) || !['auth', 'command'].includes(thrown.code))
+        throw thrown;
+      return this.#open(signal, login.otherwise);
+    }
+  }
+
+  async #logIn(login: Omit<SqlLogin, 'prepare'>, signal: AbortSignal): Promise<OpenedClient<Connection>> {
     // The driver takes 50 ms to load: that goes on while the host answers, and `status` without SQL never pays it.
     const driver = import('./sql-driver.ts');
-    const account = await this.#login.account(signal);
-    const stream = await this.#link.openStream(this.#login.target, signal);
+    const account = await login.account(signal);
+    const stream = await this.#link.openStream(login.target, signal);
     const connection = newConnection(await driver, stream, account);
     const dispose = (): void => {
       connection.destroy();

@@ -214,7 +214,7 @@ function readWithIncludes(path: string, home: string, depth: number): string {
     throw new HpchaError({code: 'config', where: path, what: `more than ${maxDepth} levels of Include`});
   const lines: string[] = [];
   let block = 'Host *';
-  for (const line of text.split('\n')) {
+  for (const line of text.split(/\r?\n/)) {
     if (/^\s*(host|match)[\s=]/i.test(line)) block = line;
     const patterns = /^\s*include[\s=]+(.*)$/i.exec(line)?.[1];
     if (patterns === undefined) {

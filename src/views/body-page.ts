@@ -8,6 +8,7 @@ import {drillPage} from './drill-page.ts';
 import {acknowledgePage, eventsPage} from './events-page.ts';
 import {evidencePage, readingPage} from './evidence-page.ts';
 import {helpPage} from './help-page.ts';
+import {incidentPage, incidentsPage} from './incidents-page.ts';
 import {logsPage} from './logs-page.ts';
 import {overviewPage} from './overview-page.ts';
 import type {Page, PageContext} from './page.ts';
@@ -45,6 +46,10 @@ export function bodyPage(context: PageContext): Page {
       return eventsPage(context, layer);
     case 'acknowledge':
       return acknowledgePage(context, layer);
+    case 'incidents':
+      return incidentsPage(context, layer);
+    case 'incident':
+      return incidentPage(context, layer);
     case 'sites':
       return sitesPage(context, layer);
     case 'actions':

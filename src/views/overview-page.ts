@@ -6,6 +6,7 @@ import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {indexOfItem, listedFindings} from '../state/lists.ts';
 import {wideColumns} from '../state/visible-change.ts';
+import {storySentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {findingRows, findingSentence} from './kit/finding-rows.ts';
 import {windowOf} from './kit/list.ts';
@@ -158,9 +159,11 @@ function findingBlock(
     keyed.findIndex((one) => one.key === selected),
   );
   const inLines = (maxLines: number) =>
-    keyed.map(({key, finding}) =>
-      findingRows(finding, {style, width: size.width, selected: key === selected, maxLines}),
-    );
+    keyed.map(({key, finding}) => {
+      const sentence = storySentence(finding, state, style);
+      const lines = sentence === undefined ? maxLines : Math.max(1, Math.min(2 * maxLines + 1, size.height - 1));
+      return findingRows(finding, {style, width: size.width, selected: key === selected, maxLines: lines, sentence});
+    });
   const full = inLines(2);
   const blocks = full.flat().length <= size.height ? full : inLines(1);
   const fits = blocks.flat().length <= size.height;

@@ -59,7 +59,7 @@ export function pageLines(state: ConsoleState, style: Style): PlainPage {
 
 /** Pages that are nothing but a list of what can be opened. */
 function isList(kind: string): boolean {
-  return ['actions', 'choose', 'runs', 'sites'].includes(kind);
+  return ['actions', 'choose', 'runs', 'sites', 'incidents'].includes(kind);
 }
 
 /** What an entry is, in a sentence; undefined for one that the page's text tells already. */

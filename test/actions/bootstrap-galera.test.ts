@@ -224,10 +224,10 @@ describe('B4: servers that run without a Primary', () => {
     expect(stepTitles(evidenceOf(ask([lonely(9n), lonely(9n), crashed()])).steps)).toEqual(['recover the position']);
   });
 
-  it('wants an unseen member attested to be off, and says what may then be lost', () => {
+  it('wants an unseen member attested to be off, and then stops the others for a new history', () => {
     expect(codesOf(ask([lonely(9n), lonely(9n), unseen]))).toEqual(['GaleraUnseen@server3']);
-    const plan = planOf(ask([lonely(9n), lonely(9n), unseen], ['GaleraUnseen:server3']));
-    expect(plan.mayLose).toBe('Commits after 9 that only server3 may hold.');
+    const plan = evidenceOf(ask([lonely(9n), lonely(9n), unseen], ['GaleraUnseen:server3']));
+    expect(stepTitles(plan.steps)).toEqual(['stop mariadb', 'stop mariadb']);
     expect(plan.without).toEqual(['server3']);
   });
 });
@@ -244,7 +244,8 @@ describe('an arbitrator', () => {
     const again = crashed(undefined, {savedView: view});
     expect(sizes(ask([lonely(9n, 3), lonely(9n, 3)], [], config))).toEqual([two, two]);
     expect(sizes(ask([at(9n, true), at(9n)], [], config))).toEqual([one]);
-    expect(sizes(ask([again, again], [], config))).toEqual([two]);
+    // It may have forgotten who it was, so the saved view is not waited for.
+    expect(evidenceOf(ask([again, again], [], config)).title).toMatch(/^recover the positions/);
   });
 });
 
@@ -305,7 +306,11 @@ describe('B5: a controller that cannot be seen', () => {
   });
 
   it('is named together with everything else that stands against it', () => {
-    expect(codesOf(ask([at(6n, true), at(9n), unseen]))).toEqual(['GaleraUnseen@server3', 'GaleraFlagStale@server2']);
+    const foreign = {facts: {...rested(8n, false), configuredName: 'production'}};
+    expect(codesOf(ask([at(9n, true), foreign, unseen]))).toEqual([
+      'GaleraUnseen@server3',
+      'GaleraOtherCluster@server2',
+    ]);
   });
 });
 
@@ -331,11 +336,7 @@ describe('B6 and B6a: histories and settings that must be right first', () => {
     const foreign = {...rested(8n, false), configuredName: 'production'};
     const torn = {...rested(7n, false), grastate: 'malformed' as const};
     const result = ask([{facts: leftover}, {facts: foreign}, {facts: torn}]);
-    expect(codesOf(result)).toEqual([
-      'GaleraBootstrapLeftover@server1',
-      'GaleraOtherCluster@server2',
-      'GaleraGrastateUnreadable@server3',
-    ]);
+    expect(codesOf(result)).toEqual(['GaleraBootstrapLeftover@server1', 'GaleraOtherCluster@server2']);
   });
 
   it('clears what an aborted bootstrap left at run time by a step of the plan', () => {
@@ -355,9 +356,9 @@ describe('B7: nobody has data', () => {
 });
 
 describe('B8: several flags', () => {
-  it('prove nothing, and overridden the positions decide', () => {
+  it('prove nothing: the positions decide', () => {
     const nodes = [at(8n, true), at(9n, true), at(7n)];
-    expect(codesOf(ask(nodes))).toEqual(['GaleraFlagsContradict@cluster']);
+    expect(planOf(ask(nodes))).toMatchObject({decidedBy: {on: 'server2'}, notes: [{code: 'GaleraFlagsContradict'}]});
     expect(planOf(ask(nodes, ['GaleraFlagsContradict'])).decidedBy).toMatchObject({on: 'server2'});
   });
 });
@@ -369,10 +370,10 @@ describe('B9: one flag', () => {
     expect(plan.mayLose).toMatch(/^Nothing:/);
   });
 
-  it('is stale when somebody is ahead: refused, and the one ahead is named', () => {
-    const result = ask([at(6n, true), at(9n), at(6n)]);
-    expect(codesOf(result)).toEqual(['GaleraFlagStale@server2']);
-    expect(result.kind === 'refusal' && result.findings[0]?.params).toEqual({
+  it('is stale when somebody is ahead: that one leads, and the plan says why', () => {
+    const plan = planOf(ask([at(6n, true), at(9n), at(6n)]));
+    expect(plan).toMatchObject({decidedBy: {on: 'server2'}, notes: [{code: 'GaleraFlagStale', where: 'server2'}]});
+    expect(plan.notes[0]?.params).toEqual({
       own: '9',
       candidate: 'server1',
       candidateAt: '6',
@@ -387,12 +388,12 @@ describe('B9: one flag', () => {
 
   it('is not believed while a position is unknown: that is recovered first', () => {
     expect(evidenceOf(ask([at(9n, true), crashed(), at(8n)])).steps.map(({on}) => on)).toEqual(['server2']);
-    expect(codesOf(ask([at(9n, true), crashed(11n), at(8n)]))).toEqual(['GaleraFlagStale@server2']);
+    expect(planOf(ask([at(9n, true), crashed(11n), at(8n)])).decidedBy).toMatchObject({on: 'server2'});
   });
 
   it('compares positions of any size as whole numbers', () => {
     const huge = 9007199254740993n;
-    expect(codesOf(ask([at(huge, true), at(huge + 1n), at(1n)]))).toEqual(['GaleraFlagStale@server2']);
+    expect(planOf(ask([at(huge, true), at(huge + 1n), at(1n)])).decidedBy).toMatchObject({on: 'server2'});
   });
 });
 

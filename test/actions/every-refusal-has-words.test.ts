@@ -46,8 +46,8 @@ describe('refusals of actions', () => {
       'GaleraUnseen',
       'GaleraBelowMajority',
       'GaleraRecoveryFailed',
-      'GaleraFlagsContradict',
-      'GaleraFlagStale',
+      'GaleraLeaderDamaged',
+
       'VipMovedJustNow',
       'GaleraRestartTooFew',
       'GaleraSplitUnseen',

@@ -63,7 +63,7 @@ describe('bringing Galera back on real controllers', () => {
     await expectRecovered(lab, result, 'server2');
   });
 
-  it('refuses a stale flag on a node that is behind, names the one ahead, and from there nothing is lost', async () => {
+  it('believes no stale flag on a node that is behind: the one ahead leads, also without its file, and nothing is lost', async () => {
     await freshTable(lab, 'server1');
     await stopOne(lab, 'server3');
     await startWriting(lab, 'server1');
@@ -71,11 +71,10 @@ describe('bringing Galera back on real controllers', () => {
     await stopWriting(lab, 'server1');
     await stopOne(lab, 'server2');
     await stopOne(lab, 'server1');
-    await lab.ssh('server1', "sed -i 's/^safe_to_bootstrap: 1/safe_to_bootstrap: 0/' /var/lib/mysql/grastate.dat");
+    await lab.ssh('server1', 'rm /var/lib/mysql/grastate.dat');
     await lab.ssh('server3', "sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' /var/lib/mysql/grastate.dat");
-    await expectRefused(lab.config, yes, [/server1 is ahead/, /server3, which claims to have left last/]);
-    const overrides = ['--override', 'GaleraFlagStale:server1', '--override', 'GaleraFlagStale:server2'];
-    const result = await bootstrap(lab.config, ...yes, ...overrides);
+    const result = await bootstrap(lab.config, ...yes);
+    expect(result.stderr).toMatch(/server1 is ahead.*server3, which claims to have left last/);
     expect(result.stdout).toMatch(/bootstrap \w+ from server1/);
     await expectRecovered(lab, result, 'server1');
   });

@@ -15,6 +15,11 @@ const packages = path.join(projectRoot, 'dist/package');
 const ownPath = (process.env['PATH'] ?? '').split(':').filter((folder) => !folder.includes('node_modules'));
 const debian = process.getuid?.() === 0 && spawnSync('dpkg', ['--version']).status === 0;
 
+/** Without what `npm test` says of this checkout. */
+const npmEnvironment = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|config_local_prefix)/.test(name)),
+);
+
 let folder = '';
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'hpcha-install-'));
@@ -28,19 +33,13 @@ function emptyFolder(name: string): string {
 }
 
 function run(program: string, args: readonly string[], cwd: string, searched: readonly string[] = ownPath): string {
-  const env = {HOME: folder, PATH: searched.join(':'), LANG: 'C.UTF-8', npm_config_cache: npmCache()};
+  // npm keeps the settings of this machine: its registry, and the cache that has the runtime already.
+  const env = {...(program === 'npm' ? npmEnvironment : {HOME: folder}), PATH: searched.join(':'), LANG: 'C.UTF-8'};
   return execFileSync(program, [...args], {cwd, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe']});
 }
 
-/** The runtime is 45 MiB: it is taken from where npm already has it. */
-let cache: string | undefined;
-function npmCache(): string {
-  cache ??= execFileSync('npm', ['config', 'get', 'cache'], {encoding: 'utf8'}).trim();
-  return cache;
-}
-
 function install(into: string, what: string, ...flags: readonly string[]): string {
-  const quiet = ['--no-audit', '--no-fund', '--prefer-offline'];
+  const quiet = ['--no-audit', '--no-fund', '--prefer-offline', '--fetch-retries=0'];
   run('npm', ['install', '--ignore-scripts', ...quiet, ...flags, '--prefix', into, what], into);
   return path.join(into, 'node_modules/.bin/hpcha-tui');
 }
@@ -54,7 +53,7 @@ function expectWorks(program: string, example: string, searched: readonly string
   say('config', 'init');
   expect(statSync(path.join(cwd, 'my_multihead_cluster.yaml')).mode & 0o777).toBe(0o600);
   expect(say('config', 'check')).toContain('good');
-  expect(say('replay', example)).toMatch(/critical VIP server1/);
+  expect(say('replay', example)).toMatch(/VIP server1/);
 }
 
 function theOnly(ending: string): string {

@@ -69,7 +69,11 @@ function replayFaces(transcript: Transcript, giveUp: () => void): Faces {
 function replayReader(host: HostName, recorded: HostTranscript | undefined, giveUp: () => void): HostReader {
   if (recorded === undefined) throw new Error(`the transcript has no ${host}`);
   const answer = (look: Look): Output => {
-    const said = recorded.looks[look.argv.join(' ')] ?? unitsHeard(recorded, look) ?? newerThan(recorded, look);
+    const said =
+      recorded.looks[look.argv.join(' ')] ??
+      unitsHeard(recorded, look) ??
+      confHeard(recorded, look) ??
+      newerThan(recorded, look);
     if (said === undefined) throw new Error(`${host} was never asked ${look.argv.join(' ')}`);
     if ('error' in said) throw thrown(host, said);
     return {...said, tookMs: 5, truncated: false};
@@ -121,12 +125,25 @@ function unitsHeard(recorded: HostTranscript, look: Look): HostTranscript['looks
   return blocks.includes(undefined) ? undefined : {exitCode: 0, stdout: `${blocks.join('\n\n')}\n`, stderr: ''};
 }
 
+/** The scenes have the deciding lines of slurm.conf, without the name of the file before them. */
+function confHeard(recorded: HostTranscript, look: Look): HostTranscript['looks'][string] | undefined {
+  if (look.name !== 'slurm-conf') return undefined;
+  const said = Object.entries(recorded.looks).find(([asked]) => asked.includes('(ClusterName|'))?.[1];
+  return said === undefined || 'error' in said
+    ? said
+    : {...said, stdout: said.stdout.replaceAll(/^(?=.)/gm, `${look.argv.at(-1)}:`)};
+}
+
 /** Looks that were not asked yet when the oldest scenes were recorded, as on a host where they find nothing. */
 const newer: ReadonlySet<string> = new Set([
   'gluster-index',
   'gluster-clients',
   'ip-addresses',
   'keepalived-setup',
+  'keepalived-conf',
+  'vrrp-journal',
+  'galera-options',
+  'resolve-name',
   'slurmctld-files',
 ]);
 

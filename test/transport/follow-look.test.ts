@@ -5,6 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it, onTestFinished, vi} from 'vitest';
 import type {Look} from '../../src/core/argv.ts';
+import {processStart} from '../../src/runner/record/run-directory.ts';
 import {followLook} from '../../src/transport/follow.ts';
 import type {StreamState} from '../../src/transport/host.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
@@ -65,7 +66,8 @@ describe('a followed look', () => {
     await vi.waitFor(() => expect(existsSync(file) && readFileSync(file, 'utf8').trim()).toMatch(/^\d+$/), within);
     const pid = Number(readFileSync(file, 'utf8'));
     abort.now.abort();
-    await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), within);
+    // A zombie has ended; when it is reaped is up to the machine's init.
+    await vi.waitFor(async () => expect(await processStart(pid)).toBeNull(), within);
   });
 
   it('a flood is taken piece by piece, so that the program lives meanwhile; no line is lost', async () => {

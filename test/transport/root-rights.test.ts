@@ -25,7 +25,7 @@ function host(
   const exec = async (request: ExecRequest): Promise<RawOutput> => {
     requests.push(request);
     const at = request.argv.indexOf('sudo');
-    const stdin = request.stdin ?? '';
+    const stdin = String(request.stdin ?? '');
     if (at < 0) return run(request.argv, stdin);
     const options = request.argv.slice(at + 1);
     const end = options.indexOf('--');
@@ -130,7 +130,7 @@ describe('becoming root', () => {
     const rights = new RootRights(link, 'auto', asks().passwords);
     await rights.run(change, never);
     await rights.run(look, never);
-    expect(requests.some((one) => one.stdin?.startsWith(`${password}\n`))).toBe(true);
+    expect(requests.some((one) => one.stdin?.toString().startsWith(`${password}\n`))).toBe(true);
     expect(JSON.stringify(requests.map((one) => one.argv))).not.toContain(password);
   });
 

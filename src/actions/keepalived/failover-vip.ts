@@ -2,10 +2,12 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import {weigh} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {type ActionContext, weigh} from '../action.ts';
+import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
+import type {ActionContext} from '../action.ts';
+import {unasked} from '../action.ts';
 import {check, step} from '../step.ts';
 import {predictedWinner, type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
 import {clearFlag, setFlag} from './leave.ts';
@@ -150,7 +152,7 @@ export function planFailover(context: ActionContext<FailoverInput>): PlanResult 
   const owner = view.owners.length === 1 ? view.owners[0] : undefined;
   const target = chosen(view, input.to);
   const objections = [
-    ...ownership(view),
+    ...ownership(view, snapshot),
     ...(owner === undefined ? [] : recentMove(owner, config.lab)),
     ...targetObjections(view, input.to, target),
   ];
@@ -204,8 +206,10 @@ function chosen(view: VipView, to: HostName | undefined): VipCandidate | undefin
   return predictedWinner(view.candidates.filter(({against}) => against.length === 0));
 }
 
-function ownership(view: VipView): readonly Finding[] {
+function ownership(view: VipView, snapshot: Snapshot): readonly Finding[] {
   if (view.owners.length === 1) return [];
+  const unseen = unasked(snapshot, 'keepalived');
+  if (view.owners.length === 0 && unseen.length > 0) return unseen;
   const names = view.owners.map(({host}) => host).join(', ');
   const code = view.owners.length === 0 ? 'VipMoveNoOwner' : 'VipMoveTwoOwners';
   return [

@@ -1,5 +1,6 @@
 // What would break, and what would only move, if one controller went down now: the N−1 question (docs/services.md#failure-tolerance).
 
+import {galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -8,7 +9,6 @@ import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {predictedWinner, vipView} from '../keepalived/candidates.ts';
-import {galeraEvidence, isPrimary, isRunning} from '../mariadb/evidence.ts';
 import {type Make, type Parting, redisEffects} from '../redis/leave.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {nextStandby} from '../slurm/takeover-slurm.ts';
@@ -55,8 +55,7 @@ function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostNa
   const evidence = galeraEvidence(snapshot, config);
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
-  const isSilent =
-    own?.kind === 'unseen' || (own?.kind === 'seen' && isRunning(own.facts) && own.facts.status === null);
+  const isSilent = own?.kind === 'unseen' || (own?.kind === 'seen' && isUp(own.facts) && own.facts.status === null);
   if (!isSilent && !primary.some((each) => each.host === host)) return [];
   const [first] = primary;
   if (first === undefined) return [make('mariadb', 'PartServiceUnknown', 'critical', {service: 'MariaDB'})];

@@ -1,5 +1,6 @@
 // Steps that bring the database, Redis and Slurm of a controller back, also while another controller is dead.
 
+import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -7,7 +8,6 @@ import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {galeraEvidence, isPrimary} from '../mariadb/evidence.ts';
 import {infoOf, masterOf, type RedisNode, redisNodes} from '../redis/masters.ts';
 import {priorityStep, usualPriority} from '../redis/switch-redis.ts';
 import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';

@@ -1,12 +1,12 @@
 // Steps that take a controller out of each service in the order in which nothing is lost, and bring it back in the reverse one.
 
+import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {writeCheckUnit} from '../glusterfs/write-check.ts';
-import {type GaleraEvidence, galeraEvidence, isPrimary, isRunning} from '../mariadb/evidence.ts';
 import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down} from '../unit-steps.ts';
@@ -62,7 +62,7 @@ function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
  */
 function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot): Step {
   const evidence = galeraEvidence(snapshot, config);
-  const atRest = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isRunning(each.facts));
+  const atRest = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isUp(each.facts));
   const rest = evidence.filter((each) => each.host !== on && !atRest(each));
   const members = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const size = Number(members[0]?.facts.status?.['wsrep_cluster_size'] ?? galeraSize(config));

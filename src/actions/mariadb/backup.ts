@@ -1,5 +1,6 @@
 // backup: copies the databases and settings of every controller whose database is up to date, one after the other, now.
 
+import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -7,10 +8,10 @@ import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
+import {unasked} from '../action.ts';
 import {render} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {check, never, step} from '../step.ts';
-import {galeraEvidence, isSynced} from './evidence.ts';
 
 // Where copies of the databases and settings lie, and what makes them.
 
@@ -127,7 +128,10 @@ const take: Stage = {id: 'backup-take', title: 'copy databases and settings', mo
 export function planBackup({snapshot, config}: ActionContext<object>): PlanResult {
   const hosts = upToDate(snapshot, config);
   const others = controllersOf(config, 'mariadb').flatMap(({hostname}) => (hosts.includes(hostname) ? [] : [hostname]));
-  if (hosts.length === 0) return {kind: 'refusal', findings: [about('BackupNowhere', 'critical', {})]};
+  if (hosts.length === 0) {
+    const unseen = unasked(snapshot, 'mariadb');
+    return {kind: 'refusal', findings: unseen.length > 0 ? unseen : [about('BackupNowhere', 'critical', {})]};
+  }
   return {
     kind: 'plan',
     plan: {

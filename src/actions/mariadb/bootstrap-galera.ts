@@ -1,15 +1,15 @@
 // bootstrap-galera: brings a database cluster back that has no Primary component, without ever choosing the wrong node
 // (docs/services.md#galera-bootstrap).
 
+import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/case.ts';
+import {type BootstrapDecision, decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
+import {claimsLastOut, historyOf, isUp, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
-import {type BootstrapCase, bootstrapCase} from './bootstrap-case.ts';
-import {type BootstrapDecision, decideBootstrap} from './bootstrap-decide.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
-import {claimsLastOut, historyOf, isRunning, type SeenNode, shortUuid} from './evidence.ts';
 import {
   endWaitingSteps,
   idleStage,
@@ -50,7 +50,7 @@ function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly string[]
   const recovered = recovery[node.host]?.recovered;
   const status = facts.status?.['wsrep_cluster_status'];
   return [
-    isRunning(facts) ? (status ?? 'no SQL') : facts.unit.active,
+    isUp(facts) ? (status ?? 'no SQL') : facts.unit.active,
     grastate === 'malformed' ? 'unreadable' : shortUuid(historyOf(facts)),
     status === undefined ? String(readable?.seqno ?? '-') : (facts.status?.['wsrep_last_committed'] ?? '?'),
     readable === undefined ? '-' : claimsLastOut(node) ? 'yes' : 'no',
@@ -176,9 +176,12 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ActionContext<
         danger: 'destructive',
         stages: bootstrapStages,
         steps: bootstrapSteps(decision, given, config),
-        mayLose: decision.isNewHistory
-          ? newHistoryLoss(decision.seqno, decision.without)
-          : lossOf(decision.seqno, decision.without, `${decision.on} is as far as the furthest of all nodes`),
+        mayLose:
+          decision.row === 'B14' && decision.without.length === 0
+            ? `Whatever the data of ${decision.on} lack. Those of the others are kept in /var/lib/hpcha-aside.`
+            : decision.isNewHistory
+              ? newHistoryLoss(decision.seqno, decision.without)
+              : lossOf(decision.seqno, decision.without, `${decision.on} is as far as the furthest of all nodes`),
       };
   }
 }

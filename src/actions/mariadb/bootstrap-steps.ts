@@ -1,16 +1,18 @@
 // Steps of a bootstrap after a total stop, in the order of docs/services.md#galera-bootstrap-steps: the others are held down before the
 // candidate is touched.
 
-import {zeroUuid} from '../../cluster/mariadb.ts';
+import type {BootstrapCase} from '../../cluster/galera-bootstrap/case.ts';
+import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
+import {historyOf, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {addressMembers, zeroUuid} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {GaleraFacts} from '../../core/facts/services.ts';
+import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';
-import type {BootstrapCase} from './bootstrap-case.ts';
-import type {BootstrapDecision} from './bootstrap-decide.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
-import {historyOf, shortUuid} from './evidence.ts';
 
 // Steps on grastate.dat before a bootstrap: its copy, the flag of the candidate, and the end of a history that somebody left out knows.
 
@@ -62,16 +64,44 @@ export function flagStep(stage: string, on: HostName): Step {
  * ever starts: the data themselves remember the old history, and a recovery tells it.
  */
 export function forgetHistoryStep(stage: string, on: HostName, leads: boolean): Step {
-  const flag = leads ? 1 : 0;
-  const content = `# GALERA saved state\nversion: 2.1\nuuid:    ${zeroUuid}\nseqno:   -1\nsafe_to_bootstrap: ${flag}\n`;
-  const owned = {mode: '0660', owner: 'mysql', group: 'mysql'};
   return step({
     stage,
     on,
     title: 'forget the old history in grastate.dat',
-    operation: {kind: 'file', path: '/var/lib/mysql/grastate.dat', content: [content], ...owned},
+    operation: stateFile(zeroUuid, leads),
     before: [check('galera-at-rest')],
   });
+}
+
+/** As Galera writes it. With seqno -1 the start takes the position that it recovers. */
+function stateFile(uuid: string, leads: boolean): Operation {
+  const content = `# GALERA saved state\nversion: 2.1\nuuid:    ${uuid}\nseqno:   -1\nsafe_to_bootstrap: ${leads ? 1 : 0}\n`;
+  return {
+    kind: 'file',
+    path: '/var/lib/mysql/grastate.dat',
+    content: [content],
+    mode: '0660',
+    owner: 'mysql',
+    group: 'mysql',
+  };
+}
+
+/** The one line where the file has it; else the whole file, with the history that was recovered. */
+function markStep({on, uuid}: Bootstrap, {seen}: BootstrapCase): Step {
+  const state = seen.find(({host}) => host === on)?.facts.grastate ?? null;
+  const flag = flagStep(stages.flag.id, on);
+  return state !== null && state !== 'malformed' && state.safeToBootstrap !== null
+    ? flag
+    : {...flag, operation: stateFile(uuid, true)};
+}
+
+/** An arbitrator that outlived the servers may be Primary by itself: a bootstrap would meet it, and one of the two aborts. */
+function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'started'): readonly Step[] {
+  if (on === undefined) return [];
+  const operation = {kind: 'unit', unit: 'garb.service', state} as const;
+  return state === 'stopped'
+    ? [step({stage: stages.hold.id, on, title: 'stop garb', operation})]
+    : [step({stage: stages.join.id, on, title: 'start the arbitrator', operation})];
 }
 
 // The step that puts a data directory aside, so that its server receives a full copy and nothing is deleted.
@@ -124,12 +154,13 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
   const held = installed.filter((host) => host !== on);
   const rest = held.map((host) => checkOn(host, 'galera-at-rest'));
   return [
+    ...arbitratorSteps(given, 'stopped'),
     ...held.map(holdStep),
     ...installed.flatMap((host) => clearSteps(host, given, config)),
     ...installed.map((host) => keepStep(stages.keep.id, host)),
     ...(decision.isNewHistory
       ? installed.map((host) => forgetHistoryStep(stages.flag.id, host, host === on))
-      : [flagStep(stages.flag.id, on)]),
+      : [markStep(decision, given)]),
     step({
       stage: stages.first.id,
       on,
@@ -162,6 +193,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
     }),
     ...others.flatMap((host) => joinStep(host, on)),
     ...aside.flatMap((host) => [asideStep(stages.join.id, host, historyOn(host)), ...joinStep(host, on)]),
+    ...arbitratorSteps(given, 'started'),
     ...proveSteps(on, [on, ...others, ...aside]),
   ];
 }
@@ -191,8 +223,24 @@ function holdStep(on: HostName): Step {
 
 /** Flags and environments of aborted bootstraps, and a member list that names nobody (L03): each makes a start a second cluster. */
 function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): readonly Step[] {
-  const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
-  const address = given.seen.find(({host}) => host === on)?.facts.configuredAddress ?? '';
+  const facts = given.seen.find(({host}) => host === on)?.facts;
+  const named = addressMembers(facts?.configuredAddress ?? '') ?? [];
+  const files = [
+    // It holds nothing, and Galera fails on reading it.
+    ...(facts?.gvwstate === 'empty' ? ['/var/lib/mysql/gvwstate.dat'] : []),
+    ...(facts?.bootstrapLeftovers ?? []).filter((path) => path.startsWith('/run/mysqld/')),
+  ].map((path) =>
+    step({
+      stage: stages.clear.id,
+      on,
+      title: `delete the file ${path}`,
+      operation: {
+        kind: 'exec',
+        argv: ['rm', '-f', path],
+        unless: {argv: ['test', '-e', path], expect: {kind: 'exit', codes: [1]}},
+      },
+    }),
+  );
   const script = 'rm -f /run/mariadb-wsrep-new-cluster; systemctl unset-environment _WSREP_NEW_CLUSTER';
   const look =
     '[ ! -e /run/mariadb-wsrep-new-cluster ] && ! systemctl show-environment | grep -q "^_WSREP_NEW_CLUSTER=."';
@@ -206,22 +254,27 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
       unless: {argv: ['sh', '-c', look], expect: {kind: 'exit', codes: [0]}},
     },
   });
-  if (members.every((member) => address.includes(member))) return [leftovers];
-  return [
-    leftovers,
-    step({
-      stage: stages.clear.id,
-      on,
-      title: 'name all members in the settings',
-      operation: {
-        kind: 'line',
-        path: '/etc/mysql/mariadb.conf.d/70-hpcha.cnf',
-        match: '^wsrep_cluster_address\\s*=',
-        line: `wsrep_cluster_address = gcomm://${members.join(',')}`,
-        append: false,
-      },
-    }),
-  ];
+  const isWhole = controllersOf(config, 'mariadb').every(
+    ({hostname, ip_address}) => named.includes(ip_address) || named.includes(hostname),
+  );
+  return [leftovers, ...files, ...(isWhole ? [] : [membersStep(stages.clear.id, on, facts, config)])];
+}
+
+/** Writes all members into the file that has the last word on them. */
+export function membersStep(stage: string, on: HostName, facts: GaleraFacts | undefined, config: ClusterConfig): Step {
+  const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
+  return step({
+    stage,
+    on,
+    title: 'name all members in the settings',
+    operation: {
+      kind: 'line',
+      path: facts?.addressFile ?? '/etc/mysql/mariadb.conf.d/70-hpcha.cnf',
+      match: '^\\s*(loose[-_])?wsrep[-_]cluster[-_]address\\s*=',
+      line: `wsrep_cluster_address = gcomm://${members.join(',')}`,
+      append: false,
+    },
+  });
 }
 
 /** One at a time: at most one state transfer, so that one donor and one serving node remain. */

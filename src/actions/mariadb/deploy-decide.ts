@@ -1,18 +1,20 @@
-// Decides how Galera may come up, by the table in docs/services.md#galera-bootstrap, top down; first match wins. Pure.
+// What phase 2 takes of the decision in src/cluster/galera-bootstrap, and why it leaves the rest to bootstrap-galera. Pure.
 
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {
   againstJoin,
+  claimsLastOut,
   type GaleraEvidence,
   historyOf,
   holdsForeignData,
   isFresh,
   isPrimary,
-  isRunning,
+  isUp,
   primarySides,
   stateOf,
-} from './evidence.ts';
+} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 
 /** B0 (lock held, evidence fresh) is the Runner's: it plans again with new evidence and compares hashes before it acts. */
 export type GaleraDecision =
@@ -43,8 +45,8 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
     (primary.length > 0 ? join(evidence, seen, primary) : undefined) ??
     stillRunning(seen) ??
     twoHistories(seen) ??
-    firstBootstrap(evidence) ??
-    lastOut(evidence, seen)
+    started(evidence, clusterName) ??
+    whyNoLastOut(evidence, seen)
   );
 }
 
@@ -92,7 +94,7 @@ function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primar
   const findings = seen
     .filter((each) => !primary.includes(each))
     .flatMap((each): readonly Finding[] =>
-      isRunning(each.facts)
+      isUp(each.facts)
         ? [finding('GaleraStartBusy', each.host, {state: stateOf(each.facts)})]
         : againstJoin(each, seqnoOf(each), primary),
     );
@@ -104,7 +106,7 @@ function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primar
 
 /** B3 and B4: no Primary, but servers run. Stopping them would lose what only their memory knows. */
 function stillRunning(seen: readonly Seen[]): GaleraDecision | undefined {
-  const running = seen.filter(({facts}) => isRunning(facts));
+  const running = seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
   const answering = running.every(({facts}) => facts.status !== null);
   const code = answering ? 'GaleraStartNonPrimary' : 'GaleraStartBusy';
@@ -122,16 +124,18 @@ function twoHistories(seen: readonly Seen[]): GaleraDecision | undefined {
   return refuse('B6', [finding('GaleraTwoHistories', 'cluster', {sides})]);
 }
 
-/** B7: only when every database controller was seen and is empty; `unseen` above has refused otherwise. */
-function firstBootstrap(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined {
-  const [first] = evidence;
-  if (first === undefined || !evidence.every(isFresh)) return undefined;
-  return {kind: 'first-bootstrap', row: 'B7', on: first.host};
+/** B7 and B9. */
+function started(evidence: readonly GaleraEvidence[], clusterName: string): GaleraDecision | undefined {
+  const start = plainStart(evidence, clusterName);
+  if (start === undefined) return undefined;
+  return start.row === 'B7'
+    ? {kind: 'first-bootstrap', row: 'B7', on: start.on}
+    : {kind: 'cold-start', row: 'B9', on: start.on};
 }
 
 /** B8 to B13: exactly one flag, and nobody may be ahead of it; every other case needs evidence that this plan cannot collect. */
-function lastOut(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): GaleraDecision {
-  const flagged = seen.filter(({facts}) => isSafe(facts));
+function whyNoLastOut(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): GaleraDecision {
+  const flagged = seen.filter(claimsLastOut);
   const [candidate, ...more] = flagged;
   if (more.length > 0) {
     const hosts = flagged.map(({host}) => host).join(', ');
@@ -149,15 +153,7 @@ function lastOut(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): Ga
     return [finding('GaleraStaleSafeFlag', each.host, params)];
   });
   if (reached < 0n) against.push(finding('GaleraPositionUnknown', candidate.host, {candidate: candidate.host}));
-  return against.length > 0 ? refuse('B9', against) : {kind: 'cold-start', row: 'B9', on: candidate.host};
-}
-
-/** The flag of a node without a history proves nothing (docs/services.md#galera-facts). */
-function isSafe(facts: Seen['facts']): boolean {
-  const {grastate} = facts;
-  return (
-    grastate !== null && grastate !== 'malformed' && grastate.safeToBootstrap === true && historyOf(facts) !== undefined
-  );
+  return refuse('B9', against);
 }
 
 function seqnoOf({facts}: Seen): bigint {
@@ -184,6 +180,7 @@ const remedied = new Set([
   'GaleraSeveralSafeFlags',
   'GaleraStaleSafeFlag',
   'GaleraStartUnseen',
+  'GaleraForeignData',
 ]);
 
 function finding(code: string, where: HostName | 'cluster', params: Finding['params']): Finding {

@@ -1,5 +1,6 @@
 // Steps on every database controller before any server starts, and the arbitrator: a vote without data for an even number of servers.
 
+import {type GaleraEvidence, galeraName, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
@@ -10,7 +11,6 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
-import {type GaleraEvidence, galeraName, isRunning, isStandalone} from './evidence.ts';
 
 // The arbitrator: a vote without data, on a controller without a server, when the number of servers is even.
 
@@ -130,7 +130,7 @@ export function serverSteps(
         mode: '0644',
         owner: 'root',
         group: 'root',
-        ...(facts !== undefined && isRunning(facts) ? {marks: [mariadbMark]} : {}),
+        ...(facts !== undefined && isUp(facts) ? {marks: [mariadbMark]} : {}),
       },
     }),
     joinRatherStep(stage, controller, config),

@@ -1,5 +1,6 @@
 // Phase 2: Galera on every database controller; first bootstrap, cold start or join as decided by what was seen.
 
+import {galeraEvidence, galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -15,7 +16,6 @@ import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
 import {arbitratorSteps, mariadbMark, mariadbUnit, serverSteps, serversTogether} from './deploy-server.ts';
-import {galeraEvidence, galeraName} from './evidence.ts';
 
 // Steps that make the first component: only on the node the decision names, only while everybody else is at rest.
 

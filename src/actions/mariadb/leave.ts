@@ -1,5 +1,6 @@
 // Stops Galera one node at a time, the same one last every time, and records on all controllers who that was.
 
+import {galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -7,7 +8,6 @@ import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
-import {galeraEvidence, isPrimary, isRunning} from './evidence.ts';
 
 const arbitrator: Stage = {id: 'stop-arbitrator', title: 'stop the arbitrator', mode: 'parallel'};
 const servers: Stage = {id: 'stop-mariadb', title: 'stop the database nodes one by one', mode: 'rolling'};
@@ -24,7 +24,7 @@ const stopTimeoutMs = 600_000;
  */
 export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopPart {
   const evidence = galeraEvidence(snapshot, config);
-  const running = evidence.filter((each) => each.kind === 'seen' && isRunning(each.facts)).map(({host}) => host);
+  const running = evidence.filter((each) => each.kind === 'seen' && isUp(each.facts)).map(({host}) => host);
   const primary = evidence.filter((each) => each.kind === 'seen' && isPrimary(each.facts)).map(({host}) => host);
   const last = primary[0];
   const busy = evidence.flatMap((each): readonly Finding[] =>

@@ -1,10 +1,10 @@
 // Steps that bring Galera back without a bootstrap from disk: recover positions, wait, stop idle servers, make a component Primary.
 
+import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';
-import type {BootstrapDecision} from './bootstrap-decide.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
 

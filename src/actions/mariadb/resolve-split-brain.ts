@@ -1,26 +1,27 @@
 // resolve-split-brain: guided, never automatic (docs/services.md#split-brain). A person names the side that lives; the others' data are put
 // aside.
 
-import type {Finding} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {type ActionContext, weigh} from '../action.ts';
-import {check, step} from '../step.ts';
-import {type BootstrapCase, bootstrapCase, galeraFinding, overridable} from './bootstrap-case.ts';
-import {asideStep, joinStep} from './bootstrap-steps.ts';
-import {mariadbUnit} from './deploy-server.ts';
+import {type BootstrapCase, bootstrapCase, galeraFinding, overridable} from '../../cluster/galera-bootstrap/case.ts';
 import {
   furthest,
   historyOf,
   isPrimary,
-  isRunning,
+  isUp,
   positionOf,
   primarySides,
   type SeenNode,
   type Side,
   shortUuid,
-} from './evidence.ts';
+} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {Finding} from '../../core/finding.ts';
+import {weigh} from '../../core/finding.ts';
+import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
+import type {ActionContext} from '../action.ts';
+import {check, step} from '../step.ts';
+import {asideStep, joinStep} from './bootstrap-steps.ts';
+import {mariadbUnit} from './deploy-server.ts';
 
 /** A controller of the side that lives, or the beginning of its uuid; without it the sides are only shown. */
 export type ResolveInput = {readonly keep?: string};
@@ -100,7 +101,7 @@ function sidesOf(given: BootstrapCase): readonly Side[] {
   const rest = given.seen.filter(({facts}) => !isPrimary(facts));
   const follows = (node: SeenNode, side: Side): boolean => {
     const position = positionOf(node, given.recovery[node.host]);
-    const isAhead = position.kind === 'known' && !isRunning(node.facts) && position.seqno > furthest(side.nodes);
+    const isAhead = position.kind === 'known' && !isUp(node.facts) && position.seqno > furthest(side.nodes);
     return historyOfData(node, given) === side.uuid && !isAhead;
   };
   const whole = primary.map((side): Side => {
@@ -131,11 +132,7 @@ function namesOf(nodes: readonly SeenNode[]): string {
 /** The history that its data belong to: the running server's, its file's, or what a recovery told. */
 function historyOfData(node: SeenNode, given: BootstrapCase): string | undefined {
   const position = positionOf(node, given.recovery[node.host]);
-  return isRunning(node.facts)
-    ? historyOf(node.facts)
-    : position.kind === 'known'
-      ? position.uuid
-      : historyOf(node.facts);
+  return isUp(node.facts) ? historyOf(node.facts) : position.kind === 'known' ? position.uuid : historyOf(node.facts);
 }
 
 /** What helps to choose: who serves, how far each side is. */
@@ -148,7 +145,7 @@ function sidesTable(given: BootstrapCase): EvidenceTable {
       return [
         shortUuid(historyOfData(node, given)),
         node.host,
-        isPrimary(node.facts) ? 'yes' : isRunning(node.facts) ? 'not Primary' : 'stopped',
+        isPrimary(node.facts) ? 'yes' : isUp(node.facts) ? 'not Primary' : 'stopped',
         status?.['wsrep_last_committed'] ?? (position.kind === 'known' ? String(position.seqno) : '?'),
         status?.['wsrep_incoming_addresses'] ?? '-',
       ];

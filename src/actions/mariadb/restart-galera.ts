@@ -1,16 +1,17 @@
 // restart-galera: restarts every database node, one at a time behind a gate, the writer and the owner of the address last
 // (docs/services.md#galera-restart).
 
+import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
+import {weigh} from '../../core/finding.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
-import {type ActionContext, weigh} from '../action.ts';
+import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step, timeouts} from '../step.ts';
 import {mariadbUnit} from './deploy-server.ts';
-import {galeraEvidence, isPrimary, isSynced} from './evidence.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 

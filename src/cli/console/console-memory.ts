@@ -1,9 +1,13 @@
-// What a console remembers beyond its own life: command lines, and alerts with who acknowledged them.
+// What a console remembers beyond its own life: command lines, incidents, and alerts with who acknowledged them.
 
 import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
+import type {Incident} from '../../core/incident.ts';
+import {causeKinds, incidentStages, keptIncidents, withIncidents} from '../../core/incident.ts';
+import {jsonOrUndefined} from '../../core/json.ts';
+import {services} from '../../core/service.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {type Alert, type AlertRecord, alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
@@ -64,7 +68,7 @@ const finding = z.object({
   where: z.string(),
   params,
 });
-const subject = z.enum(['cluster', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'host']);
+const subject = z.enum(['cluster', ...services]);
 const alert = z.object({
   id: z.string(),
   subject,
@@ -84,6 +88,7 @@ const record = z.discriminatedUnion('kind', [
 export type ConsoleMemory = ConsoleDeps['memory'] & {
   readonly history: readonly string[];
   readonly alerts: readonly Alert[];
+  readonly incidents: readonly Incident[];
 };
 
 /** A console opens also where nothing can be kept (no HOME, a full disk): what it cannot keep, it says when it should. */
@@ -95,7 +100,7 @@ export async function openMemory(
     return await readMemory(cluster, env);
   } catch (thrown) {
     const refuse = (): Promise<never> => Promise.reject(toHpchaError(thrown, 'state directory'));
-    return {history: [], alerts: [], keepLine: refuse, keepAlert: refuse};
+    return {history: [], alerts: [], keepLine: refuse, incidents: [], keepIncident: refuse, keepAlert: refuse};
   }
 }
 
@@ -104,13 +109,16 @@ async function readMemory(cluster: string, env: Readonly<Record<string, string |
   const state = stateDirectory(env);
   const lines = keptLines(join(state, 'command-history'), historyLimit);
   const alerts = keptLines(join(state, 'alerts', `${fileName(cluster)}.jsonl`), alertLimit);
+  const incidents = incidentLog(cluster, env);
   const records = (await alerts.read()).flatMap((line): readonly AlertRecord[] => {
-    const parsed = record.safeParse(jsonOf(line));
+    const parsed = record.safeParse(jsonOrUndefined(line));
     return parsed.success ? [parsed.data] : [];
   });
   return {
     history: [...new Set([...(await lines.read())].reverse())],
     alerts: foldAlerts(records),
+    incidents: await incidents.read(),
+    keepIncident: incidents.keep,
     keepLine: (line) => lines.append(line),
     keepAlert: (kept) => alerts.append(JSON.stringify(kept)),
   };
@@ -121,10 +129,32 @@ function fileName(cluster: string): string {
   return encodeURIComponent(cluster).replaceAll('.', '%2E').slice(0, 100);
 }
 
-function jsonOf(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
+const service = z.enum(services);
+const incidentLine = z.object({
+  schema: z.literal(1),
+  id: z.string(),
+  kind: z.enum(causeKinds),
+  cause: finding,
+  since: z.number(),
+  witnessed: z.boolean(),
+  confirmed: z.boolean(),
+  level: levels,
+  worst: levels,
+  course: z.array(z.object({at: z.number(), stage: z.enum(incidentStages)})),
+  consequences: z.array(z.string()),
+  moves: z.array(z.object({service, from: z.string(), to: z.string(), withinMs: z.number()})),
+  outages: z.array(z.object({service, from: z.number(), until: z.number().nullable()})),
+});
+
+/** A line whenever an incident takes a turn; the last one of an id counts (docs/formats.md). */
+export function incidentLog(cluster: string, env: Readonly<Record<string, string | undefined>>) {
+  const lines = keptLines(join(stateDirectory(env), 'incidents', `${fileName(cluster)}.jsonl`), 5 * keptIncidents);
+  return {
+    read: async (): Promise<readonly Incident[]> =>
+      withIncidents(
+        [],
+        (await lines.read()).flatMap((line) => incidentLine.safeParse(jsonOrUndefined(line)).data ?? []),
+      ),
+    keep: (incident: Incident): Promise<void> => lines.append(JSON.stringify({schema: 1, ...incident})),
+  };
 }

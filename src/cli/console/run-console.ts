@@ -1,6 +1,7 @@
 // The life of a console: opens it, feeds it with time, size, judgements and signals, and closes it so that the terminal is whole.
 
 import {setFlagsFromString} from 'node:v8';
+import type {Incident} from '../../core/incident.ts';
 import type {Alert} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {runGoingOn} from '../../state/reduce-pages.ts';
@@ -46,6 +47,7 @@ export type ConsoleSite = {
   readonly deps: ConsoleDeps;
   readonly history?: readonly string[];
   readonly alerts?: readonly Alert[];
+  readonly incidents?: readonly Incident[];
 };
 
 export type RunConsoleOptions = {

@@ -96,7 +96,7 @@ export type SiteLife = Pick<RunConsoleOptions, 'choice' | 'mode'> & {
 };
 
 export function openSite(
-  {deps, history = [], alerts = []}: ConsoleSite,
+  {deps, history = [], alerts = [], incidents = []}: ConsoleSite,
   life: SiteLife,
   targets: SiteTargets,
 ): OpenSite {
@@ -111,6 +111,7 @@ export function openSite(
       mode: life.mode,
       history,
       alerts,
+      incidents,
     }),
     perform: (effect) => effects.perform(effect),
     observe: (event) => deps.record?.(event),

@@ -24,6 +24,8 @@ export type GaleraFacts = {
   /** `wsrep_cluster_address` as the files say it, for a stopped server too; null when no file sets it. */
   readonly configuredAddress: string | null;
   readonly configuredName: string | null;
+  /** The option file that has the last word on `configuredAddress`. */
+  readonly addressFile?: string;
   /** Leftovers that would make a start a bootstrap (docs/services.md#galera-facts). */
   readonly bootstrapLeftovers: readonly string[];
   /** 'absent': no directory; 'fresh': only system databases and never joined; 'data': anything else. */
@@ -129,6 +131,8 @@ export type GlusterVolumeFacts = {
     readonly started: boolean;
     readonly replicaCount: number;
     readonly arbiterCount: number;
+    /** Of a dispersed volume: bricks of a set, and how many of them may be missing. */
+    readonly disperse?: {readonly count: number; readonly redundancy: number};
     readonly bricks: readonly GlusterBrickFacts[];
     readonly options: Readonly<Record<string, string>>;
     readonly selfHealDaemons: Readonly<Record<HostName, boolean>>;
@@ -141,7 +145,7 @@ export type GlusterVolumeFacts = {
 
 /** What keepalived.conf says about moving the address; never its password. */
 export type KeepalivedSetup = {
-  /** `state` of the instance as written: MASTER or BACKUP; null where it is not said. */
+  /** `state` of the instance that has the address: MASTER or BACKUP; null in older recordings where it is not said. */
   readonly state: string | null;
   readonly nopreempt: boolean;
   /** Commands of its vrrp_scripts. */
@@ -150,6 +154,13 @@ export type KeepalivedSetup = {
   readonly weighted: readonly string[];
   /** Scripts that only ask whether a process or unit is there. */
   readonly shallow: readonly string[];
+  /** The rest is absent from what older versions recorded. */
+  readonly instance?: string;
+  readonly priority?: number;
+  /** Addresses that adverts are sent to; none: multicast. */
+  readonly unicastPeers?: readonly string[];
+  /** `use_vmac`: the MAC moves with the address. */
+  readonly virtualMac?: boolean;
 };
 
 export type KeepalivedFacts = {
@@ -247,6 +258,8 @@ export type SlurmConfFacts = {
   readonly clusterName: string | null;
   /** SlurmctldHost in order of succession; index 0 is the heartbeat's index 0. */
   readonly controllers: readonly HostName[];
+  /** `SlurmctldHost=a,b(address)`: one slurmctld that another program moves between these hosts; the first stands for it in `controllers`. */
+  readonly movedBetween?: readonly HostName[];
   readonly stateSaveLocation: string | null;
   /** SlurmctldTimeout; slurmctld's own default (120) where the file does not say. */
   readonly controllerTimeoutSeconds: number;
@@ -309,6 +322,8 @@ export type SlurmClusterFacts = {
   }[];
   /** Groups left out of badNodes. */
   readonly badNodesLeftOut: number;
+  /** Lines of sinfo that were not understood; their nodes are in no count. */
+  readonly unreadLines?: readonly string[];
   readonly jobsByState: Readonly<Record<string, number>>;
   readonly partitions: readonly {readonly name: string; readonly state: string; readonly nodes: number}[];
   /** Accounting messages that slurmctld keeps for slurmdbd; null: it did not say. */

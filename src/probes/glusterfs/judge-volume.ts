@@ -1,11 +1,11 @@
 // Judges the volume as one vantage told it: bricks, quorum, heals, split-brain, options (docs/services.md#gluster-quorum).
 
-import {replicaSets, setSlack} from '../../cluster/glusterfs.ts';
+import {brickSets, hasQuorum} from '../../cluster/glusterfs.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GlusterVolumeFacts} from '../../core/facts.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Evidence, Finding, FindingLevel} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -18,16 +18,17 @@ export function volumeFindings(input: JudgeInput, {volume, unseen}: ToldVolume):
   return [
     ...brickFindings(volume, unseen),
     ...healFindings(input, volume),
-    ...shapeFindings(input.config, volume),
-    ...optionFindings(volume),
+    ...[...shapeFindings(input.config, volume), ...optionFindings(volume)].map((finding) => ({
+      ...finding,
+      evidence: settingsOf(volume),
+    })),
   ];
 }
 
 /** Quorum is only said to be lost if it is lost even with every unseen brick counted as up. */
 function brickFindings(volume: Volume, unseen: readonly HostName[]): readonly Finding[] {
-  const quorum = volume.options['cluster.quorum-type'];
   const isUnseen = (host: HostName): boolean => unseen.includes(host);
-  return replicaSets(volume.bricks, volume.replicaCount).flatMap((set) => {
+  return brickSets(volume.bricks, volume).flatMap((set) => {
     const down = set.filter((brick) => !brick.online && !isUnseen(brick.host));
     const each = set
       .filter((brick) => !brick.online)
@@ -44,7 +45,7 @@ function brickFindings(volume: Volume, unseen: readonly HostName[]): readonly Fi
             );
       });
     const best = set.map((brick) => ({...brick, online: brick.online || isUnseen(brick.host)}));
-    if (setSlack(best, quorum) >= 0) return each;
+    if (hasQuorum(best, volume)) return each;
     const names = down.map((brick) => brick.host).join(', ');
     return [...each, found('GlusterQuorumLost', 'critical', 'cluster', {volume: volume.name, names}, 'start')];
   });
@@ -58,7 +59,7 @@ type Count = (brick: Volume['bricks'][number]) => number | null;
  */
 export function entriesOf(volume: Volume, count: Count): number | null {
   let sum = 0;
-  for (const set of replicaSets(volume.bricks, volume.replicaCount)) {
+  for (const set of brickSets(volume.bricks, volume)) {
     if (set.some((brick) => brick.online && brick.untold !== true && count(brick) === null)) return null;
     sum += Math.max(0, ...set.map((brick) => count(brick) ?? 0));
   }
@@ -125,6 +126,8 @@ function optionFindings(volume: Volume): readonly Finding[] {
   };
   const quorum = option('cluster.quorum-type');
   if (quorum !== undefined && quorum !== 'auto') say('cluster.quorum-type', quorum, 'auto', 'warning');
+  if (volume.replicaCount === 2 && quorum !== 'auto')
+    wrong.push(found('GlusterTwoCopies', 'warning', 'cluster', {volume: volume.name}));
   const server = option('cluster.server-quorum-type');
   if (server !== 'server' && volume.replicaCount >= 3)
     say('cluster.server-quorum-type', server ?? 'not set', 'server', 'warning');
@@ -198,7 +201,10 @@ export function brickView(input: JudgeInput, volume: Volume | null): BrickView {
     return {
       total: volume.bricks.length,
       online: volume.bricks.filter((brick) => brick.online).length,
-      byHost: new Map(volume.bricks.map((brick) => [brick.host, brick])),
+      // Of several bricks on one controller the one that is down speaks for it.
+      byHost: new Map(
+        volume.bricks.toSorted((a, b) => Number(b.online) - Number(a.online)).map((brick) => [brick.host, brick]),
+      ),
     };
   }
   const path = input.config.storage.gluster.brick_path;
@@ -260,4 +266,9 @@ function mountsAnswer(input: JudgeInput, hosts: readonly HostName[]): boolean {
     hosts.length > 0 &&
     hosts.every((host) => seenValue(readingOf(input.snapshot, 'glusterfs', host))?.mountAnswers === true)
   );
+}
+
+function settingsOf({name, type, replicaCount, options}: Volume): Evidence {
+  const lines = Object.entries(options).map(([option, value]) => `${option}: ${value}`);
+  return {command: `gluster volume info ${name}`, raw: [`${type}, replica ${replicaCount}`, ...lines].join('\n')};
 }

@@ -2,6 +2,8 @@
 
 import {
   areApart,
+  brickSets,
+  hostSlack,
   isAsymmetric,
   mountFault,
   type Pair,
@@ -9,8 +11,6 @@ import {
   pairsOf,
   peerMatrix,
   poolSlack,
-  replicaSets,
-  setSlack,
 } from '../../cluster/glusterfs.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {GlusterFacts} from '../../core/facts.ts';
@@ -188,10 +188,7 @@ export function glusterTolerance(input: JudgeInput, volume: Volume | null, brick
   if (volume === null) return unseenTolerance(input, bricks, pool);
   if (!volume.started) return 0;
   const pending = entriesOf(volume, (brick) => brick.healPending);
-  const quorum = volume.options['cluster.quorum-type'];
-  const sets = replicaSets(reachedBricks(input, volume), volume.replicaCount).map((set) =>
-    Math.max(0, setSlack(set, quorum)),
-  );
+  const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostSlack(set, volume));
   const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
   // Stale copies, or none to spare: nothing more may go. With copies to spare, not knowing how current they are is not knowing.
   if (slack === 0 || (pending ?? 0) > 0) return 0;

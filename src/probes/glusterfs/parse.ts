@@ -1,6 +1,7 @@
 // Reads the XML of the gluster command line: the pool, the volume, its status and what is left to heal.
 
 import {XMLParser} from 'fast-xml-parser';
+import {controllerNamed} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts.ts';
@@ -31,6 +32,7 @@ export function parseCliOutput(text: string, where: string, what: string): XmlNo
 function tree(text: string, where: string, what: string): XmlNode {
   if (!text.trimStart().startsWith('<'))
     throw new HpchaError({code: 'command', where, what: `${what}: ${oneLine(text)}`});
+  if (!text.includes('</cliOutput>')) throw new HpchaError({code: 'parse', where, what: `${what}: not XML`});
   try {
     return toNode(parser.parse(text));
   } catch (cause) {
@@ -104,6 +106,7 @@ export type VolumeInfo = {
   readonly started: boolean;
   readonly replicaCount: number;
   readonly arbiterCount: number;
+  readonly disperse?: {readonly count: number; readonly redundancy: number};
   /** `host:/path` as gluster writes it, in the order of creation. */
   readonly bricks: readonly string[];
   readonly options: Readonly<Record<string, string>>;
@@ -118,9 +121,15 @@ export function parseVolumeInfo(text: string, where: string): readonly VolumeInf
     started: textOf(volume, 'statusStr') === 'Started',
     replicaCount: countOf(volume, 'replicaCount') ?? 0,
     arbiterCount: countOf(volume, 'arbiterCount') ?? 0,
+    ...((countOf(volume, 'disperseCount') ?? 0) > 0
+      ? {disperse: {count: countOf(volume, 'disperseCount') ?? 0, redundancy: countOf(volume, 'redundancyCount') ?? 0}}
+      : {}),
     bricks: children(child(volume, 'bricks'), 'brick').map((brick) => textOf(brick, 'name')),
     options: Object.fromEntries(
-      children(child(volume, 'options'), 'option').map((option) => [textOf(option, 'name'), textOf(option, 'value')]),
+      children(child(volume, 'options'), 'option').map((option) => [
+        textOf(option, 'name'),
+        textOf(option, 'value').replace(' (DEFAULT)', ''),
+      ]),
     ),
   }));
 }
@@ -164,6 +173,8 @@ export function volumeBySigns(
   nameOf: (host: string) => HostName,
 ): NonNullable<GlusterVolumeFacts['volume']> | null {
   if (heal === null || !info.started || info.type !== 'Replicate' || heal.size !== info.bricks.length) return null;
+  // A list of bricks that fills no whole sets was cut off.
+  if (info.bricks.length === 0 || info.bricks.length % info.replicaCount !== 0) return null;
   const counts = [...heal.values()];
   if (counts.some((each) => !each.connected || each.pending === null || each.splitBrain === null)) return null;
   const bricks = new Map([...heal.keys()].map((brick) => [brick, {online: true, pid: null}]));
@@ -237,8 +248,7 @@ function sumOf(pending: number | null, healing: number | null): number | null {
 export function hostNamer(config: ClusterConfig, vantage: HostName): (name: string) => HostName {
   return (name) => {
     if (name === 'localhost') return vantage;
-    const known = config.nodes.controllers.find((each) => each.ip_address === name || each.hostname === name);
-    return known?.hostname ?? name.split('.')[0] ?? name;
+    return controllerNamed(config, name)?.hostname ?? name;
   };
 }
 

@@ -8,6 +8,7 @@ import type {Instant, Reading} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {HostReader} from '../../transport/host.ts';
+import {withAliases} from '../host-names.ts';
 import {type ClusterProbeContext, type OwnWords, type PerClusterProbeDefinition, pause} from '../probe.ts';
 import {answersOf, mustHave} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
@@ -95,7 +96,6 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   vantages,
   isWhole,
   read: async (reader, context, signal) => {
-    const {config} = context;
     const [files, own] = await Promise.all([
       reader.lookAll([catalogue.glusterVolumeFilesLook()], signal),
       Promise.race([context.ownWords(), pause(quickWordsMs, signal).then(() => null)]),
@@ -103,7 +103,9 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const volumes = parseVolumeFiles(
       mustHave(answersOf(files), catalogue.glusterVolumeFilesLook(), reader.host).stdout,
     );
-    const quiet = own === null ? null : healBySigns(volumes, own, reader.host, context);
+    const hosts = volumes.flatMap(({bricks}) => bricks.map((brick) => brick.slice(0, brick.indexOf(':'))));
+    const config = await withAliases(reader, context.config, hosts, signal);
+    const quiet = own === null ? null : healBySigns(volumes, own, reader.host, {...context, config});
     const well = quiet === null ? null : bySigns(volumes, quiet.counts, reader, config);
     if (quiet !== null && well !== null) return {...well, nothingPendingAt: quiet.since};
     const told = await askClient(volumes, reader, config, signal);

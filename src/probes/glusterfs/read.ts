@@ -1,10 +1,13 @@
 // Asks one controller for its own view of Gluster: daemon, pool, mount, processes. Nothing here takes a pool-wide lock.
 
+import {posix} from 'node:path';
+import {controllerNamed} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
+import {canonical, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
@@ -24,22 +27,25 @@ export function mountAt(lines: readonly string[], path: string): GlusterFacts['m
 
 /** The kernel and fstab write blanks as \040. */
 function unescapeMount(word: string): string {
-  return word.replace(/\\(\d{3})/g, (_all, code: string) => String.fromCodePoint(Number.parseInt(code, 8)));
+  return word.replace(/\\([0-3][0-7]{2})/g, (_all, code: string) => String.fromCodePoint(Number.parseInt(code, 8)));
+}
+
+function fstabEntry(lines: readonly string[], path: string): readonly string[] | undefined {
+  return lines
+    .filter((line) => !line.trim().startsWith('#'))
+    .map((line) => line.trim().split(/\s+/).map(unescapeMount))
+    .find(([, target = '']) => target.startsWith('/') && posix.resolve(target) === path);
 }
 
 export function inFstab(lines: readonly string[], path: string): boolean {
-  return lines.some(
-    (line) => !line.trim().startsWith('#') && unescapeMount(line.trim().split(/\s+/)[1] ?? '') === path,
-  );
+  return fstabEntry(lines, path) !== undefined;
 }
 
-/** The options of that path's line; undefined where there is no such line. */
+/** The options of that path's line, further servers before the volume among them; undefined where there is no such line. */
 export function fstabOptions(lines: readonly string[], path: string): string | undefined {
-  const words = lines
-    .filter((line) => !line.trim().startsWith('#'))
-    .map((line) => line.trim().split(/\s+/).map(unescapeMount))
-    .find(([, target]) => target === path);
-  return words?.[3];
+  const [source = '', , , options] = fstabEntry(lines, path) ?? [];
+  const others = source.split(':')[0]?.split(',').slice(1) ?? [];
+  return others.length === 0 ? options : `${options ?? 'defaults'},backup-volfile-servers=${others.join(':')}`;
 }
 
 /** `glusterd.info` holds UUID= and operating-version=. */
@@ -146,8 +152,9 @@ function peerOf(
       ?.slice(key.length + 1)
       .trim() ?? '';
   const hostname = value('hostname1');
-  const known = config.nodes.controllers.find((each) => each.hostname === hostname || each.ip_address === hostname);
-  const linked = known !== undefined && connected.has(known.ip_address);
+  const known = controllerNamed(config, hostname);
+  const linked =
+    known !== undefined && [known.ip_address, ...(known.aliases ?? [])].some((address) => connected.has(address));
   if (value('state') !== befriended || value('uuid') === '' || !linked) return null;
   return {uuid: value('uuid'), hostname, connected: true, state: 'Peer in Cluster'};
 }
@@ -187,7 +194,14 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
       mustHave(answers, catalogue.glusterProcessesLook(), reader.host).stdout,
     );
     const signs = daemonStuck ? null : signsOf(answers, files, reader, config);
-    const peers = isRunning(unit) ? (signs ?? (await askPool(reader, signal)).peers) : [];
+    const listed = isRunning(unit) ? (signs ?? (await askPool(reader, signal)).peers) : [];
+    const known = await withAliases(
+      reader,
+      config,
+      listed.map(({hostname}) => hostname),
+      signal,
+    );
+    const peers = listed.map((peer) => ({...peer, hostname: canonical(known, peer.hostname, 'hostname')}));
     const options = fstabOptions(files.get('/etc/fstab') ?? [], config.storage.gluster.mount_point);
     return {
       unit,

@@ -20,7 +20,7 @@ import * as catalogue from './commands.ts';
 export function parseDisks(text: string, readOnly: ReadonlySet<string>, where: string): readonly DiskFacts[] {
   const disks = new Map<string, DiskFacts>();
   for (const line of text.split('\n').slice(1)) {
-    const match = /^(\S.*?)\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+%|-)\s*$/.exec(line);
+    const match = /^(\S.*?) (\d+) (\d+) (\d+) (\d+%|-)$/.exec(line.trimEnd().replaceAll(/\s+/g, ' '));
     if (match === null) continue;
     const [, path = '', , used = '', available = '', inodes = ''] = match;
     disks.set(path, {

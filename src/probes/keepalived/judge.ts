@@ -2,9 +2,9 @@
 
 import {evidenceOf, isSettled, type VipHost, type VipView, vipView} from '../../cluster/keepalived.ts';
 import type {KeepalivedFacts} from '../../core/facts.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {joined, verbatim, word} from '../../text/cells.ts';
 import {
@@ -18,7 +18,7 @@ import {
   quietLine,
   seenCell,
 } from '../judge-kit.ts';
-import {keepalivedConfPath} from './read.ts';
+import {judgeSetup} from './judge-settings.ts';
 
 // Judges who holds the VIP: exactly one, nobody, several, or one that should not (docs/services.md#vip-ownership).
 
@@ -120,7 +120,7 @@ function judgeEmptyMaster(view: VipView, host: VipHost): readonly Finding[] {
 function judgeNeighbours(input: JudgeInput, view: VipView): readonly Finding[] {
   const [owner] = view.owners;
   const mac = owner?.facts?.mac ?? null;
-  if (owner === undefined || mac === null) return [];
+  if (owner === undefined || mac === null || owner.facts?.setup?.virtualMac === true) return [];
   const ours = view.hosts.flatMap((host) => (host.facts?.mac == null ? [] : [host.facts.mac]));
   return (
     view.hosts
@@ -150,46 +150,6 @@ function judgeNeighbours(input: JudgeInput, view: VipView): readonly Finding[] {
 
 function believes(view: VipView, host: string, mac: string): boolean {
   return view.hosts.some((each) => each.host === host && each.facts?.neighbourMac === mac);
-}
-
-// Judges how keepalived is set up: whether a failure moves the address at all, and what its checks really ask (L07–L09,
-// docs/services.md#posture-lints).
-
-export function judgeSetup(view: VipView): readonly Finding[] {
-  return [...view.hosts.flatMap(hostSetup), ...bornMasters(view)];
-}
-
-function hostSetup({host, facts}: VipHost): readonly Finding[] {
-  const setup = facts?.setup;
-  if (setup === undefined) return [];
-  const {nopreempt, weighted, shallow, scripts} = setup;
-  return [
-    // A backup that does not preempt ignores every valid advert, also one of a lower priority (keepalived, vrrp_state_backup).
-    ...(nopreempt && weighted.length > 0
-      ? [found('VipNeverMovesOnFailure', 'warning', host, {checks: weighted.join(', ')}, weighted.join('\n'))]
-      : []),
-    ...(scripts.length === 0 ? [found('VipUnchecked', 'warning', host, {}, 'no vrrp_script')] : []),
-    ...shallow.map((command) => found('VipCheckShallow', 'warning', host, {command}, command)),
-  ];
-}
-
-/** L09: whoever is born MASTER takes the address when it starts; two of them take it from each other. */
-function bornMasters({hosts}: VipView): readonly Finding[] {
-  const masters = hosts.flatMap(({host, facts}) => (facts?.setup?.state === 'MASTER' ? [host] : []));
-  if (masters.length < 2) return [];
-  const raw = masters.map((host) => `${host}: state MASTER`).join('\n');
-  return [found('VipTwoBornMasters', 'warning', 'cluster', {hosts: masters.join(', ')}, raw)];
-}
-
-function found(
-  code: string,
-  level: FindingLevel,
-  where: HostName | 'cluster',
-  params: Finding['params'],
-  raw: string,
-): Finding {
-  const evidence = {command: keepalivedConfPath, raw};
-  return {code, level, where, service: 'keepalived', params, evidence, remedy: 'start'};
 }
 
 export function judgeKeepalived(input: JudgeInput): JudgePart {

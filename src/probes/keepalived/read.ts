@@ -3,11 +3,15 @@
 import * as z from 'zod';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts, KeepalivedSetup} from '../../core/facts.ts';
+import type {KeepalivedFacts} from '../../core/facts.ts';
+import {jsonOrUndefined} from '../../core/json.ts';
+import {isRunning} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
+import {wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {defineLook} from '../read-kit.ts';
+import {defineLook, linesByFile} from '../read-kit.ts';
 import {parseUnitShow, unitShowLook} from '../units.ts';
+import {daemonSettings, keepalivedConfPath, keepalivedInclude, parseSetup} from './conf.ts';
 
 // What may be asked about the VIP and keepalived; the kernel's word first, the daemon's own files second (docs/services.md#vip-ownership).
 //
@@ -48,7 +52,6 @@ export const vrrpEventsLook: Look = defineLook('vrrp-events', ['tail', '-n', '20
 });
 
 export const keepalivedFolder = '/etc/keepalived';
-export const keepalivedConfPath = `${keepalivedFolder}/keepalived.conf`;
 
 /**
  * The words of the configuration that decide when the address moves, and of the check scripts beside it: words that only see a
@@ -73,6 +76,31 @@ export const keepalivedSetupLook: Look = defineLook(
     keepalivedFolder,
   ],
   {answers: [0, 1, 2], privileged: true},
+);
+
+/** Every line but those with a password; of the daemon's own settings for the name that `@` lines are compared with. */
+export function keepalivedConfLook(targets: readonly string[] = [keepalivedConfPath, ...daemonSettings]): Look {
+  const unwanted = 'auth_pass|^[[:space:]]*([#!]|[$][a-z0-9_]*(pass|secret|auth|pw))';
+  return defineLook('keepalived-conf', ['grep', '-RHasviE', unwanted, ...targets], {
+    answers: [0, 1, 2],
+    privileged: true,
+  });
+}
+
+/** A keepalived that was not set up by phase 5 tells its transitions only there. */
+export const vrrpJournalLook: Look = defineLook(
+  'vrrp-journal',
+  [
+    'journalctl',
+    '-q',
+    '-b',
+    '-u',
+    keepalivedUnit,
+    '-o',
+    'short-unix',
+    '--grep=Entering [A-Z]+ STATE|entering FAULT state',
+  ],
+  {answers: [0, 1], privileged: true},
 );
 
 export const keepalivedClockLook: Look = defineLook('keepalived-clock', ['date', '+%s.%N']);
@@ -150,7 +178,7 @@ export function parseMarks(stdout: string, stderr: string, where: string): Marks
 /** keepalived takes any other number than 0 for a failure (weight 0 track_file), so do we. */
 function parseMaintenance(flag: string | undefined, note: string | undefined): KeepalivedFacts['maintenance'] {
   if (flag === undefined || flag.trim() === '' || Number(flag.trim()) === 0) return null;
-  const said = noteSchema.safeParse(jsonOrNull(note));
+  const said = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
   if (!said.success) return {owner: '?', reason: '?', since: 0};
   return {owner: said.data.owner, reason: said.data.reason, since: said.data.since};
 }
@@ -160,16 +188,6 @@ const noteSchema = z.looseObject({
   reason: z.string().default('?'),
   since: z.number().default(0),
 });
-
-function jsonOrNull(text: string | undefined): unknown {
-  if (text === undefined) return null;
-  try {
-    return JSON.parse(text);
-  } catch {
-    // The flag itself is what counts; a note that cannot be read leaves owner and reason unknown.
-    return null;
-  }
-}
 
 function checksOf(contents: ReadonlyMap<string, string>): Readonly<Record<string, boolean>> {
   const results = [...contents].flatMap(([path, text]): readonly (readonly [string, boolean])[] => {
@@ -189,6 +207,18 @@ export function parseEvent(line: string): VrrpEvent | null {
   return {at: Math.round(Number(seconds) * 1000), instance, state};
 }
 
+/** keepalived's own lines about that instance, in the form of the event log. */
+export function eventsOfJournal(text: string, instance: string | undefined): string {
+  return text
+    .split('\n')
+    .flatMap((line) => {
+      const [, at, name, state] =
+        /^([\d.]+) [^(]*\(([^()\s]+)\):? [Ee]ntering ([A-Z]+) (?:STATE|state)/.exec(line) ?? [];
+      return name === undefined || name !== (instance ?? name) ? [] : [`${at} ${name} ${state}\n`];
+    })
+    .join('');
+}
+
 const windowMs = 10 * 60 * 1000;
 
 /** More than these are for the log itself. */
@@ -199,65 +229,19 @@ export function parseEvents(
   text: string,
   now: number,
 ): Pick<KeepalivedFacts, 'transitions10min' | 'transitions'> & {readonly last: VrrpEvent | null} {
-  const events = text.split('\n').flatMap((line) => {
-    const event = parseEvent(line);
-    return event === null ? [] : [event];
-  });
+  // What follows the last newline is being written, or was cut off: `MAS` is no state.
+  const events = text
+    .split('\n')
+    .slice(0, -1)
+    .flatMap((line) => {
+      const event = parseEvent(line);
+      return event === null ? [] : [event];
+    });
   const last = events.at(-1) ?? null;
   if (last === null) return {last: null, transitions10min: null, transitions: []};
   const recent = events.filter((event) => event.state === 'MASTER' && event.at > now - windowMs);
   const transitions = events.slice(-shownTransitions).map(({at, state}) => ({at, state}));
   return {last, transitions10min: recent.length, transitions: transitions.reverse()};
-}
-
-// Reads from keepalived.conf, and from the scripts beside it, when the address moves and what for.
-
-/** Words that see a process and no more (L08, docs/services.md#posture-lints). */
-const seesProcess = /is-active|killall\s+-0|pidof|pgrep/;
-
-/** `path:word` for each word that was found, in order. null: keepalived.conf told nothing. */
-export function parseSetup(text: string): KeepalivedSetup | null {
-  const words = wordsOf(text);
-  const lines = words.get(keepalivedConfPath) ?? [];
-  if (lines.length === 0) return null;
-  const commands = lines.flatMap((line) => /^script\s+"?([^"]*)"?$/.exec(line)?.[1] ?? []);
-  return {
-    state: lines.flatMap((line) => /^state\s+(\S+)$/.exec(line)?.[1] ?? [])[0] ?? null,
-    nopreempt: lines.includes('nopreempt'),
-    scripts: commands,
-    weighted: weightedOf(lines),
-    shallow: commands.filter((command) => isShallow(command, words)),
-  };
-}
-
-/** `weight N` belongs to the block that was opened last; `NAME weight N` stands in a track block and says its name itself. */
-function weightedOf(lines: readonly string[]): readonly string[] {
-  let block = '?';
-  return lines.flatMap((line) => {
-    block = /^(?:vrrp_script|track_\w+|vrrp_instance)(?:\s+(\S+))?$/.exec(line)?.[1] ?? block;
-    const match = /^(?:(\S+)\s+)?weight\s+(-?\d+)$/.exec(line);
-    const weight = Number(match?.[2] ?? '0');
-    return weight === 0 ? [] : [`${match?.[1] ?? block} ${weight}`];
-  });
-}
-
-function wordsOf(text: string): ReadonlyMap<string, readonly string[]> {
-  const words = new Map<string, string[]>();
-  for (const line of text.split('\n')) {
-    const cut = line.indexOf(':');
-    if (cut <= 0) continue;
-    const path = line.slice(0, cut);
-    words.set(path, [...(words.get(path) ?? []), line.slice(cut + 1).trim()]);
-  }
-  return words;
-}
-
-/** The command itself, or the file that it runs, asks for processes and asks no service anything. */
-function isShallow(command: string, files: ReadonlyMap<string, readonly string[]>): boolean {
-  const path = command.split(/\s+/).find((word) => files.has(word));
-  const words = [command, ...(path === undefined ? [] : (files.get(path) ?? []))];
-  const asks = words.some((word) => /redis-cli|(mysql|mariadb)(-?admin)?\s+-|curl|wget|stat\s+-f|touch/.test(word));
-  return !asks && words.some((word) => seesProcess.test(word));
 }
 
 export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
@@ -277,19 +261,34 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
       keepalivedClockLook,
       keepalivedSetupLook,
     ];
+    const [conf, ...results] = await reader.lookAll([keepalivedConfLook(), ...looks], signal);
     // All of it is local and quick: whatever fails here leaves no picture that could be trusted, so it fails as a whole.
-    const [unit, addresses, neighbour, marks, events, clock, setup] = (await reader.lookAll(looks, signal)).map(
-      outputOf,
-    );
+    const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
     const now = Math.round(Number(must(clock, where).stdout.trim()) * 1000);
     if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: 'date told no time'});
+    const files = await withIncludes(
+      reader,
+      wholeText(conf) ?? '',
+      {includeOf: keepalivedInclude, look: keepalivedConfLook},
+      signal,
+    );
+    const setup =
+      files === null
+        ? null
+        : parseSetup(files, {vip, host: controller.hostname}, linesByFile(must(scripts, where).stdout));
+    const daemon = unitOf(must(unit, where).stdout, reader);
+    const own = notesOf(must(marks, where), must(events, where).stdout, now, where);
+    const journal =
+      own.vrrpState === null && isRunning(daemon)
+        ? wholeText((await reader.lookAll([vrrpJournalLook], signal))[0])
+        : null;
     const facts = {
-      unit: unitOf(must(unit, where).stdout, reader),
+      unit: daemon,
       ...parseAddresses(must(addresses, where).stdout, {vip, own: controller.ip_address}, where),
       ...parseNeighbour(must(neighbour, where).stdout, vip, where),
-      ...notesOf(must(marks, where), must(events, where), now, where),
-      ...setupOf(must(setup, where).stdout),
+      ...(journal === null ? own : notesOf(must(marks, where), eventsOfJournal(journal, setup?.instance), now, where)),
+      ...(setup === null ? {} : {setup}),
       now,
     };
     // An address without a daemon is the dangerous case, never "not deployed".
@@ -316,19 +315,14 @@ function unitOf(text: string, reader: HostReader): KeepalivedFacts['unit'] {
   return unit;
 }
 
-function setupOf(text: string): Pick<KeepalivedFacts, 'setup'> {
-  const setup = parseSetup(text);
-  return setup === null ? {} : {setup};
-}
-
 type Notes = Pick<
   KeepalivedFacts,
   'vrrpState' | 'lastTransitionAt' | 'transitions10min' | 'transitions' | 'maintenance' | 'checks'
 >;
 
-function notesOf(marks: Output, events: Output, now: number, where: string): Notes {
+function notesOf(marks: Output, events: string, now: number, where: string): Notes {
   const written = parseMarks(marks.stdout, marks.stderr, where);
-  const log = parseEvents(events.stdout, now);
+  const log = parseEvents(events, now);
   // The log outlives a boot, the state file does not: the later of the two is the state.
   const last = [written.last, log.last].reduce((a, b) => (b !== null && (a === null || b.at > a.at) ? b : a));
   return {

@@ -38,6 +38,17 @@ export function galeraLinesLook(): Look {
   return defineLook('galera-lines', ['grep', '-rHsE', keys, ...files], {privileged: true, answers: [0, 1, 2]});
 }
 
+/** Where 10.11.18 keeps what `galera_new_cluster` asks for. */
+export const bootstrapEnvironment = '/run/mysqld/wsrep-new-cluster';
+export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootstrapEnvironment] as const;
+
+/** Groups, includes and the few options that matter, of those files and folders. */
+export function galeraOptionsLook(paths: readonly string[] = optionRoots): Look {
+  const keys =
+    '^[[:space:]]*([[]|!include|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
+  return defineLook('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
+}
+
 /** The saved state alone: what a check asks before and after a start. */
 export function galeraStateLook(): Look {
   return defineLook('galera-state', ['grep', '-Hs', '', `${datadir}/grastate.dat`], {
@@ -48,7 +59,14 @@ export function galeraStateLook(): Look {
 
 /** What one reading asks, beside SQL. */
 export function galeraLooks(): readonly Look[] {
-  return [galeraUnitsLook(), galeraProcessesLook(), galeraFilesLook(), galeraLinesLook(), managerLook()];
+  return [
+    galeraUnitsLook(),
+    galeraProcessesLook(),
+    galeraFilesLook(),
+    galeraLinesLook(),
+    galeraOptionsLook(),
+    managerLook(),
+  ];
 }
 
 /** Both work in a non-Primary component; every other statement is refused there (docs/services.md#galera-facts). */
@@ -118,7 +136,17 @@ export function galeraPeerLook(address: string): Look {
   return defineLook(`galera-peer-${address}`, ['timeout', '4', ...argv], {answers: [0, 1, 124], timeoutMs: 5_000});
 }
 
+/** A server that waits for its component or receives a copy opens no SQL port, and is alive all the same. */
+export function galeraGroupLook(address: string): Look {
+  const argv = ['timeout', '2', 'bash', '-c', ': <"/dev/tcp/$0/4567"', address] as const;
+  return defineLook(`galera-group-${address}`, argv, {answers: [0, 1, 124]});
+}
+
 export function galeraRecoveryLooks(config: ClusterConfig): readonly Look[] {
   const peers = config.nodes.controllers.filter(({services}) => services.mariadb);
-  return [galeraRecordsLook(), galeraRecordTimesLook(), ...peers.map(({ip_address}) => galeraPeerLook(ip_address))];
+  return [
+    galeraRecordsLook(),
+    galeraRecordTimesLook(),
+    ...peers.flatMap(({ip_address}) => [galeraPeerLook(ip_address), galeraGroupLook(ip_address)]),
+  ];
 }

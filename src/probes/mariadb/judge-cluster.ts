@@ -1,5 +1,7 @@
 // The verdict on the Galera cluster as a whole: split brain, no Primary, all down, not observable (docs/services.md#galera-thresholds).
 
+import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
+import {galeraEvidence, galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
 import {
   arbitratorOf,
   type GaleraView,
@@ -92,6 +94,8 @@ function oneMember(input: JudgeInput, view: GaleraView, main: PrimaryView, membe
   if (!isGalera(facts)) return [];
   const speaks = view.speakers.some((speaker) => speaker.host === host);
   if (speaks && !view.primaries.some((primary) => primary.host === host)) {
+    if (facts.process === 'sst' || facts.unit.active === 'activating')
+      return [found('GaleraJoining', 'warning', host, {}, proof)];
     const remedy = remedyWhenInconsistent(view, main, host);
     return [found('GaleraPartitionMinority', 'critical', host, {status: outsideAs(facts)}, proof, remedy)];
   }
@@ -187,34 +191,6 @@ function found(
   return {code, level, where, service: 'mariadb', params, evidence, ...(remedy === undefined ? {} : {remedy})};
 }
 
-// What brings Galera back when every server is down: an ordinary start only where it can know who left last.
-
-/**
- * `start` after an orderly stop (one server says that it left last, every position is known and nobody is ahead), and where nobody has
- * data yet. After a crash positions are not in the files: the recovery that `bootstrap-galera` runs finds them (B7 to B13,
- * docs/services.md#galera-bootstrap).
- */
-export function remedyWhenDown(servers: readonly GaleraFacts[]): 'start' | 'bootstrap-galera' {
-  const withData = servers.filter((facts) => !isEmpty(facts));
-  if (withData.length === 0) return 'start';
-  const states = withData.map(({grastate}) => (grastate === 'malformed' ? null : grastate));
-  const flagged = states.filter((state) => state?.safeToBootstrap === true);
-  const [last, ...more] = flagged;
-  if (last === null || last === undefined || more.length > 0) return 'bootstrap-galera';
-  const follows = states.every((state) => state !== null && state.uuid === last.uuid && isBetween(state.seqno, last));
-  return follows ? 'start' : 'bootstrap-galera';
-}
-
-function isBetween(seqno: bigint, last: {readonly seqno: bigint}): boolean {
-  return seqno >= 0n && seqno <= last.seqno;
-}
-
-/** A data directory without a history and without anybody's tables. */
-function isEmpty({grastate, datadir}: GaleraFacts): boolean {
-  if (grastate === 'malformed' || datadir === 'data') return false;
-  return grastate === null || grastate.uuid === zeroUuid;
-}
-
 export type ClusterVerdict = 'split' | 'non-primary' | 'all-down' | 'unobservable' | 'primary';
 
 export function clusterVerdict(view: GaleraView): ClusterVerdict {
@@ -237,7 +213,7 @@ export function clusterFindings(input: JudgeInput, view: GaleraView): readonly F
     case 'non-primary':
       return [nonPrimary(view)];
     case 'all-down':
-      return [allDown(view)];
+      return [allDown(input, view)];
     case 'unobservable':
       return [unobservable(view)];
     case 'primary':
@@ -281,10 +257,10 @@ function nonPrimary(view: GaleraView): Finding {
   return clusterFinding('GaleraNonPrimary', 'critical', {names}, raw, 'bootstrap-galera');
 }
 
-function allDown(view: GaleraView): Finding {
+function allDown({snapshot, config}: JudgeInput, view: GaleraView): Finding {
   const raw = view.members.map(({host, reading}) => `${host} ${seenState(reading)}`).join('\n');
-  const servers = view.members.flatMap(({reading}) => (reading.kind === 'seen' ? [reading.value] : []));
-  const remedy = remedyWhenDown(servers);
+  const remedy =
+    plainStart(galeraEvidence(snapshot, config), galeraName(config)) === undefined ? 'bootstrap-galera' : 'start';
   return clusterFinding('GaleraAllDown', 'critical', {count: view.members.length, remedy}, raw, remedy);
 }
 

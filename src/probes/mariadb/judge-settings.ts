@@ -1,6 +1,6 @@
 // Judges how Galera is set up: settings that make a restart or a power cut dangerous (L03, L13, L14, docs/services.md#posture-lints).
 
-import {type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
+import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
 import type {GaleraFacts} from '../../core/facts.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {option, periodSeconds} from '../../core/galera.ts';
@@ -23,16 +23,6 @@ function hostFindings(input: JudgeInput, view: GaleraView, host: HostName, facts
     ...leftoverFindings(input, host, facts),
     ...settingFindings(input, host, facts),
   ];
-}
-
-/** Members of `gcomm://a,b:4567,c?options`; null where it is no such address. */
-export function addressMembers(address: string): readonly string[] | null {
-  const match = /^gcomm:\/\/([^?]*)/.exec(address.trim());
-  if (match?.[1] === undefined) return null;
-  return match[1]
-    .split(',')
-    .map((entry) => entry.trim().replace(/:\d+$/, ''))
-    .filter((entry) => entry !== '');
 }
 
 /** What the files say counts at the next start: an empty list makes that start a second cluster (L03). */

@@ -56,7 +56,7 @@ function waitedOf(line: string | null, at: ReadonlyMap<string, number>): GaleraR
 
 /** `view_id: 3 UUID SEQ` and one `member: UUID SEGMENT` a line (Galera's gvwstate.dat). */
 function savedViewOf(lines: readonly string[]): GaleraRecoveryFacts['savedView'] {
-  const id = lines.map((line) => /^view_id:\s*(.+?)\s*$/.exec(line)?.[1]).find((found) => found !== undefined);
+  const id = lines.map((line) => /^view_id:(.+)/.exec(line)?.[1]?.trim()).find((found) => found !== undefined);
   const members = lines.flatMap((line) => /^member:\s*(\S+)/.exec(line)?.[1] ?? []);
   return id === undefined || members.length === 0 ? null : {id, members: members.sort()};
 }
@@ -86,10 +86,15 @@ async function askPeers(
 ): Promise<GaleraRecoveryFacts['answers']> {
   const peers = config.nodes.controllers.filter(({hostname, services}) => services.mariadb && hostname !== own);
   const results = await reader.lookAll(
-    peers.map(({ip_address}) => catalogue.galeraPeerLook(ip_address)),
+    peers.flatMap(({ip_address}) => [catalogue.galeraPeerLook(ip_address), catalogue.galeraGroupLook(ip_address)]),
     signal,
   );
-  return Object.fromEntries(peers.map(({hostname}, index) => [hostname, answerOf(results[index])]));
+  return Object.fromEntries(
+    peers.map(({hostname}, index) => [
+      hostname,
+      answerOf(results[2 * index + 1]) === true || answerOf(results[2 * index]),
+    ]),
+  );
 }
 
 /**

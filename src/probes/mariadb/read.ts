@@ -1,17 +1,20 @@
 // Asks one controller about MariaDB and Galera: by SQL where it answers, by its files and processes always.
 
-import {zeroUuid} from '../../cluster/mariadb.ts';
+import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {GaleraFacts, GrastateFacts, UnitFacts} from '../../core/facts.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
+import {canonical, withAliases} from '../host-names.ts';
+import type {OptionFiles} from '../option-files.ts';
+import {wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, managerLook, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
-
-// Reads the listing of the data directory and the configuration lines that say which cluster a server belongs to.
+import {galeraSettings, mariadbInclude, parseGaleraConfig} from './options.ts';
 
 export type DatadirListing = {
   readonly present: boolean;
@@ -50,49 +53,6 @@ function decodeDatabase(name: string): string {
   return name.replace(/@([0-9a-f]{4})/g, (_all, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)));
 }
 
-export type GaleraFileSettings = {
-  readonly on: boolean | null;
-  readonly address: string | null;
-  readonly name: string | null;
-  /** `file: line` of every wsrep_new_cluster that would make a start a bootstrap. */
-  readonly newCluster: readonly string[];
-};
-
-/** Lines of `grep -rH` over the option files. The last file in reading order wins, as it does for the server. */
-export function parseGaleraConfig(text: string): GaleraFileSettings {
-  let on: boolean | null = null;
-  let address: string | null = null;
-  let name: string | null = null;
-  const newCluster: string[] = [];
-  for (const [file, lines] of [...linesByFile(text)].sort(([a], [b]) => readingOrder(a, b))) {
-    // The server reads only *.cnf from its include directories: a backup copy beside them says nothing.
-    if (!file.endsWith('.cnf')) continue;
-    for (const line of lines) {
-      const match = /^\s*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster)\s*(?:=\s*(.*?))?\s*$/.exec(
-        line,
-      );
-      if (match === null) continue;
-      const value = (match[2] ?? '').replace(/^(["'])(.*)\1$/, '$2');
-      const key = (match[1] ?? '').replace('-', '_');
-      if (key === 'on') on = /^(1|on|true|)$/i.test(value);
-      else if (key === 'cluster_address') address = value;
-      else if (key === 'cluster_name') name = value;
-      else if (!/^(0|off|false)$/i.test(value)) newCluster.push(`${file}: ${line.trim()}`);
-    }
-  }
-  return {on, address, name, newCluster};
-}
-
-/** /etc/mysql/my.cnf includes conf.d, then mariadb.conf.d, each in alphabetical order. */
-function readingOrder(a: string, b: string): number {
-  return rank(a) - rank(b) || (a < b ? -1 : a > b ? 1 : 0);
-}
-
-function rank(file: string): number {
-  if (file.includes('/mariadb.conf.d/')) return 2;
-  return file.includes('/conf.d/') ? 1 : 0;
-}
-
 /** The saved view: it lets a Primary component re-form by itself; an empty one breaks the join (docs/services.md#galera-facts). */
 export function gvwstateOf(files: ReadonlyMap<string, number>): GaleraFacts['gvwstate'] {
   const size = files.get('gvwstate.dat');
@@ -117,8 +77,8 @@ export function parseGrastate(lines: readonly string[] | null): GaleraFacts['gra
   if (lines === null) return null;
   const fields = new Map<string, string>();
   for (const line of lines) {
-    const match = /^\s*([a-z_]+)\s*:\s*(.*?)\s*$/.exec(line);
-    if (match?.[1] !== undefined && match[2] !== undefined) fields.set(match[1], match[2]);
+    const match = /^([a-z_]+)\s*:(.*)/.exec(line.trim());
+    if (match?.[1] !== undefined && match[2] !== undefined) fields.set(match[1], match[2].trim());
   }
   const uuid = fields.get('uuid');
   const seqno = fields.get('seqno');
@@ -143,7 +103,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   service: 'mariadb',
   intervalMs: 2_000,
   timeoutMs: 7_000,
-  read: async (reader, _context, signal) => {
+  read: async (reader, {config}, signal) => {
     const [results, sql] = await Promise.all([reader.lookAll(catalogue.galeraLooks(), signal), askSql(reader, signal)]);
     const answers = answersOf(results);
     const show = mustHave(answers, catalogue.galeraUnitsLook(), reader.host).stdout;
@@ -152,7 +112,10 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     const arbitrator = existing(units, catalogue.arbitratorUnit);
     const listing = parseDatadir(mustHave(answers, catalogue.galeraFilesLook(), reader.host), reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
-    return {
+    const first = wholeText(answers.get(catalogue.galeraOptionsLook().name)) ?? '';
+    const fetching = {includeOf: mariadbInclude, look: catalogue.galeraOptionsLook, covered: catalogue.optionRoots};
+    const options = first === '' ? null : await withIncludes(reader, first, fetching, signal);
+    const facts = {
       unit,
       arbitrator: arbitrator.active === 'not-found' ? null : arbitrator,
       process: processOf(
@@ -163,10 +126,35 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       status: sql.status,
       variables: sql.variables,
       sqlError: sql.error,
-      ...fileFacts(answers, listing, reader),
+      ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
+    return byAddress(facts, reader, config, signal);
   },
 };
+
+/** Both lists of members with the controllers in them as the configuration has them. */
+async function byAddress(
+  facts: GaleraFacts,
+  reader: HostReader,
+  config: ClusterConfig,
+  signal: AbortSignal,
+): Promise<GaleraFacts> {
+  const {status, configuredAddress: address} = facts;
+  const names = [...incomingHosts(status ?? {}), ...(addressMembers(address ?? '') ?? [])];
+  const known = await withAliases(
+    reader,
+    config,
+    names.filter((name) => name !== 'unspecified'),
+    signal,
+  );
+  const listed = (list: string): string => list.replaceAll(/[\w.-]+/g, (name) => canonical(known, name, 'ip_address'));
+  const incoming = status?.['wsrep_incoming_addresses'];
+  return {
+    ...facts,
+    status: incoming === undefined ? status : {...status, wsrep_incoming_addresses: listed(incoming)},
+    configuredAddress: address === null ? null : listed(address),
+  };
+}
 
 function existing(units: ReadonlyMap<string, UnitFacts>, name: string): UnitFacts {
   return units.get(name) ?? {unit: name, active: 'not-found', sub: '', mainPid: 0, restarts: 0, enabled: ''};
@@ -205,15 +193,25 @@ function fileFacts(
   answers: Answers,
   listing: DatadirListing,
   reader: HostReader,
+  options: OptionFiles | null,
+  version: string | undefined,
 ): Pick<
   GaleraFacts,
-  'grastate' | 'gvwstate' | 'configuredAddress' | 'configuredName' | 'bootstrapLeftovers' | 'datadir' | 'databases'
+  | 'addressFile'
+  | 'grastate'
+  | 'gvwstate'
+  | 'configuredAddress'
+  | 'configuredName'
+  | 'bootstrapLeftovers'
+  | 'datadir'
+  | 'databases'
 > {
   const text = mustHave(answers, catalogue.galeraLinesLook(), reader.host).stdout;
   const lines =
     linesByFile(text).get(`${catalogue.datadir}/grastate.dat`) ?? (listing.files.has('grastate.dat') ? [] : null);
   const grastate = parseGrastate(lines);
-  const settings = parseGaleraConfig(text);
+  const settings = options === null ? parseGaleraConfig(text) : galeraSettings(options, version);
+  const asked = options?.get(catalogue.bootstrapEnvironment)?.some((line) => line.includes('new-cluster')) === true;
   const environment = mustHave(answers, managerLook(), reader.host).stdout;
   const joined = grastate === 'malformed' || (grastate !== null && grastate.uuid !== zeroUuid);
   return {
@@ -221,8 +219,10 @@ function fileFacts(
     gvwstate: gvwstateOf(listing.files),
     configuredAddress: settings.on === false ? null : settings.address,
     configuredName: settings.name,
+    ...(settings.addressFile === undefined ? {} : {addressFile: settings.addressFile}),
     bootstrapLeftovers: [
       ...(listing.bootstrapFlag ? [catalogue.bootstrapFlag] : []),
+      ...(asked ? [catalogue.bootstrapEnvironment] : []),
       ...settings.newCluster,
       ...(bootstrapsByEnvironment(environment) ? ['systemd environment: _WSREP_NEW_CLUSTER'] : []),
     ],

@@ -127,7 +127,7 @@ function judgeMemory(
     );
   }
   // L12: sessions and locks vanish silently when memory runs out; noeviction refuses the write instead.
-  const policy = instance.config?.['maxmemory-policy'] ?? '';
+  const policy = instance.config?.['maxmemory-policy'] ?? instance.info?.['maxmemory_policy'] ?? '';
   if (/^(allkeys|volatile)-/.test(policy)) {
     const params = {policy};
     const given = {code: 'RedisMayEvict', level: 'warning', params, keys: ['maxmemory_policy']} as const;

@@ -14,6 +14,7 @@ import {
   sentinelOf,
   sentinelView,
   usableSentinels,
+  versionIn,
 } from '../../cluster/redis.ts';
 import {type ClusterView, clusterTolerance, clusterView} from '../../cluster/redis-cluster.ts';
 import type {RedisFacts, RedisInstanceFacts} from '../../core/facts.ts';
@@ -42,7 +43,7 @@ export function instanceFacts(instance: RedisInstanceFacts | null): CellFacts {
     clients: numberIn(info, 'connected_clients'),
     opsPerSecond: numberIn(info, 'instantaneous_ops_per_sec'),
     appendOnly: info?.['aof_enabled'] === undefined ? null : info['aof_enabled'] === '1',
-    version: info?.['redis_version'] ?? null,
+    version: versionIn(info),
     uptimeSeconds: numberIn(info, 'uptime_in_seconds'),
   };
 }

@@ -1,5 +1,6 @@
 // Asks one controller about Redis: its units, every instance, and its sentinel, side by side.
 
+import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
@@ -13,6 +14,7 @@ import type {
 } from '../../core/facts.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
+import {canonical, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow, unitShowLook} from '../units.ts';
 
@@ -76,7 +78,11 @@ export function parseInfo(reply: RedisReply, where: string): Readonly<Record<str
     }),
   );
   if (Object.keys(info).length === 0) throw notAnAnswer(where, 'INFO without a single line');
-  return info;
+  // Up to 6.0 a replica that never had a link counts from 1970.
+  const uptime = info['uptime_in_seconds'] ?? '';
+  return uptime !== '' && Number(info['master_link_down_since_seconds']) > Number(uptime) + 1e9
+    ? {...info, master_link_down_since_seconds: uptime}
+    : info;
 }
 
 /** `[key, value, key, value …]`, as CONFIG GET and SENTINEL MASTER answer. RESP3's maps arrive in the same shape. */
@@ -173,11 +179,38 @@ export const redisProbe: PerHostProbeDefinition<'redis'> = {
   async read(reader, {config}, signal) {
     const units = await readUnits(reader, config, signal);
     if ([...units.values()].every((unit) => unit.active === 'not-found')) return 'not-deployed';
-    return config.redis.mode === 'sentinel'
-      ? await readSentinelMode(reader, config, units, signal)
-      : await readClusterMode(reader, units, signal);
+    const facts =
+      config.redis.mode === 'sentinel'
+        ? await readSentinelMode(reader, config, units, signal)
+        : await readClusterMode(reader, units, signal);
+    const names: string[] = [];
+    withPeers(facts, (name) => {
+      names.push(name);
+      return name;
+    });
+    const known = await withAliases(reader, config, names, signal);
+    return withPeers(facts, (name) => canonical(known, name, 'ip_address'));
   },
 };
+
+/** The facts with every mention of a machine passed through `rename`. */
+function withPeers({instances, sentinel}: RedisFacts, rename: (name: string) => string): RedisFacts {
+  const peers = <T extends {readonly ip: string}>(list: readonly T[] | null) =>
+    list?.map((peer) => ({...peer, ip: rename(peer.ip)})) ?? null;
+  const field = ([key, value]: readonly [string, string]) =>
+    [key, key === 'ip' || key === 'master_host' ? rename(value) : value.replace(/(?<=^ip=)[^,]+/, rename)] as const;
+  const fields = (info: Info | null): Info | null =>
+    info === null ? null : Object.fromEntries(Object.entries(info).map(field));
+  return {
+    instances: instances.map((each) => ({...each, info: fields(each.info), clusterNodes: peers(each.clusterNodes)})),
+    sentinel: sentinel && {
+      ...sentinel,
+      master: fields(sentinel.master),
+      sentinels: peers(sentinel.sentinels),
+      replicas: peers(sentinel.replicas),
+    },
+  };
+}
 
 async function readUnits(
   reader: HostReader,
@@ -210,7 +243,13 @@ async function readClusterMode(
     readClusterInstance(reader, redisPort, unitOf(units, redisServerUnit, reader), signal),
     readClusterInstance(reader, redisSecondPort, unitOf(units, redisSecondUnit, reader), signal),
   ]);
-  return {instances, sentinel: null};
+  const [first, second] = instances;
+  // A cluster that others built may have one instance a machine: then nobody knows a second one, and none is meant to run.
+  const isSingle =
+    first.clusterNodes?.every(({port}) => port !== redisSecondPort) === true &&
+    second.info === null &&
+    ['', 'disabled'].includes(second.unit?.enabled ?? '');
+  return {instances: isSingle ? [first] : instances, sentinel: null};
 }
 
 function unitOf(units: ReadonlyMap<string, UnitFacts>, name: string, reader: HostReader): UnitFacts {

@@ -41,12 +41,10 @@ export const slurmctldFilesLook: Look = defineLook(
   {answers: [0, 1, 2]},
 );
 
-/** The few settings that decide about control and accounting; the file itself may list thousands of nodes. Exit 1, 2: none, no file. */
-export function slurmConfLook(slurm: SlurmPlace): Look {
-  const keys =
-    'ClusterName|SlurmctldHost|StateSaveLocation|SlurmctldTimeout|AccountingStorageHost|AccountingStorageBackupHost|MaxDBDMsgs|MaxJobCount';
-  const argv = ['grep', '-iE', `^[[:space:]]*(${keys})[[:space:]]*=`, slurmConfPath(slurm)] as const;
-  return defineLook('slurm-conf', argv, {answers: [0, 1, 2]});
+/** All but comments, passwords and the lines of nodes, of which there may be thousands. Exit 1, 2: nothing, no file. */
+export function slurmConfLook(slurm: SlurmPlace, targets: readonly string[] = [slurmConfPath(slurm)]): Look {
+  const unwanted = '^[[:space:]]*(#|$|(NodeName|PartitionName|NodeSet|DownNodes)[[:space:]]*=)|Pass[[:space:]]*=';
+  return defineLook('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {answers: [0, 1, 2]});
 }
 
 export function slurmConfDigestLook(slurm: SlurmPlace): Look {

@@ -16,10 +16,12 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
   if (facts === null) return [];
   const found: Finding[] = [];
   const base = {where: host.host, service: 'slurm' as const};
+  // Where another program moves the one slurmctld, it is meant to rest on all hosts but one.
+  const isSpare = facts.conf?.movedBetween !== undefined;
   if (!isRunning(facts.slurmctld)) {
     const evidence = unitEvidence(facts.slurmctld);
     const params = {state: facts.slurmctld.active};
-    found.push({...base, code: 'SlurmctldDown', level: 'warning', params, evidence, remedy: 'start'});
+    if (!isSpare) found.push({...base, code: 'SlurmctldDown', level: 'warning', params, evidence, remedy: 'start'});
   } else if (pingedUp(view, host) !== true && !provesItself(view, host)) found.push(notAnswering(view, host));
   if (!isRunning(facts.munge)) {
     const level = view.inControl?.host === host.host || !hasStandbys(view) ? 'critical' : 'warning';

@@ -62,7 +62,14 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
     groups.length === 0
       ? []
       : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: namesOf(groups)}, groups})];
-  return [...report('SlurmKillTaskFailed', 'warning', failed), ...report('SlurmNodesDrained', 'info', wanted)];
+  const unread = (cluster.unreadLines ?? [])
+    .slice(0, 1)
+    .map((line) => finding(cluster, {code: 'SlurmLineNotUnderstood', level: 'warning', params: {line}, groups: []}));
+  return [
+    ...unread,
+    ...report('SlurmKillTaskFailed', 'warning', failed),
+    ...report('SlurmNodesDrained', 'info', wanted),
+  ];
 }
 
 /** The node registered with less than slurm.conf promises. */

@@ -20,7 +20,7 @@ const longestNodeList = 200;
 
 type NodeSummary = Pick<
   SlurmClusterFacts,
-  'nodesByState' | 'nodesTotal' | 'nodesNotResponding' | 'nodesDown' | 'badNodes' | 'badNodesLeftOut'
+  'nodesByState' | 'nodesTotal' | 'nodesNotResponding' | 'nodesDown' | 'badNodes' | 'badNodesLeftOut' | 'unreadLines'
 >;
 
 type NodeGroup = {
@@ -33,10 +33,7 @@ type NodeGroup = {
 
 /** `STATE|COUNT|NODES|REASON` lines of sinfo. No line at all is an answer: a cluster without compute nodes. */
 export function parseNodes(text: string, where: string): NodeSummary {
-  const groups = text
-    .split('\n')
-    .filter((line) => line.trim() !== '')
-    .map((line) => parseGroup(line, where));
+  const {groups, unread} = groupsOf(text, where);
   const byState: Record<string, number> = {};
   for (const group of groups) byState[group.base] = (byState[group.base] ?? 0) + group.count;
   const bad = groups.filter(isBad);
@@ -52,18 +49,30 @@ export function parseNodes(text: string, where: string): NodeSummary {
       count: group.count,
     })),
     badNodesLeftOut: Math.max(0, bad.length - mostGroups),
+    ...(unread.length === 0 ? {} : {unreadLines: unread.slice(0, 5)}),
   };
 }
 
-function parseGroup(line: string, where: string): NodeGroup {
-  const match = /^([A-Za-z_]+)([^|A-Za-z]*)\|(\d+)\|([^|]*)\|(.*)$/.exec(line.trimEnd());
-  if (match === null) {
-    throw new HpchaError({
-      code: 'parse',
-      where,
-      what: `sinfo wrote a line that is no group of nodes: ${line.slice(0, 120)}`,
-    });
+/** A reason may have several lines. What looks like a group and is none is kept apart; an answer of nothing else is no answer. */
+function groupsOf(
+  text: string,
+  where: string,
+): {readonly groups: readonly NodeGroup[]; readonly unread: readonly string[]} {
+  const groups: NodeGroup[] = [];
+  const unread: string[] = [];
+  for (const line of text.split('\n').filter((each) => each.trim() !== '')) {
+    const [group, before] = [parseGroup(line), groups.at(-1)];
+    if (group !== null) groups.push(group);
+    else if (before === undefined || before.reason === '' || /^[^|\s]+\|\d/.test(line)) unread.push(line.slice(0, 120));
+    else groups[groups.length - 1] = {...before, reason: `${before.reason} ${line.trim()}`};
   }
+  if (groups.length > 0 || unread.length === 0) return {groups, unread};
+  throw new HpchaError({code: 'parse', where, what: `sinfo wrote a line that is no group of nodes: ${unread[0]}`});
+}
+
+function parseGroup(line: string): NodeGroup | null {
+  const match = /^([A-Za-z_]+)([^|A-Za-z_]*)\|(\d+)\|([^|]*)\|(.*)$/.exec(line.trimEnd());
+  if (match === null) return null;
   const [, base = '', flags = '', count = '0', nodes = '', reason = ''] = match;
   return {base: base.toLowerCase(), flags, count: Number(count), nodes, reason: reason === 'none' ? '' : reason};
 }
@@ -107,12 +116,12 @@ export function parsePartitions(text: string): SlurmClusterFacts['partitions'] {
 
 /** sdiag's `Jobs pending:`, `Jobs running:` and `DBD Agent queue size:`. Without its job counts it is no answer. */
 export function parseLoad(text: string, where: string): Pick<SlurmClusterFacts, 'jobsByState' | 'dbdQueue'> {
-  const pending = numberAfter(text, /^\s*Jobs pending:\s+(\d+)/m);
-  const running = numberAfter(text, /^\s*Jobs running:\s+(\d+)/m);
+  const pending = numberAfter(text, /^[ \t]*Jobs pending:\s+(\d+)/m);
+  const running = numberAfter(text, /^[ \t]*Jobs running:\s+(\d+)/m);
   if (pending === null || running === null) {
     throw new HpchaError({code: 'parse', where, what: `sdiag counted no jobs: ${text.slice(0, 120)}`});
   }
-  return {jobsByState: {pending, running}, dbdQueue: numberAfter(text, /^\s*DBD Agent queue size:\s+(\d+)/m)};
+  return {jobsByState: {pending, running}, dbdQueue: numberAfter(text, /^[ \t]*DBD Agent queue size:\s+(\d+)/m)};
 }
 
 function numberAfter(text: string, pattern: RegExp): number | null {
@@ -144,10 +153,15 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
     const accounting = slurm.accounting && known === null ? [slurmAccountingLook(slurm)] : [];
     const [nodes, partitions, load, dbd] = await reader.lookAll([...looks, ...accounting], signal);
     if (isMissing(nodes)) return 'not-deployed';
+    const summary = parseNodes(textOf(nodes, looks[0], reader.host), reader.host);
+    const parts = parsePartitions(textOf(partitions, looks[1], reader.host));
+    // sinfo has no mark of its end; the partitions say how many nodes there are at least.
+    if (summary.unreadLines === undefined && parts.some((part) => part.nodes > 0) && summary.nodesTotal === 0)
+      throw new HpchaError({code: 'parse', where: reader.host, what: `${looks[0].name} was cut off`});
     return {
       askedOf: reader.host,
-      ...parseNodes(textOf(nodes, looks[0], reader.host), reader.host),
-      partitions: parsePartitions(textOf(partitions, looks[1], reader.host)),
+      ...summary,
+      partitions: parts,
       ...parseLoad(textOf(load, looks[2], reader.host), reader.host),
       ...(known ?? accountingOf(config, dbd, now())),
     };
@@ -172,7 +186,9 @@ function isMissing(result: LookResult | undefined): boolean {
 function textOf(result: LookResult | undefined, look: Look, where: string): string {
   if (result === undefined) throw new HpchaError({code: 'bug', where, what: `${look.name} was not asked`});
   if (result.kind === 'error') throw result.error;
-  if (result.output.truncated) throw new HpchaError({code: 'parse', where, what: `${look.name} was cut off`});
+  const {stdout, truncated} = result.output;
+  if (truncated || (stdout !== '' && !stdout.endsWith('\n')))
+    throw new HpchaError({code: 'parse', where, what: `${look.name} was cut off`});
   return result.output.stdout;
 }
 
@@ -193,7 +209,9 @@ function answeredJustNow(before: SlurmClusterFacts | null, vantage: HostName, no
 /** slurmdbd that cannot be reached is an answer about slurmdbd; the rest of the reading stands without it. */
 function accountingOf(config: ClusterConfig, result: LookResult | undefined, now: Instant): Accounting {
   if (result === undefined) return {dbdAnswers: null, dbdControlHost: null};
-  if (result.kind === 'error' || result.output.exitCode !== 0) return {dbdAnswers: false, dbdControlHost: null};
+  // A slurmdbd that serves a cluster lists it.
+  if (result.kind === 'error' || result.output.exitCode !== 0 || !result.output.stdout.endsWith('\n'))
+    return {dbdAnswers: false, dbdControlHost: null};
   const name = (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
   return {dbdAnswers: true, dbdControlHost: parseControlHost(result.output.stdout, name), dbdAnsweredAt: now};
 }

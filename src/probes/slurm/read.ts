@@ -3,7 +3,10 @@
 import type {Look} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts.ts';
+import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
+import {canonical, withAliases} from '../host-names.ts';
 import {type PerHostProbeDefinition, pause} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
 import {
@@ -11,6 +14,7 @@ import {
   slurmClockLook,
   slurmConfDigestLook,
   slurmConfLook,
+  slurmConfPath,
   slurmctldFilesLook,
   slurmHeartbeatLook,
   slurmMountsLook,
@@ -20,37 +24,9 @@ import {
   slurmUnitsLook,
   slurmVersionLook,
 } from './commands.ts';
+import {parseSlurmConf, wholeSlurmConf} from './conf.ts';
 
-// Reads what one controller tells of Slurm: slurm.conf lines, `scontrol ping`, the heartbeat's bytes, the mount table.
-
-/** slurmctld's own default of SlurmctldTimeout (slurm.conf manual). */
-const defaultControllerTimeout = 120;
-
-/** `Key=value` lines; a comment ends a line, names of keys have no case, SlurmctldHost repeats in order of succession. */
-export function parseSlurmConf(text: string): SlurmConfFacts {
-  const values = new Map<string, string[]>();
-  for (const line of text.split('\n')) {
-    const match = /^\s*([A-Za-z]+)\s*=\s*([^#]*)/.exec(line);
-    if (match === null) continue;
-    const [, key = '', value = ''] = match;
-    values.set(key.toLowerCase(), [...(values.get(key.toLowerCase()) ?? []), value.trim()]);
-  }
-  const last = (key: string): string | null => values.get(key)?.at(-1) ?? null;
-  return {
-    clusterName: last('clustername'),
-    controllers: (values.get('slurmctldhost') ?? []).map((value) => value.replace(/\(.*\)$/, '')),
-    stateSaveLocation: last('statesavelocation'),
-    controllerTimeoutSeconds: wholeNumber(last('slurmctldtimeout')) ?? defaultControllerTimeout,
-    accountingHost: last('accountingstoragehost'),
-    accountingBackupHost: last('accountingstoragebackuphost'),
-    maxDbdMessages: wholeNumber(last('maxdbdmsgs')),
-    maxJobCount: wholeNumber(last('maxjobcount')),
-  };
-}
-
-function wholeNumber(text: string | null): number | null {
-  return text !== null && /^\d+$/.test(text) ? Number(text) : null;
-}
+// Reads what one controller tells of Slurm:  `scontrol ping`, the heartbeat's bytes, the mount table.
 
 /**
  * `Slurmctld(primary) at h1 is UP`, `(backup)` with two controllers, `(backup1)`, `(backup2)` with more. `waitingFor`: it was cut
@@ -148,7 +124,15 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const answers = await answersOf(reader, Object.values(looks), signal);
     const units = unitsOf(reader, answers);
     if (Object.values(units).every((unit) => unit.active === 'not-found')) return 'not-deployed';
-    const conf = answers.part(looks.conf, (output) => confOf(output, reader.host));
+    const first = answers.part(looks.conf, (output) => confText(output, reader.host));
+    const text =
+      first === null
+        ? null
+        : await wholeSlurmConf(reader, slurmConfPath(slurm), first, (targets) => slurmConfLook(slurm, targets), signal);
+    const written = text === null ? null : parseSlurmConf(text);
+    const known = await withAliases(reader, config, written === null ? [] : hostsIn(written), signal);
+    const nameOf = (name: string): HostName => canonical(known, name, 'hostname');
+    const conf = written === null ? null : renamed(written, nameOf);
     const state = conf?.stateSaveLocation ?? null;
     const fstype = answers.part(looks.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
     const waits = answers.part(looks.files, (output) => parseWaits(output.stdout));
@@ -162,7 +146,13 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),
       ...heartbeat,
-      ping: pinged.part(slurmPingLook(slurm), (output) => pingOf(output, conf, reader.host)),
+      ping: pinged.part(slurmPingLook(slurm), (output) =>
+        pingOf(output, conf, reader.host).flatMap((ping) => {
+          if (!ping.host.includes(',')) return [{...ping, host: nameOf(ping.host)}];
+          // Of a slurmctld that is moved between hosts only the one on which it runs knows where it is.
+          return isRunning(units.slurmctld) ? [{...ping, host: reader.host}] : [];
+        }),
+      ),
       problems: [...answers.problems, ...pinged.problems],
     };
   },
@@ -221,10 +211,33 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
 }
 
 /** grep's exit code 2 is a file that is not there or cannot be read: no configuration, rather than an empty one. */
-function confOf(output: Output, where: string): SlurmConfFacts {
+function confText(output: Output, where: string): string {
   if (output.exitCode === 2)
     throw new HpchaError({code: 'missing', where, what: output.stderr.trim() || 'no slurm.conf'});
-  return parseSlurmConf(output.stdout);
+  return output.stdout;
+}
+
+/** `localhost` stays as it is: it means another machine after every takeover. */
+function hostsIn({
+  controllers,
+  movedBetween = [],
+  accountingHost,
+  accountingBackupHost,
+}: SlurmConfFacts): readonly string[] {
+  return [...controllers, ...movedBetween, accountingHost, accountingBackupHost].flatMap((name) =>
+    name === null || name === 'localhost' ? [] : [name],
+  );
+}
+
+function renamed(conf: SlurmConfFacts, nameOf: (name: string) => HostName): SlurmConfFacts {
+  const {controllers, movedBetween, accountingHost, accountingBackupHost} = conf;
+  return {
+    ...conf,
+    controllers: controllers.map(nameOf),
+    ...(movedBetween === undefined ? {} : {movedBetween: movedBetween.map(nameOf)}),
+    accountingHost: accountingHost === null ? null : nameOf(accountingHost),
+    accountingBackupHost: accountingBackupHost === null ? null : nameOf(accountingBackupHost),
+  };
 }
 
 function pingOf(output: Output, conf: SlurmConfFacts | null, where: string): NonNullable<SlurmFacts['ping']> {

@@ -165,7 +165,8 @@ export function parseCertificate(pem: string): CertificateFacts | null {
   }
 }
 
-function commonName(name: string): string {
+/** A certificate may have its names in subjectAltName only. */
+function commonName(name = ''): string {
   return /^CN=(.*)$/m.exec(name)?.[1] ?? name.replaceAll('\n', ', ');
 }
 

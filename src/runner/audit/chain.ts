@@ -105,8 +105,8 @@ function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readon
     if (line === null) return [{...at, what: 'it is not a line of an audit journal'}];
     const {prev, hash, ...body} = line;
     if (auditHash(prev, body) !== hash) return [{...at, what: `run ${line.opId} was changed after it was written`}];
-    const before = lines[index - 1];
-    if (index === 0 || before === null || before === undefined || before.hash === prev) return [];
+    const before = lines.slice(0, index).findLast((each) => each !== null);
+    if (before === undefined || before.hash === prev) return [];
     return [{...at, what: `a line before run ${line.opId} was removed or exchanged`}];
   });
 }

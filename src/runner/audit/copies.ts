@@ -8,12 +8,18 @@ import type {Permit} from '../../core/operation.ts';
 import type {PastOperation} from '../../core/run-event.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {script} from '../operations/contract.ts';
-import {type AuditBody, type AuditCopy, type AuditLine, auditLine, mergeAudit, parseAuditLine} from './chain.ts';
+import {type AuditBody, type AuditCopy, type AuditLine, auditLine, mergeAudit} from './chain.ts';
 
 export const auditFile = '/var/log/hpcha/audit.jsonl';
 const timeoutMs = 10_000;
 
-const tailScript = `tail -n 1 ${auditFile} 2>/dev/null || true`;
+/** The last whole line: a disk that was full leaves half a one, and the chain goes on from the line before it. */
+const tailScript = `grep -ahs '"hash":"[0-9a-f]*"}$' ${auditFile}.1 ${auditFile} | tail -n 1`;
+const hashAtEnd = /"hash":"([0-9a-f]*)"\}$/gm;
+
+function lastHashIn(text: string): string | null {
+  return [...text.matchAll(hashAtEnd)].at(-1)?.[1] ?? null;
+}
 
 /**
  * $1: the hash that the line follows; stdin: the line. Under a lock of the file itself, and only if nobody has written since
@@ -24,8 +30,9 @@ umask 027
 mkdir -p /var/log/hpcha
 exec 9>>/var/log/hpcha/.audit.lock
 flock -w 5 9
-last=$(tail -n 1 ${auditFile} 2>/dev/null | sed -n 's/.*"hash":"\\([0-9a-f]*\\)"}$/\\1/p')
+last=$(${tailScript} | sed -n 's/.*"hash":"\\([0-9a-f]*\\)"}$/\\1/p')
 [ "\${last:-genesis}" = "$1" ] || exit 75
+[ -z "$(tail -c 1 ${auditFile} 2>/dev/null)" ] || echo >> ${auditFile}
 if [ -e ${auditFile} ] && [ "$(stat -c %s ${auditFile})" -gt 400000 ]; then mv ${auditFile} ${auditFile}.1; fi
 cat >> ${auditFile}
 chmod 0640 ${auditFile}
@@ -40,7 +47,8 @@ export async function writeAudit(
 ): Promise<readonly string[]> {
   const signal = AbortSignal.timeout(30_000);
   const tails = await Promise.all(controllers.map((each) => lastHash(each, signal)));
-  const own = await consoleTail(state, body.cluster);
+  const kept = await readConsole(state, body.cluster);
+  const own = lastHashIn(kept);
   const consoleName = await consoleCopyName(state);
   const copies = Object.fromEntries([
     [consoleName, own],
@@ -57,7 +65,8 @@ export async function writeAudit(
   );
   const path = consolePath(state, body.cluster);
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
-  await appendFile(path, `${JSON.stringify(auditLine(own, whole))}\n`, {mode: 0o600});
+  const ending = kept === '' || kept.endsWith('\n') ? '' : '\n';
+  await appendFile(path, `${ending}${JSON.stringify(auditLine(own, whole))}\n`, {mode: 0o600});
   return missed.flat();
 }
 
@@ -66,7 +75,7 @@ type Tail = {readonly read: boolean; readonly hash: string | null};
 async function lastHash({inspector}: HostConnection, signal: AbortSignal): Promise<Tail> {
   try {
     const {exitCode, stdout} = await inspector.inspect(['sh', '-c', tailScript], {timeoutMs}, signal);
-    return {read: exitCode === 0, hash: parseAuditLine(stdout)?.hash ?? null};
+    return {read: exitCode === 0, hash: lastHashIn(stdout)};
   } catch (thrown) {
     if (!isHpchaError(thrown)) throw thrown;
     return {read: false, hash: null};
@@ -103,11 +112,6 @@ async function consoleCopyName(state: string): Promise<string> {
 
 function consolePath(state: string, cluster: string): string {
   return join(state, 'audit', `${cluster}.jsonl`);
-}
-
-async function consoleTail(state: string, cluster: string): Promise<string | null> {
-  const text = await readConsole(state, cluster);
-  return parseAuditLine(text.trimEnd().split('\n').at(-1) ?? '')?.hash ?? null;
 }
 
 async function readConsole(state: string, cluster: string): Promise<string> {

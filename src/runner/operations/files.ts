@@ -218,7 +218,7 @@ export const blockKind: OperationKind<BlockOperation> = {
     const there = await inspector.readFile(block.path, signal);
     const before = there?.content ?? '';
     if (withBlock(before, block, secrets) === before) return {needed: false};
-    const old = blockIn(before, block.name);
+    const old = blockIn(before, block);
     return {needed: true, diff: maskedDiff(`${block.path} (block ${block.name})`, old, block.content)};
   },
 
@@ -240,28 +240,34 @@ export const blockKind: OperationKind<BlockOperation> = {
   },
 };
 
-function withBlock(before: string, block: {readonly name: string; readonly content: Text}, secrets: SecretValues) {
+function withBlock(before: string, block: BlockOperation, secrets: SecretValues) {
   const inner = revealText(block.content, secrets).replace(/\n*$/, '\n');
   const text = `${begin(block.name)}\n${inner}${end(block.name)}\n`;
-  const span = spanOf(before, block.name);
+  const span = spanOf(before, block);
   if (span !== null) return before.slice(0, span.from) + text + before.slice(span.to);
   return before === '' || before.endsWith('\n') ? before + text : `${before}\n${text}`;
 }
 
-function blockIn(before: string, name: string): string | null {
-  const span = spanOf(before, name);
+function blockIn(before: string, block: BlockOperation): string | null {
+  const span = spanOf(before, block);
   if (span === null) return null;
   return before.slice(span.from, span.to).split('\n').slice(1, -2).join('\n').concat('\n');
 }
 
 /** From the beginning of the first marker line to the end of the last, newline included. */
-function spanOf(text: string, name: string): {readonly from: number; readonly to: number} | null {
+function spanOf(text: string, {name, path}: BlockOperation): {readonly from: number; readonly to: number} | null {
   const from = lineStart(text, begin(name), 0);
   if (from === null) return null;
   const last = lineStart(text, end(name), from);
-  // A block without its end is damaged: only its first line is certainly ours.
-  const stop = last ?? from;
-  const newline = text.indexOf('\n', stop);
+  // Which of the lines after it are ours cannot be told, and left there they would keep old addresses alive.
+  if (last === null)
+    throw new HpchaError({
+      code: 'bad-data',
+      where: path,
+      what: `the line "${end(name)}" is missing`,
+      hint: 'put it back after the last line of that block, or delete the block',
+    });
+  const newline = text.indexOf('\n', last);
   return {from, to: newline === -1 ? text.length : newline + 1};
 }
 
@@ -269,7 +275,7 @@ function lineStart(text: string, line: string, from: number): number | null {
   let at = text.indexOf(line, from);
   while (at !== -1) {
     const next = text[at + line.length];
-    if ((at === 0 || text[at - 1] === '\n') && (next === undefined || next === '\n')) return at;
+    if ((at === 0 || text[at - 1] === '\n') && (next === undefined || next === '\n' || next === '\r')) return at;
     at = text.indexOf(line, at + 1);
   }
   return null;

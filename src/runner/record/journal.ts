@@ -1,9 +1,11 @@
 // The journal: one JSON line an event, on disk before the next step begins, without any secret in it.
 
-import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
+import {closeSync, fdatasyncSync, openSync, writeFileSync} from 'node:fs';
 import {open} from 'node:fs/promises';
 import {join} from 'node:path';
+import * as z from 'zod';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
+import {jsonOrUndefined} from '../../core/json.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
 import type {Clock} from '../clock.ts';
 import type {Redact} from '../redact.ts';
@@ -33,7 +35,8 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
       const event: RunEvent = {...cleaned(body, redact), seq: events.length, at: clock.now()};
       events.push(event);
       try {
-        writeSync(file, `${JSON.stringify(event)}\n`);
+        // After a failure half a line may stand there, which must not swallow this one.
+        writeFileSync(file, `${failure === null ? '' : '\n'}${JSON.stringify(event)}\n`);
         if (!unsynced.has(event.type)) fdatasyncSync(file);
       } catch (thrown) {
         failure ??= toHpchaError(thrown, 'journal');
@@ -99,6 +102,8 @@ export async function* followJournal(
     let rest = '';
     let askedAt = clock.now();
     let gone = false;
+    let number = 0;
+    let event: RunEvent | undefined;
     const buffer = Buffer.alloc(256 * 1024);
     const decoder = new TextDecoder();
     for (;;) {
@@ -107,7 +112,9 @@ export async function* followJournal(
       const lines = (rest + decoder.decode(buffer.subarray(0, bytesRead), {stream: true})).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        const event: RunEvent = JSON.parse(line);
+        number += 1;
+        if (line === '') continue;
+        event = eventOf(line, number, event);
         yield {kind: 'event', event};
         if (event.type === 'run-finished') return;
       }
@@ -128,4 +135,15 @@ export async function* followJournal(
   } finally {
     await file.close();
   }
+}
+
+const eventHead = z.looseObject({type: z.string(), seq: z.number(), at: z.number()});
+const eventSchema = z.custom<RunEvent>((value) => eventHead.safeParse(value).success);
+
+/** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
+export function eventOf(line: string, number: number, before: RunEvent | undefined): RunEvent {
+  const event = eventSchema.safeParse(jsonOrUndefined(line));
+  if (event.success) return event.data;
+  const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
+  return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
 }

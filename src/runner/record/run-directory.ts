@@ -5,6 +5,7 @@ import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/pr
 import {join} from 'node:path';
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
+import {jsonOrUndefined} from '../../core/json.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -82,8 +83,20 @@ export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
   await rename(`${path}.new`, path);
 }
 
-/** null: there is no such run, or its Runner has not come far enough to say anything. */
+/** null: there is no such run, its Runner has not come far enough to say anything, or the file is damaged (`damagedRuns`). */
 export async function readMeta(state: string, runId: string): Promise<RunMeta | null> {
+  const meta = await metaOf(state, runId);
+  return meta === 'damaged' ? null : meta;
+}
+
+/** Folders of the runs that every list leaves out, because their meta.json cannot be understood. */
+export async function damagedRuns(state: string): Promise<readonly string[]> {
+  const ids = await runIds(state);
+  const metas = await Promise.all(ids.map((id) => metaOf(state, id)));
+  return ids.filter((_id, index) => metas[index] === 'damaged').map((id) => runDirectory(state, id));
+}
+
+async function metaOf(state: string, runId: string): Promise<RunMeta | 'damaged' | null> {
   let text: string;
   try {
     text = await readFile(join(runDirectory(state, runId), 'meta.json'), 'utf8');
@@ -91,7 +104,7 @@ export async function readMeta(state: string, runId: string): Promise<RunMeta | 
     if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
     throw thrown;
   }
-  return metaSchema.parse(JSON.parse(text));
+  return metaSchema.safeParse(jsonOrUndefined(text)).data ?? 'damaged';
 }
 
 export async function runState(meta: RunMeta): Promise<RunState> {

@@ -223,4 +223,8 @@ export const keyTexts = {
   'help.next-field': {en: 'to the other field', ko: '다른 칸으로'},
   'hint.erase': {en: 'erase', ko: '지우기'},
   'help.erase': {en: 'erase one character', ko: '한 글자 지우기'},
+  'help.scope.incidents': {en: 'incidents', ko: '장애 이력'},
+  'help.scope.incident': {en: 'an incident', ko: '장애'},
+  'hint.incidents': {en: 'incidents', ko: '장애 이력'},
+  'help.incidents': {en: 'incidents: cause, course, gaps', ko: '장애 이력: 원인, 경과, 중단'},
 } as const satisfies Readonly<Record<string, Message>>;

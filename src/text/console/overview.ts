@@ -214,6 +214,8 @@ export const moveTexts = {
   'sites.here': {en: 'shown now', ko: '현재 화면'},
   'notice.elsewhere': {en: 'on the command line: hpcha-tui {command}', ko: '명령줄에서: hpcha-tui {command}'},
   'notice.acknowledged-already': {en: 'acknowledged already by {by}', ko: '이미 {by}이(가) 확인함'},
+  'crumb.incidents': {en: 'incidents', ko: '장애 이력'},
+  'crumb.incident': {en: 'incident', ko: '장애'},
 } as const satisfies Readonly<Record<string, Message>>;
 
 // Words of the log's page.

@@ -199,16 +199,16 @@ export const recoverGaleraMessages: Messages = {
     ko: '{host}의 위치를 복구할 수 없습니다({why}). 다른 노드보다 앞서 있을 수 있습니다. 오류 로그를 확인하십시오. 그 데이터를 포기하고 진행하려면 --override GaleraRecoveryFailed:{host}. 데이터를 따로 보관하고 전체 사본을 받습니다.',
   },
   GaleraFlagsContradict: {
-    en: 'More than one node claims to have left last ({hosts}): flags were set by hand, so none of them proves anything. To let the positions decide: --override GaleraFlagsContradict.',
-    ko: '마지막으로 나갔다고 주장하는 노드가 둘 이상입니다({hosts}). 손으로 설정된 표시는 증거가 아닙니다. 위치로 결정하려면 --override GaleraFlagsContradict를 쓰십시오.',
+    en: 'More than one node claims to have left last ({hosts}): flags were set by hand, or data were copied. Positions decide.',
+    ko: '여러 노드가 마지막으로 종료됐다고 기록하고 있습니다({hosts}). 플래그를 손으로 고쳤거나 데이터를 복사한 경우입니다. seqno로 결정합니다.',
   },
   GaleraFlagStale: {
-    en: '{host} is ahead: it holds {own}, while {candidate}, which claims to have left last, holds {candidateAt}. Starting from {candidate} would lose commits. To start from the furthest instead: --override GaleraFlagStale:{host}.',
-    ko: '{host}이(가) 더 앞서 있습니다({own}). 마지막으로 나갔다고 주장하는 {candidate}은(는) {candidateAt}입니다. {candidate}에서 시작하면 커밋을 잃습니다. 가장 앞선 노드에서 시작하려면 --override GaleraFlagStale:{host}.',
+    en: '{host} is ahead: it holds {own}, while {candidate}, which claims to have left last, holds {candidateAt}. That flag is stale; the furthest leads.',
+    ko: '{host}이(가) 앞서 있습니다({own}). 마지막으로 종료됐다는 {candidate}은(는) {candidateAt}입니다. 그 플래그는 낡은 것이므로 가장 앞선 노드로 시작합니다.',
   },
   GaleraGrastateUnreadable: {
-    en: 'grastate.dat on {host} cannot be read as one. Look at it, and at what wrote it, before anything starts there.',
-    ko: '{host}의 grastate.dat를 해석할 수 없습니다. 시작하기 전에 내용과 원인을 확인하십시오.',
+    en: '{host} has no readable grastate.dat, and its data do not tell whose they are. Move its data directory away; it then joins with a full copy.',
+    ko: '{host}에 읽을 수 있는 grastate.dat이 없고 데이터로도 소속을 알 수 없습니다. 데이터 디렉터리를 옮기면 전체 복사로 합류합니다.',
   },
   GaleraComponentsApart: {
     en: 'The {count} servers that run are not alone in one component (sizes as they see them: {sides}): making one side Primary could be the split. Mend the network between them on port 4567, or reach the member that is not seen, then run this again.',
@@ -217,6 +217,10 @@ export const recoverGaleraMessages: Messages = {
   GaleraMemberDeaf: {
     en: '{host} gets no answer from the database of {peer}: the component would fall apart again. Mend the network between them, then run this again.',
     ko: '{host}이(가) {peer}의 데이터베이스에서 응답을 받지 못합니다. 컴포넌트가 다시 깨집니다. 두 노드 사이 네트워크를 고친 뒤 다시 실행하십시오.',
+  },
+  GaleraLeaderDamaged: {
+    en: '{host} came furthest ({own}), but Galera has marked its data as unsafe: it died within a change of tables or a transfer, or was voted out. With --override GaleraLeaderDamaged:{host} it leads and the data of the others are kept aside. To let another lead, move its data directory away.',
+    ko: '{host}이(가) 가장 앞서 있지만({own}) Galera가 그 데이터를 안전하지 않다고 표시했습니다. 테이블 변경이나 상태 전송 중에 죽었거나 불일치로 제외된 경우입니다. --override GaleraLeaderDamaged:{host}을(를) 주면 이 노드로 시작하고 다른 노드의 데이터는 따로 보관합니다. 다른 노드로 시작하려면 이 노드의 데이터 디렉터리를 옮기십시오.',
   },
 };
 

@@ -104,6 +104,10 @@ export const glusterMessages: Messages = {
     en: 'nothing could be written to {path} on {host} for {seconds} s',
     ko: '{host}의 {path}에 {seconds}초 동안 쓰기가 성공하지 못했습니다',
   },
+  GlusterTwoCopies: {
+    en: 'volume {volume} has two copies and no quorum: cut apart, both take writes and files split. Unless it has a thin arbiter, add a third brick: gluster volume add-brick {volume} replica 3 arbiter 1 HOST:PATH',
+    ko: '볼륨 {volume}은(는) 복제본이 둘이고 쿼럼이 없습니다. 네트워크가 갈리면 양쪽이 쓰기를 받아 스플릿 브레인이 됩니다. thin arbiter가 없다면 세 번째 브릭을 추가하십시오: gluster volume add-brick {volume} replica 3 arbiter 1 HOST:PATH',
+  },
 };
 
 // Messages of refusals about restarting Galera, choosing a history, and healing Gluster, by code.

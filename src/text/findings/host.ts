@@ -94,4 +94,11 @@ export const hostMessages: Messages = {
     en: 'a drill left something on {host}: {what}',
     ko: '{host}에 훈련의 잔여물이 남아 있습니다: {what}',
   },
+  NoControllerReachable: {
+    en: "no controller can be reached ({error}): look at this machine's own network, VPN and key first",
+    ko: '어느 컨트롤러에도 접속할 수 없습니다({error}). 이 컴퓨터의 네트워크, VPN, 키부터 확인하십시오',
+  },
+  ControllerReturning: {en: '{host} is on its way back', ko: '{host}이(가) 복귀 중입니다'},
+  ServiceReturning: {en: '{service} on {host} is on its way back', ko: '{host}의 {service}이(가) 복귀 중입니다'},
+  OrderedChange: {en: 'as ordered: {action} on {hosts}', ko: '계획된 작업: {hosts}에서 {action}'},
 };

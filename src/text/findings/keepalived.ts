@@ -83,6 +83,14 @@ export const keepalivedMessages: Messages = {
     en: '{hosts} are all configured as state MASTER: when one starts it takes the address from the other. Phase 5 makes everybody BACKUP with a priority of its own',
     ko: '{hosts}이(가) 모두 state MASTER로 설정되어 있습니다. 한쪽이 시작하면 주소를 빼앗습니다. 5단계가 모두 BACKUP과 서로 다른 우선순위로 설정합니다',
   },
+  VipWeightTooSmall: {
+    en: 'A failing check on {host} ({checks}) does not bring its priority {priority} below the {best} of the next: the address stays where the service is dead',
+    ko: '{host}에서 검사({checks})가 실패해도 우선순위 {priority}이(가) 다음 노드의 {best} 아래로 내려가지 않습니다. 서비스가 죽어도 VIP가 넘어가지 않습니다',
+  },
+  VipPeerUnlisted: {
+    en: 'unicast_peer of {host} lacks {hosts}: while {host} holds the address, they take it as well',
+    ko: '{host}의 unicast_peer에 {hosts}이(가) 없습니다. {host}이(가) VIP를 가진 동안 그쪽도 VIP를 올립니다',
+  },
 };
 
 // Messages of refusals and notes about moving and repairing the virtual address, by code: which condition, and what to do.

@@ -43,6 +43,10 @@ export const runMessages: Messages = {
     en: '{log} could not be copied to {host}; the journal of the run holds the same.',
     ko: '{log}을(를) {host}에 복사하지 못했습니다. 실행 기록(journal)에 같은 내용이 있습니다.',
   },
+  JournalLineDamaged: {
+    en: 'Line {line} of this journal is damaged, as a full disk leaves it: what it said is missing here.',
+    ko: '이 저널의 {line}번째 줄이 손상되어(디스크가 가득 찼을 때 생깁니다) 그 내용은 빠져 있습니다.',
+  },
 };
 
 // Messages of findings about tests and drills, by code.

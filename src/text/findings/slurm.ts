@@ -143,4 +143,8 @@ export const slurmMessages: Messages = {
     en: 'slurmctld on {host} does not wait for the mount under {path}: at boot it may start on an empty directory, without a single job. Phase 4 makes it wait',
     ko: '{host}의 slurmctld가 {path}의 마운트를 기다리지 않습니다. 부팅 때 빈 디렉터리에서 작업 없이 시작할 수 있습니다. 4단계가 기다리도록 설정합니다',
   },
+  SlurmLineNotUnderstood: {
+    en: 'A line of sinfo was not understood, and its nodes are not counted: {line}',
+    ko: 'sinfo 출력 중 해석하지 못한 줄이 있어 그 노드는 집계에서 빠졌습니다: {line}',
+  },
 };

@@ -30,6 +30,9 @@ const kinds: PlanTexts = {
   'a name other than all, which Gluster uses itself': 'all이 아닌 이름(Gluster가 직접 쓰는 말)',
   'a domain name such as hpc.example.org': 'hpc.example.org 같은 도메인 이름',
   'an https:// address': 'https:// 주소',
+  'a host name or an address': '호스트 이름 또는 주소',
+  'letters, digits, blanks and . _ -': '영문자, 숫자, 공백과 . _ -',
+  'the name of a unit': '유닛 이름',
 };
 
 /** The whole sentence is the key: the kinds by themselves are words that stand elsewhere too. */

@@ -58,6 +58,9 @@ const galera: PlanTexts = {
   'join them one by one, with a full copy': '전체 사본을 받아 하나씩 합류',
   'put the data directory aside': '데이터 디렉터리를 따로 보관',
   'keep the data of {hosts} and put aside those of {others}': '{hosts}의 데이터를 남기고 {others}의 데이터는 따로 보관',
+  '{hosts} may be ahead, so the others begin a new history, which takes a start':
+    '{hosts}이(가) 앞서 있을 수 있어 나머지 노드는 새 이력으로 시작해야 하며, 그러려면 재시작이 필요합니다',
+  'delete the file {path}': '파일 {path} 삭제',
 };
 
 const address: PlanTexts = {
@@ -348,4 +351,6 @@ export const lossTexts: PlanTexts = {
 
   'What {user} is doing in a browser: all sessions of this user end, and the old password opens nothing any more.':
     '{user}의 브라우저 작업: 이 사용자의 세션이 모두 끝나고 이전 비밀번호는 더 이상 쓸 수 없습니다.',
+  'Whatever the data of {host} lack. Those of the others are kept in /var/lib/hpcha-aside.':
+    '{host}의 데이터에 빠져 있는 내용. 다른 노드의 데이터는 /var/lib/hpcha-aside에 보관합니다.',
 };

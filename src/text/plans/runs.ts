@@ -41,6 +41,9 @@ const steps: PlanTexts = {
   'comparing the plan with fresh evidence': '계획을 새 증거와 비교하는 중',
   'reading generated secrets': '생성된 비밀 값을 읽는 중',
   'writing the audit journal': '감사 기록을 쓰는 중',
+  'the line "{*line}" is missing': '"{line}" 줄이 없습니다',
+  'put it back after the last line of that block, or delete the block':
+    '그 블록의 마지막 줄 뒤에 다시 넣거나 블록을 지우십시오',
 };
 
 const locks: PlanTexts = {
@@ -229,6 +232,10 @@ const runs: PlanTexts = {
   'run {run} is still running here (pid {pid})': '실행 {run}이(가) 이 장비에서 아직 진행 중(pid {pid})',
   'the lock is held by {*who}': '잠금을 가진 쪽: {who}',
   'not confirmed; nothing was released': '확인되지 않아 아무것도 풀지 않았음',
+  'left out, because its meta.json is damaged: {*path}': 'meta.json이 손상되어 목록에서 뺐습니다: {path}',
+  'there is no incident {*id}': '{id} 장애 기록이 없습니다',
+  'several incidents fit {*id}': '{id}에 해당하는 장애 기록이 여러 건입니다',
+  'it holds no readings that could be judged': '판정할 조회 결과가 들어 있지 않습니다',
 };
 
 export const recordTexts: PlanTexts = {...journal, ...runs};

@@ -198,4 +198,16 @@ export const postureRules: Messages = {
     en: 'More than one keepalived.conf says state MASTER: warning.',
     ko: 'state MASTER인 keepalived.conf가 둘 이상이면 경고.',
   },
+  VipWeightTooSmall: {
+    en: 'The priority less the weight of a check is not below that of the best healthy peer: warning.',
+    ko: '우선순위에서 검사의 weight를 뺀 값이 정상 노드의 최고 우선순위보다 낮지 않으면 경고.',
+  },
+  VipPeerUnlisted: {
+    en: 'There is a list unicast_peer, and a controller with keepalived is not in it: warning.',
+    ko: 'unicast_peer 목록에 keepalived를 쓰는 컨트롤러가 빠져 있으면 경고.',
+  },
+  GlusterTwoCopies: {
+    en: 'Replica 2, and cluster.quorum-type is not auto: warning.',
+    ko: 'replica 2이고 cluster.quorum-type이 auto가 아니면 경고.',
+  },
 };

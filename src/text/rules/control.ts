@@ -219,6 +219,26 @@ export const controlRules: Messages = {
     ko: '야간 백업이 설정되어 있는데 확인된 컨트롤러의 /var/lib/hpcha/backups에서 최신 이름이 50시간보다 오래되면 경고.',
   },
   OperationLockHeld: {en: '/run/hpcha/op.json exists: information.', ko: '/run/hpcha/op.json이 있으면 정보.'},
+  SlurmLineNotUnderstood: {
+    en: 'A line that is neither a group of nodes nor a part of a reason: warning. The other lines are used.',
+    ko: '노드 그룹도 사유의 일부도 아닌 줄이 있으면 경고. 나머지 줄은 그대로 사용합니다.',
+  },
+  NoControllerReachable: {
+    en: 'Of several controllers none lets us in: unknown.',
+    ko: '여러 컨트롤러 중 어느 곳에도 접속하지 못하면 알 수 없음.',
+  },
+  ControllerReturning: {
+    en: 'It answers again or has just booted, and not all of its services are back: warning.',
+    ko: '다시 응답하거나 방금 부팅했는데 서비스가 아직 다 올라오지 않았으면 경고.',
+  },
+  ServiceReturning: {
+    en: 'It runs again, and what followed from its absence is not over: warning.',
+    ko: '다시 실행 중이지만 장애의 영향이 아직 남아 있으면 경고.',
+  },
+  OrderedChange: {
+    en: 'A run has marked these services before it changed them. What follows keeps its level and raises no alarm.',
+    ko: '작업이 변경 전에 해당 서비스를 표시해 둔 경우. 그 영향은 등급은 유지하되 알림을 울리지 않습니다.',
+  },
 };
 
 // The rules behind findings about the web services, nginx in front of them and its certificate.

@@ -4,6 +4,7 @@ import {formatClock} from '../../core/quantity.ts';
 import type {VipPlace} from '../../core/verdict.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../../state/feed.ts';
+import {incidentText} from '../../text/incidents.ts';
 import {cell, type Row, span} from './row.ts';
 import type {Style} from './style.ts';
 import type {Tone} from './theme.ts';
@@ -31,6 +32,7 @@ function whereOf(entry: FeedEntry, style: Style): string {
       return 'VIP';
     case 'reach':
     case 'cell':
+    case 'incident':
     case 'stream':
       return entry.host;
     case 'run':
@@ -55,6 +57,8 @@ function whatOf(entry: FeedEntry, style: Style): string {
         from: cellWord(entry.from, style),
         to: cellWord(entry.to, style),
       });
+    case 'incident':
+      return incidentText(style.language, `stage.${entry.stage}`);
     case 'stream':
       return style.say(entry.open ? 'feed.stream-open' : 'feed.stream-lost');
     case 'run':

@@ -12,6 +12,8 @@ export type FindingRowOptions = {
   readonly width: number;
   readonly selected: boolean;
   readonly maxLines: number;
+  /** Instead of the finding's own. */
+  readonly sentence?: string | undefined;
 };
 
 /** The sentence names its place if its template does; if not, the place stands before it. */
@@ -27,7 +29,7 @@ export function findingRows(finding: Finding, options: FindingRowOptions): reado
     ? [span(` ${style.glyphs.name === 'ascii' ? 'enter' : '⏎'} ${style.say('findings.why')} `, 'accent')]
     : [];
   const room = width - 5 - Math.max(8, rowWidth(why));
-  const lines = wrap(findingSentence(finding, style), room);
+  const lines = wrap(options.sentence ?? findingSentence(finding, style), room);
   const shown = lines.slice(0, maxLines - 1);
   if (lines.length > shown.length) shown.push(lines.slice(shown.length).join(' '));
   const tone = toneOfLevel(finding.level);

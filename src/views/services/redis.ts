@@ -225,7 +225,9 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
     row('up', title('uptimeSeconds'), (_instance, info) =>
       info['uptime_in_seconds'] === undefined ? null : text(upText(Number(info['uptime_in_seconds']))),
     ),
-    row('version', title('version'), (_instance, info) => orDash(info['redis_version'], style)),
+    row('version', title('version'), (_instance, info) =>
+      orDash(info['valkey_version'] ?? info['redis_version'], style),
+    ),
   ];
 }
 

@@ -1,6 +1,7 @@
 // Every metric by name: what it says, which labels it has, and how it is read off a snapshot. The page, the alerts and the dashboard use it.
 
 import type {CellLevel, Level} from '../../core/finding.ts';
+import {currentStage, isOrdered} from '../../core/incident.ts';
 import {type Reading, seenValue} from '../../core/reading.ts';
 import type {Cell} from '../../core/verdict.ts';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
@@ -125,6 +126,19 @@ export const metrics: readonly Metric[] = [
       );
       return [...unique.values()].map((labels) => ({labels, value: 1}));
     },
+  },
+  {
+    name: 'hpcha_incident',
+    help: '1 for each incident that goes on, by its cause. Alarms that leave out ordered="true" come once a cause.',
+    type: 'gauge',
+    labels: ['code', 'where', 'level', 'ordered'],
+    samples: ({judgement}) =>
+      (judgement.incidents ?? [])
+        .filter((each) => each.confirmed && currentStage(each) !== 'over')
+        .map((each) => ({
+          labels: {code: each.cause.code, where: each.cause.where, level: each.level, ordered: String(isOrdered(each))},
+          value: 1,
+        })),
   },
   {
     name: 'hpcha_judged_age_seconds',

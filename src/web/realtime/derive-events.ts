@@ -3,7 +3,9 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {isAlarming} from '../../core/incident.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
+import type {Judgement} from '../../core/verdict.ts';
 import {auditTailLook, operationLockLook} from '../../probes/host/commands.ts';
 import {slurmBegunJobsLook, slurmJobsLook, slurmJobsWidths} from '../../probes/slurm/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
@@ -21,7 +23,12 @@ export type Told = {readonly event: LiveEvent | null; readonly subject: string; 
 export type SeenJob = {readonly job: string; readonly state: string; readonly user: string; readonly name: string};
 
 /** Jobs of squeue; without `hasWaiting` there are too many, and those that wait were left out. */
-export type SeenQueue = {readonly jobs: readonly SeenJob[]; readonly hasWaiting: boolean};
+export type SeenQueue = {
+  readonly jobs: readonly SeenJob[];
+  readonly hasWaiting: boolean;
+  /** Lines that were not understood: any job may hide in them, so none is called gone. */
+  readonly unread?: readonly string[];
+};
 
 /** States after which nothing more comes (squeue(1), JOB STATE CODES). */
 const finalStates = new Set([
@@ -39,25 +46,36 @@ const finalStates = new Set([
 ]);
 
 /**
- * Lines of `slurm-jobs`; a shorter one than any job's goes on with the name before it. Throws TypeError for a line that is neither: an answer
- * that is half understood would end jobs that live.
+ * Lines of `slurm-jobs`; a shorter one than any job's goes on with the name before it. A line that is neither goes to `unread`, which by
+ * default throws TypeError.
  */
-export function parseJobs(text: string): readonly SeenJob[] {
+export function parseJobs(text: string, unread: (line: string) => void = refuseLine): readonly SeenJob[] {
   const jobs: SeenJob[] = [];
-  for (const line of text.split('\n')) {
-    const before = jobs.at(-1);
-    if (line.trim() === '') continue;
-    if (before !== undefined && line.length < slurmJobsWidths.name) {
+  for (const line of text.split('\n').filter((each) => each.trim() !== '')) {
+    const [before, job] = [jobs.at(-1), parseJob(line)];
+    if (before !== undefined && line.length < slurmJobsWidths.name)
       jobs[jobs.length - 1] = {...before, name: `${before.name} ${line.trim()}`.trim()};
-    } else jobs.push(parseJob(line));
+    else if (job === null) unread(line);
+    else jobs.push(job);
   }
   return jobs;
 }
 
-function parseJob(line: string): SeenJob {
+function refuseLine(line: string): never {
+  throw new TypeError(`squeue wrote a line that is no job: ${line.slice(0, 80)}`);
+}
+
+/** One line that is not understood costs no other job its events; an answer of nothing else is none. */
+function queueOf(text: string, hasWaiting: boolean): SeenQueue {
+  const unread: string[] = [];
+  const jobs = parseJobs(text, (line) => unread.push(line));
+  if (unread[0] === undefined) return {jobs, hasWaiting};
+  return jobs.length === 0 ? refuseLine(unread[0]) : {jobs, hasWaiting, unread};
+}
+
+function parseJob(line: string): SeenJob | null {
   const [job = '', state = '', user, ...name] = line.split('|');
-  if (user === undefined || state.length !== slurmJobsWidths.state || parseJobId(job) === null)
-    throw new TypeError(`squeue wrote a line that is no job: ${line.slice(0, 80)}`);
+  if (user === undefined || state.length !== slurmJobsWidths.state || parseJobId(job) === null) return null;
   return {job, state: state.trim(), user, name: name.join('|').trim()};
 }
 
@@ -65,7 +83,7 @@ function parseJob(line: string): SeenJob {
  * Events of jobs. A pending array is one line (`12_[3-9]`) whose name changes as its members leave it: it is one subject whatever its name,
  * and tells nothing when it is no longer there; its members speak for themselves.
  */
-export function jobEvents({jobs, hasWaiting}: SeenQueue, known: Known, at: number): readonly Told[] {
+export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, at: number): readonly Told[] {
   const told: Told[] = [];
   const there = new Set<string>();
   for (const job of jobs) {
@@ -78,7 +96,7 @@ export function jobEvents({jobs, hasWaiting}: SeenQueue, known: Known, at: numbe
     told.push({event, subject, known: `${job.state}|${job.user}|${job.name}`});
   }
   for (const [subject, value] of known) {
-    if (!subject.startsWith('job ') || there.has(subject)) continue;
+    if (unread !== undefined || !subject.startsWith('job ') || there.has(subject)) continue;
     if (!hasWaiting && jobOf(value)?.state === 'PENDING') continue;
     told.push(...leftEvents(subject, value, at));
   }
@@ -190,7 +208,7 @@ export function watchJobs(
   return async (signal) => {
     if (now() >= longUntil) {
       const all = await reader.look(slurmJobsLook(slurm), signal);
-      if (!all.truncated) return {jobs: parseJobs(all.stdout), hasWaiting: true};
+      if (!all.truncated) return queueOf(all.stdout, true);
       longUntil = now() + longQueueMs;
     }
     if (last !== null && now() - last.at < restMs) return last.seen;
@@ -199,7 +217,7 @@ export function watchJobs(
       const what = 'there are more jobs than one answer of squeue holds: job events are not told';
       throw new HpchaError({code: 'parse', where: reader.host, what});
     }
-    last = {at: now(), seen: {jobs: parseJobs(begun.stdout), hasWaiting: false}};
+    last = {at: now(), seen: queueOf(begun.stdout, false)};
     return last.seen;
   };
 }
@@ -217,4 +235,10 @@ export async function lookAtRuns(reader: HostReader, signal: AbortSignal): Promi
   if (held?.kind !== 'held' || held.record === null) return ended;
   const {opId, action, title, operator} = held.record;
   return [...ended, {runId: opId, action, title, operator, state: 'running'}];
+}
+
+/** One for each incident, as bad as it ever was, and what was found from the beginning without a cause. */
+export function alarmingFindings({findings, incidents = []}: Judgement): readonly Finding[] {
+  const standing = findings.filter(({heads, follows}) => heads === undefined && follows === undefined);
+  return [...incidents.filter(isAlarming).map(({cause, worst}) => ({...cause, level: worst})), ...standing];
 }

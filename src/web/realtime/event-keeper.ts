@@ -4,6 +4,7 @@ import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {pauseUnlessAborted} from '../../transport/deadline.ts';
 import {
+  alarmingFindings,
   alertEvents,
   jobEvents,
   type Known,
@@ -155,7 +156,7 @@ class Keeper {
   #settledAlerts(known: Known): readonly Told[] {
     const judgement = this.#deps.judgement();
     if (judgement === undefined) return [];
-    const told = alertEvents(judgement.findings, known, this.#deps.now());
+    const told = alertEvents(alarmingFindings(judgement), known, this.#deps.now());
     const keys = new Set(told.map(keyOf));
     for (const key of [...this.#pendingAlerts.keys()]) if (!keys.has(key)) this.#pendingAlerts.delete(key);
     return told.filter((one) => {

@@ -6,6 +6,7 @@ import {type Instant, type Reading, withLast} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
+import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
 import {hostPollTasks, initialSnapshot, watchChanges, watchedMs} from '../../monitor/poll-tasks.ts';
 import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
@@ -112,6 +113,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
     }),
   );
   const poke = (keys: readonly string[] | undefined): void => poller.poke(keys);
+  const tracker = new IncidentTracker(config);
   const poller: Poller = startPoller({
     tasks: [
       ...hostPollTasks([own], {config, transport, now}),
@@ -124,7 +126,8 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
     now,
     listener: (judgement, snapshot) => {
       offered.take(snapshot, ours);
-      deps.listener(judgement, ageOut(snapshot, now()));
+      const aged = ageOut(snapshot, now());
+      deps.listener(tracker.follow(judgement, aged), aged);
     },
     isWatched: (key) => watch.covers(key),
     beatLateMs: beatLateMs(deps),

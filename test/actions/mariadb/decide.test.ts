@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera, type GaleraDecision} from '../../../src/actions/mariadb/deploy-decide.ts';
-import type {GaleraEvidence} from '../../../src/actions/mariadb/evidence.ts';
+import type {GaleraEvidence} from '../../../src/cluster/galera-bootstrap/evidence.ts';
 import type {GaleraFacts} from '../../../src/core/facts.ts';
 import {historyA, historyB, rested, running, stopped, unit} from '../support/cluster.ts';
 

@@ -18,6 +18,8 @@ import {
   peersBySigns,
   writeCheckAge,
 } from '../../../src/probes/glusterfs/read.ts';
+import {withAliases} from '../../../src/probes/host-names.ts';
+import {fileHost} from '../../support/file-host.ts';
 import {configOf} from '../support/readings.ts';
 
 const cli = (inner: string): string =>
@@ -67,7 +69,7 @@ describe('gluster’s XML', () => {
     expect(counts.get('server1:/b')).toEqual({connected: true, pending: 3, splitBrain: 0});
   });
 
-  it('a brick without a row in the status is offline; hosts known by address get their names', () => {
+  it('a brick without a row in the status is offline; hosts known by address get their names', async () => {
     const info = parseVolumeInfo(
       cli(
         '<volInfo><volumes><volume><name>gv0</name><statusStr>Started</statusStr><replicaCount>3</replicaCount><arbiterCount>0</arbiterCount><typeStr>Replicate</typeStr><bricks><brick uuid="a">10.0.0.101:/b<name>10.0.0.101:/b</name></brick><brick uuid="b">server2.example.org:/b<name>server2.example.org:/b</name></brick></bricks><options><option><name>cluster.quorum-type</name><value>auto</value></option></options></volume></volumes></volInfo>',
@@ -82,7 +84,8 @@ describe('gluster’s XML', () => {
     );
     const volume = info[0];
     if (volume === undefined) throw new Error('the volume was not read');
-    const joined = joinVolume(volume, status, null, hostNamer(configOf(), 'server1'));
+    const known = await withAliases(fileHost({}), configOf(), ['server2.example.org'], new AbortController().signal);
+    const joined = joinVolume(volume, status, null, hostNamer(known, 'server1'));
     expect(joined.bricks.map(({registeredAs}) => registeredAs)).toEqual(['10.0.0.101:/b', 'server2.example.org:/b']);
     expect(joined).toMatchObject({
       replicaCount: 3,

@@ -101,9 +101,13 @@ describe('the files that the scripts keep', () => {
 
 describe('the event log', () => {
   it('gives the last state and how often MASTER was reached in ten minutes', () => {
-    const log = ['100 hpcha MASTER 100', '500 hpcha BACKUP 100', '700 hpcha MASTER 100', '900 hpcha FAULT 100'].join(
-      '\n',
-    );
+    const log = [
+      '100 hpcha MASTER 100',
+      '500 hpcha BACKUP 100',
+      '700 hpcha MASTER 100',
+      '900 hpcha FAULT 100',
+      '',
+    ].join('\n');
     expect(parseEvents(log, 1_000_000)).toEqual({
       last: {at: 900_000, instance: 'hpcha', state: 'FAULT'},
       transitions10min: 1,

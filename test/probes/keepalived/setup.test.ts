@@ -1,129 +1,151 @@
-// How keepalived is set up (L07–L09): what its files say, what is found in it, and that no password is read.
+// keepalived.conf as other people write it: what is read, what is found in it (L07–L09), and that no password is read.
 
-import {execFileSync} from 'node:child_process';
-import {mkdtempSync, writeFileSync} from 'node:fs';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {VipHost, VipView} from '../../../src/cluster/keepalived.ts';
-import {judgeSetup} from '../../../src/probes/keepalived/judge.ts';
-import {keepalivedFolder, keepalivedSetupLook, parseSetup} from '../../../src/probes/keepalived/read.ts';
+import {keepalivedConfPath, keepalivedInclude, parseSetup} from '../../../src/probes/keepalived/conf.ts';
+import {judgeSetup} from '../../../src/probes/keepalived/judge-settings.ts';
+import {
+  eventsOfJournal,
+  keepalivedConfLook,
+  keepalivedSetupLook,
+  parseEvents,
+} from '../../../src/probes/keepalived/read.ts';
+import {withIncludes} from '../../../src/probes/option-files.ts';
+import {linesByFile} from '../../../src/probes/read-kit.ts';
+import {fileHost} from '../../support/file-host.ts';
 
-/** As the earlier scripts set it up. */
-const earlier = `
-vrrp_script check_services {
-    script "/etc/keepalived/check_services.sh"
-    interval 3
-    weight -20
-}
-vrrp_instance VI_1 {
-    state MASTER
-    nopreempt
-    virtual_router_id 51
-    authentication {
-        auth_type PASS
-        auth_pass s3cret
-    }
-    track_script {
-        check_services
-    }
-}
-`;
-const script = 'for s in glusterd mariadb redis; do systemctl is-active --quiet $s || exit 1; done\n';
+const signal = new AbortController().signal;
+const instance = (body: string, name = 'VI', vip = '10.0.0.5') =>
+  `vrrp_instance ${name} {\n${body}\n virtual_ipaddress {\n ${vip}/24\n }\n}\n`;
+const checked = (weight: number, body = '', tracked = 'chk') =>
+  `vrrp_script chk {\n script "/etc/keepalived/chk.sh"\n weight ${weight}\n}\n${instance(`${body}\ntrack_script {\n${tracked}\n}`)}`;
 
-const ours = `
-# nopreempt and weight -5 in a comment are no setting
-track_file hpcha_maint {
-    weight 0
-}
-vrrp_script hpcha_galera {
-    script "/usr/local/lib/hpcha/vrrp-check galera"
-    weight 0
-}
-vrrp_instance hpcha_vip {
-    state BACKUP
-    nopreempt
-    track_script {
-        hpcha_galera
-    }
-}
-`;
-
-/** What the look itself prints for these files: the same program, the same words. */
-function looked(conf: string, files: Readonly<Record<string, string>> = {}): string {
-  const folder = mkdtempSync(join(tmpdir(), 'hpcha-keepalived-'));
-  for (const [name, text] of Object.entries({'keepalived.conf': conf, ...files}))
-    writeFileSync(join(folder, name), text);
-  const [program, ...words] = keepalivedSetupLook.argv;
-  const argv = words.map((word) => (word === keepalivedFolder ? folder : word));
-  return execFileSync(program, argv, {encoding: 'utf8'}).replaceAll(folder, keepalivedFolder);
+async function read(conf: string, others: Record<string, string> = {}) {
+  const reader = fileHost({[keepalivedConfPath]: conf, ...others});
+  const [first, scripts] = await Promise.all([
+    reader.look(keepalivedConfLook(), signal),
+    reader.look(keepalivedSetupLook, signal),
+  ]);
+  expect(first.stdout + scripts.stdout).not.toContain('s3cret');
+  const files = await withIncludes(
+    reader,
+    first.stdout,
+    {includeOf: keepalivedInclude, look: keepalivedConfLook},
+    signal,
+  );
+  return parseSetup(files ?? new Map(), {vip: '10.0.0.5', host: 'server1.example.org'}, linesByFile(scripts.stdout));
 }
 
-function judged(...texts: readonly string[]) {
-  const hosts = texts.map((text, index) => {
-    const setup = parseSetup(text);
-    return {host: `server${index + 1}`, facts: setup === null ? {} : {setup}} as VipHost;
-  });
+async function judged(confs: readonly string[], others: Record<string, string> = {}) {
+  const setups = await Promise.all(confs.map((conf) => read(conf, others)));
+  const hosts = setups.map(
+    (setup, index) =>
+      ({
+        host: `server${index + 1}`,
+        addresses: [`10.0.0.${index + 1}`] as readonly string[],
+        facts: setup === null ? {} : {setup},
+      }) as VipHost,
+  );
   return judgeSetup({hosts} as Pick<VipView, 'hosts'> as VipView).map(({code, where}) => `${code}@${where}`);
 }
 
-describe('the words of keepalived.conf', () => {
-  it('are read without the password', () => {
-    expect(looked(earlier)).not.toContain('s3cret');
-    expect(looked('vrrp_instance VI { authentication { auth_pass s3cret } }')).not.toContain('s3cret');
+describe('keepalived.conf', () => {
+  const sync = (more: string) =>
+    `vrrp_sync_group G {\n group {\n VI\n OTHER\n }\n${more}\n}\nvrrp_script c {\n script /c\n}\n${instance('')}${instance('track_script {\n c weight -5\n}', 'OTHER', '10.0.1.5')}`;
+  it.each<[string, string, object, Record<string, string>?]>([
+    ['no state', instance(''), {state: 'BACKUP', nopreempt: false, priority: 100, scripts: []}],
+    ['a password', instance('authentication {\n auth_type PASS\n auth_pass s3cret }\n priority 7'), {priority: 7}],
+    [
+      'a password in a variable',
+      `$VRRP_PASS=s3cret\n${instance('authentication { auth_pass s3cret }')}`,
+      {instance: 'VI'},
+    ],
+    [
+      'comments',
+      instance('state BACKUP ! was MASTER\n # nopreempt\n priority 9#0'),
+      {state: 'BACKUP', nopreempt: false, priority: 9},
+    ],
+    ['single quotes', checked(0).replace('"/etc/keepalived/chk.sh"', "'/x y#z' ! one"), {scripts: ['/x y#z']}],
+    ['blocks on one line', 'vrrp_instance A\n{ virtual_ipaddress { 10.0.0.5/24 dev b0 label b0:1 } }', {instance: 'A'}],
+    ['Windows line ends', instance('nopreempt').replaceAll('\n', '\r\n'), {nopreempt: true}],
+    [
+      'a relative include',
+      'include conf.d/*.conf',
+      {nopreempt: true},
+      {'/etc/keepalived/conf.d/a.conf': instance('nopreempt'), '/etc/keepalived/conf.d/0.old': instance('')},
+    ],
+    [
+      'an include elsewhere, in a circle',
+      'includer /srv/vip',
+      {priority: 3},
+      {'/srv/vip': `include /srv/vip\n${instance('priority 3')}`},
+    ],
+    [
+      'lines for one host',
+      instance('@server1 priority 150\n@^server1 priority 90\n@server2 nopreempt'),
+      {priority: 150, nopreempt: false},
+    ],
+    [
+      'an id of its own',
+      instance('@left priority 150\n@server1 priority 90'),
+      {priority: 150},
+      {'/etc/default/keepalived': 'DAEMON_ARGS="-i left"'},
+    ],
+    ['variables', `$NET=10.0.0\n${instance('', 'VI', '${NET}.5')}`, {instance: 'VI'}],
+    ['two instances', instance('state MASTER', 'A', '10.0.0.50') + instance('', 'B'), {instance: 'B', state: 'BACKUP'}],
+    ['an excluded address', instance('').replace('ipaddress', 'ipaddress_excluded'), {instance: 'VI'}],
+    ['a sync group that weighs', sync('sync_group_tracking_weight'), {scripts: ['/c'], weighted: ['c -5']}],
+    ['a sync group that does not', sync(''), {scripts: []}],
+    ['a weight where it is tracked', checked(-2, '', 'chk weight -30'), {weighted: ['chk -30']}],
+    ['nopreempt on a MASTER', instance('state MASTER\nnopreempt'), {nopreempt: false}],
+    ['nopreempt on the owner', instance('priority 255\nnopreempt'), {nopreempt: false}],
+    ['a virtual MAC', instance('use_vmac'), {virtualMac: true}],
+    [
+      'a load balancer',
+      `${instance('')}virtual_server 10.0.0.5 80 {\n real_server 10.0.0.9 80 {\n weight 5\n}\n}`,
+      {weighted: []},
+    ],
+  ])('is read with %s', async (_name, conf, wanted, others) => {
+    expect(await read(conf, others)).toMatchObject(wanted);
   });
 
-  it('tell the state, who preempts, what is weighted, and which checks only see processes', () => {
-    expect(parseSetup(looked(earlier, {'check_services.sh': script}))).toEqual({
-      state: 'MASTER',
-      nopreempt: true,
-      scripts: ['/etc/keepalived/check_services.sh'],
-      weighted: ['check_services -20'],
-      shallow: ['/etc/keepalived/check_services.sh'],
-    });
-    expect(parseSetup(looked(ours))).toEqual({
-      state: 'BACKUP',
-      nopreempt: true,
-      scripts: ['/usr/local/lib/hpcha/vrrp-check galera'],
-      weighted: [],
-      shallow: [],
-    });
-  });
-
-  it('know a weight that is given where the check is tracked', () => {
-    const tracked = ours.replace('        hpcha_galera\n', '        hpcha_galera weight -30\n');
-    expect(parseSetup(looked(tracked))?.weighted).toEqual(['hpcha_galera -30']);
-  });
-
-  it('tell nothing where there are none', () => {
-    expect(parseSetup('')).toBeNull();
-  });
+  it.each(['', instance('', 'A', '10.9.9.9'), `~SEQ(n, 2) include $n\n${instance('')}`])(
+    'tells nothing where it is not known: %j',
+    async (conf) => {
+      expect(await read(conf)).toBeNull();
+    },
+  );
 });
 
 describe('the posture of keepalived', () => {
-  it('is found wanting as the earlier scripts left it', () => {
-    const text = looked(earlier, {'check_services.sh': script});
-    expect(judged(text, text)).toEqual([
-      'VipNeverMovesOnFailure@server1',
-      'VipCheckShallow@server1',
-      'VipNeverMovesOnFailure@server2',
-      'VipCheckShallow@server2',
-      'VipTwoBornMasters@cluster',
-    ]);
+  const ours = checked(0, 'nopreempt');
+  it.each<[string, string[], string[]]>([
+    ['as phase 5 writes it, or unread', [ours, ours, ''], []],
+    ['weights without preemption', [checked(-20, 'nopreempt'), ours], ['VipNeverMovesOnFailure@server1']],
+    ['weights among peers that do not preempt', [checked(-20), ours], ['VipNeverMovesOnFailure@server1']],
+    ['a weight that is too small', [checked(-20, 'priority 150'), checked(-20)], ['VipWeightTooSmall@server1']],
+    ['a bonus that is too small', [checked(2, 'priority 110'), checked(2)], ['VipWeightTooSmall@server1']],
+    ['a weight that is enough', [checked(-20, 'state MASTER\npriority 110'), checked(-20)], []],
+    ['two born masters', [checked(0, 'state MASTER'), checked(0, 'state MASTER')], ['VipTwoBornMasters@cluster']],
+    ['no check', [instance('')], ['VipUnchecked@server1']],
+    ['a peer left out', [checked(0, 'unicast_peer {\n10.0.0.2\n}'), ours, ours], ['VipPeerUnlisted@server1']],
+  ])('%s', async (_name, confs, found) => {
+    expect(await judged(confs)).toEqual(found);
   });
 
-  it('is right as phase 5 writes it, and not judged where it could not be read', () => {
-    expect(judged(looked(ours), looked(ours), '')).toEqual([]);
+  it('names a check that only sees processes, and none that asks a service', async () => {
+    const script = 'systemctl is-active --quiet mariadb || exit 1\n';
+    expect(await judged([ours], {'/etc/keepalived/chk.sh': script})).toEqual(['VipCheckShallow@server1']);
+    expect(await judged([ours], {'/etc/keepalived/chk.sh': `${script}mariadb -ps3cret -e 'SELECT 1'\n`})).toEqual([]);
   });
+});
 
-  it('lets one be born MASTER, and weights where backups preempt', () => {
-    const preempting = earlier.replace('    nopreempt\n', '').replace('check_services.sh', 'other.sh');
-    expect(judged(looked(preempting), looked(ours))).toEqual([]);
-  });
-
-  it('names a daemon that checks nothing, and a script that asks a service is no shallow one', () => {
-    expect(judged(looked('vrrp_instance VI_1 {\n    state BACKUP\n}\n'))).toEqual(['VipUnchecked@server1']);
-    const asks = `${script}mariadb -e 'SELECT 1' || exit 1\n`;
-    expect(judged(looked(earlier, {'check_services.sh': asks}))).toEqual(['VipNeverMovesOnFailure@server1']);
+it('takes the state of a foreign keepalived from its journal, and none from half a line', () => {
+  const journal =
+    '10.5 h Keepalived_vrrp[1]: (A) Entering BACKUP STATE (init)\n12.0 h Keepalived_vrrp[1]: (B) Entering MASTER STATE\n';
+  expect(parseEvents(`${eventsOfJournal(journal, 'A')}13 A MAS`, 0).last).toEqual({
+    at: 10_500,
+    instance: 'A',
+    state: 'BACKUP',
   });
 });

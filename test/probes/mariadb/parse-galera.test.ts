@@ -1,9 +1,10 @@
 // grastate.dat, option files and the data directory as they are met in the field.
 
 import {describe, expect, it} from 'vitest';
+import {addressMembers} from '../../../src/cluster/mariadb.ts';
 import {option} from '../../../src/core/galera.ts';
-import {addressMembers} from '../../../src/probes/mariadb/judge-settings.ts';
-import {gvwstateOf, parseDatadir, parseGaleraConfig, parseGrastate} from '../../../src/probes/mariadb/read.ts';
+import {parseGaleraConfig} from '../../../src/probes/mariadb/options.ts';
+import {gvwstateOf, parseDatadir, parseGrastate} from '../../../src/probes/mariadb/read.ts';
 import {uuidA} from '../support/readings.ts';
 
 const text = (seqno: string, safe = 'safe_to_bootstrap: 0') => [
@@ -57,7 +58,13 @@ describe('option files', () => {
       '/etc/mysql/conf.d/x.cnf:wsrep_on=OFF',
       '/etc/mysql/mariadb.conf.d/60-galera.cnf.bak:wsrep_cluster_address = gcomm://',
     ].join('\n');
-    expect(parseGaleraConfig(grep)).toEqual({on: false, address: 'gcomm://a,b,c', name: 'prod', newCluster: []});
+    expect(parseGaleraConfig(grep)).toEqual({
+      on: false,
+      address: 'gcomm://a,b,c',
+      name: 'prod',
+      addressFile: '/etc/mysql/mariadb.conf.d/60-galera.cnf',
+      newCluster: [],
+    });
   });
 
   it('a wsrep_new_cluster left behind is found with its file', () => {

@@ -1,14 +1,8 @@
 // What Slurm's tools and files say becomes facts or an error, never an empty answer.
 
 import {describe, expect, it} from 'vitest';
-import {
-  fstypeOf,
-  parseDigest,
-  parseHeartbeat,
-  parsePing,
-  parseSlurmConf,
-  parseVersion,
-} from '../../../src/probes/slurm/read.ts';
+import {parseSlurmConf} from '../../../src/probes/slurm/conf.ts';
+import {fstypeOf, parseDigest, parseHeartbeat, parsePing, parseVersion} from '../../../src/probes/slurm/read.ts';
 import {parseControlHost, parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/read-cluster.ts';
 
 describe('scontrol ping', () => {

@@ -38,6 +38,9 @@ export const finding = object({
   evidence: orElse(string, ''),
   remedy: maybe(string),
   params: facts,
+  heads: maybe(string),
+  follows: maybe(string),
+  story: maybe(object({en: string, ko: string})),
 });
 
 export const status = object({

@@ -1,6 +1,8 @@
-// Findings worst first; each opens to its rule, its proof and what helps.
+// Findings worst first; each opens to its rule, its proof, what helps, and what follows from it.
 
 import type {ReactNode} from 'react';
+import {compareLevels, rollUp} from '../../../src/core/finding.ts';
+import {incidentText} from '../../../src/text/incidents.ts';
 import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {Nothing} from '../kit/panel.tsx';
@@ -15,13 +17,23 @@ type FindingListProps = {readonly findings: readonly FindingStatus[]; readonly l
 export function FindingList({findings, limit = 500}: FindingListProps): ReactNode {
   const say = useSay();
   if (findings.length === 0) return <Nothing>{say('finding.none')}</Nothing>;
-  const left = findings.length - limit;
+  const effectsOf = ({heads}: FindingStatus) => findings.filter(({follows}) => follows !== null && follows === heads);
+  const folded = new Set(findings.flatMap(effectsOf));
+  const causes = findings
+    .filter((finding) => !folded.has(finding))
+    .map((finding) =>
+      effectsOf(finding).length === 0
+        ? finding
+        : {...finding, level: rollUp([finding, ...effectsOf(finding)].map(({level}) => level))},
+    )
+    .sort((a, b) => compareLevels(a.level, b.level));
+  const left = causes.length - limit;
   return (
     <>
       <ul className={style['list']}>
-        {findings.slice(0, limit).map((finding) => (
+        {causes.slice(0, limit).map((finding) => (
           <li key={`${finding.code}@${finding.where}@${JSON.stringify(finding.params)}`}>
-            <OneFinding finding={finding} />
+            <OneFinding finding={finding} effects={effectsOf(finding)} />
           </li>
         ))}
       </ul>
@@ -34,7 +46,13 @@ export function FindingList({findings, limit = 500}: FindingListProps): ReactNod
   );
 }
 
-function OneFinding({finding}: {readonly finding: FindingStatus}): ReactNode {
+function OneFinding({
+  finding,
+  effects,
+}: {
+  readonly finding: FindingStatus;
+  readonly effects: readonly FindingStatus[];
+}): ReactNode {
   const say = useSay();
   const {language} = useWords();
   return (
@@ -43,10 +61,15 @@ function OneFinding({finding}: {readonly finding: FindingStatus}): ReactNode {
         <span className={style['level']}>
           <LevelMark level={finding.level} />
         </span>
-        <span className={style['what']}>{spokenFinding(language, finding)}</span>
+        <span className={style['what']}>
+          {finding.story === null || effects.length === 0
+            ? spokenFinding(language, finding)
+            : `${finding.story[language]} (${incidentText(language, 'consequences', {count: effects.length})})`}
+        </span>
         <span className={style['where']}>{finding.where === 'cluster' ? say('finding.cluster') : finding.where}</span>
       </summary>
       <Proof finding={finding} />
+      {effects.length > 0 && <FindingList findings={effects} />}
     </details>
   );
 }

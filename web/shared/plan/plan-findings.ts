@@ -7,6 +7,9 @@ import type {FindingStatus} from '../api/status.ts';
 
 export function asFindings(findings: readonly BareFinding[], language: Language): readonly FindingStatus[] {
   return findings.map((finding) => ({
+    heads: null,
+    follows: null,
+    story: null,
     code: finding.code,
     level: finding.level,
     where: finding.where,

@@ -1,6 +1,5 @@
 // What decisions about Galera rest on: each node's state and position, the sides of a split, and what forbids a join.
 
-import {zeroUuid} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraFacts, GaleraRecoveryFacts} from '../../core/facts.ts';
@@ -8,6 +7,7 @@ import type {Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {zeroUuid} from '../mariadb.ts';
 
 /** `unseen`: it could not be asked and may be alive and serving. `bare`: nothing of a database is there yet. */
 export type GaleraEvidence = {readonly host: HostName} & (
@@ -51,7 +51,7 @@ export function isStandalone(facts: GaleraFacts): boolean {
 }
 
 /** A server process, a state transfer, the unit on its way up, or a process table that could not be read: not at rest. */
-export function isRunning(facts: GaleraFacts): boolean {
+export function isUp(facts: GaleraFacts): boolean {
   if (isStandalone(facts)) return false;
   return facts.process !== 'none' || ['active', 'activating', 'reloading'].includes(facts.unit.active);
 }
@@ -162,7 +162,7 @@ export function againstJoin(
 ): readonly Finding[] {
   const own = historyOf(facts);
   const cluster = primary.map((node) => historyOf(node.facts)).find((uuid) => uuid !== undefined);
-  if (facts.grastate === 'malformed') return [finding('GaleraGrastateMalformed', host, {})];
+  if (facts.grastate === 'malformed') return [finding('GaleraGrastateMalformed', host, {}, 'bootstrap-galera')];
   if (own === undefined) return strangeData({host, facts, kind: 'seen'}, primary);
   if (own !== cluster)
     return [finding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, chooses)];
@@ -196,7 +196,19 @@ function finding(code: string, where: string, params: Finding['params'], remedy?
 
 // The name that Galera's servers know their cluster by.
 
-/** The cluster's own, or Slurm's where that one has letters outside of ASCII: servers and arbitrator compare it byte by byte. */
-export function galeraName({cluster, slurm}: Pick<ClusterConfig, 'cluster' | 'slurm'>): string {
-  return /^[\x20-\x7e]*$/.test(cluster.name) ? cluster.name : (slurm.cluster_name ?? cluster.name);
+/** As configured; else the cluster's own, or Slurm's where that one has letters outside of ASCII: servers and arbitrator compare it byte by byte. */
+export function galeraName({cluster, slurm, database}: Pick<ClusterConfig, 'cluster' | 'slurm' | 'database'>): string {
+  return (
+    database.cluster_name ?? (/^[\x20-\x7e]*$/.test(cluster.name) ? cluster.name : (slurm.cluster_name ?? cluster.name))
+  );
+}
+
+/** grastate.dat is missing, empty or cut off: Galera reads all three alike, and only the data can say whose they are. */
+export function lacksState({facts}: SeenNode): boolean {
+  return facts.grastate === null || facts.grastate === 'malformed';
+}
+
+/** Galera took the history out of its file: it died within a change of definitions or a transfer, or was voted inconsistent. */
+export function isDamaged({facts: {grastate}}: SeenNode): boolean {
+  return grastate !== null && grastate !== 'malformed' && grastate.uuid === zeroUuid;
 }

@@ -1,14 +1,18 @@
 // Rows B5 to B13 of docs/services.md#galera-bootstrap: every server that was seen is at rest, and one of them may lead. All objections at once.
 
 import type {Finding} from '../../core/finding.ts';
+import {weigh} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
-import {weigh} from '../action.ts';
-import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './bootstrap-case.ts';
-import type {BootstrapDecision} from './bootstrap-decide.ts';
+import {addressMembers} from '../mariadb.ts';
+import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './case.ts';
+import type {BootstrapDecision} from './decide.ts';
 import {
   claimsLastOut,
   historyOf,
   holdsForeignData,
+  isDamaged,
+  isStandalone,
+  lacksState,
   type Position,
   positionOf,
   type SeenNode,
@@ -32,22 +36,21 @@ export function decideAtRest(given: BootstrapCase): BootstrapDecision {
     ...placed.flatMap((each) => settingsAgainst(each.node, given)),
     ...historiesApart(placed),
     ...placed.flatMap(failedRecovery),
-    ...flagsAgainst(placed, known),
+    ...(placed.some(({position}) => position.kind === 'unknown') ? [] : damagedLeader(ranked(known, given))),
   ];
   const {against, accepted} = weigh(objections, given.overrides);
   const unknown = placed.filter(({position}) => position.kind === 'unknown').map(({host}) => host);
   // What is objected is said at once, also while positions are unknown: but they are worth knowing only if nothing else stands against it.
   if (against.length > 0) return {kind: 'refuse', row: rowOf(against), findings: against};
   if (unknown.length > 0) return {kind: 'recover', row: 'B11', on: unknown};
-  return lead(given, placed, known, accepted);
+  return lead(given, placed, known, [...accepted, ...doubtfulFlags(placed, known)]);
 }
 
 const rows: readonly (readonly [string, RegExp])[] = [
   ['B5', /^Galera(Unseen|UnseenAlive|BelowMajority)$/],
   ['B6', /^GaleraHistoriesApart$/],
-  ['B6a', /^Galera(BootstrapLeftover|OtherCluster|ForeignData|GrastateUnreadable)$/],
-  ['B8', /^GaleraFlagsContradict$/],
-  ['B9', /^GaleraFlagStale$/],
+  ['B6a', /^Galera(BootstrapLeftover|OtherCluster|ForeignData)$/],
+  ['B14', /^GaleraLeaderDamaged$/],
   ['B11', /^GaleraRecoveryFailed$/],
 ];
 
@@ -67,9 +70,14 @@ function savedViewAgain(given: BootstrapCase, placed: readonly Placed[]): Bootst
   if (given.unseen.length > 0 || given.bare.length > 0 || placed.some(({node}) => claimsLastOut(node)))
     return undefined;
   if (placed.some(({node}) => settingsAgainst(node, given).length > 0)) return undefined;
+  // A start with an empty list of members is a bootstrap, and a node without its history re-forms nothing.
+  const unfit = ({node}: Placed): boolean =>
+    lacksState(node) || isDamaged(node) || addressMembers(node.facts.configuredAddress ?? '')?.length === 0;
+  if (historiesApart(placed).length > 0 || placed.some(unfit)) return undefined;
   const views = placed.map(({host}) => given.recovery[host]?.savedView ?? null);
   const [first] = views;
-  if (first === undefined || first === null || first.members.length < placed.length) return undefined;
+  // A member beyond the servers is an arbitrator, which may come back as a stranger: then the view never completes.
+  if (first === undefined || first === null || first.members.length !== placed.length) return undefined;
   const same = views.every(
     (view) => view !== null && view.id === first.id && view.members.join() === first.members.join(),
   );
@@ -79,16 +87,18 @@ function savedViewAgain(given: BootstrapCase, placed: readonly Placed[]): Bootst
 }
 
 /** B6a: what is fixed first. Run-time leftovers are cleared by the plan itself; a file is somebody's intent. */
-export function settingsAgainst({host, facts}: SeenNode, {clusterName}: BootstrapCase): readonly Finding[] {
+export function settingsAgainst(node: SeenNode, {clusterName, recovery}: BootstrapCase): readonly Finding[] {
+  const {host, facts} = node;
   const findings = facts.bootstrapLeftovers
     .filter((leftover) => leftover.includes('/etc/'))
     .map((leftover) => galeraFinding('GaleraBootstrapLeftover', host, {leftover}));
   const name = facts.configuredName;
   if (name !== null && name !== clusterName && historyOf(facts) !== undefined)
     findings.push(galeraFinding('GaleraOtherCluster', host, {found: name, wanted: clusterName}));
-  if (holdsForeignData(facts))
+  const hasData = holdsForeignData(facts) || (lacksState(node) && (facts.databases ?? []).length > 0);
+  if (hasData && (isStandalone(facts) || positionOf(node, recovery[host]).kind === 'empty'))
     findings.push(galeraFinding('GaleraForeignData', host, {databases: facts.databases?.join(', ') || '?'}));
-  if (facts.grastate === 'malformed') findings.push(galeraFinding('GaleraGrastateUnreadable', host, {}));
+
   return findings;
 }
 
@@ -107,27 +117,35 @@ function failedRecovery({host, position}: Placed): readonly Finding[] {
   return [overridable(galeraFinding('GaleraRecoveryFailed', host, {why: position.why}))];
 }
 
-/** B8 and B9: a flag is believed only while nobody is ahead of it. Overridden, flags count for nothing and positions decide. */
-function flagsAgainst(placed: readonly Placed[], known: readonly Known[]): readonly Finding[] {
+/** B14: its data may lack what its position promises, so a person decides whether they become everybody's. */
+function damagedLeader([best]: readonly Known[]): readonly Finding[] {
+  if (best === undefined || !isDamaged(best.node)) return [];
+  return [overridable(galeraFinding('GaleraLeaderDamaged', best.host, {own: String(best.position.seqno)}))];
+}
+
+function ranked(known: readonly Known[], given: BootstrapCase): readonly Known[] {
+  return known.toSorted((a, b) => compare(b.position.seqno, a.position.seqno) || preference(a, b, given));
+}
+
+/** B8: flags can be old or set by hand, the order of commits is one for all. Positions decide, and the plan says so. */
+function doubtfulFlags(placed: readonly Placed[], known: readonly Known[]): readonly Finding[] {
   const flagged = placed.filter(({node}) => claimsLastOut(node));
   const [candidate, ...more] = flagged;
   if (candidate === undefined) return [];
   if (more.length > 0) {
     const hosts = flagged.map(({host, position}) => `${host} ${seqnoText(position)}`).join(', ');
-    return [overridable(galeraFinding('GaleraFlagsContradict', 'cluster', {hosts}))];
+    return [galeraFinding('GaleraFlagsContradict', 'cluster', {hosts})];
   }
   const at = candidate.position.kind === 'known' ? candidate.position.seqno : -1n;
   if (candidate.position.kind !== 'known') return [];
   return known
     .filter(({position}) => position.seqno > at)
     .map(({host, position}) =>
-      overridable(
-        galeraFinding('GaleraFlagStale', host, {
-          own: String(position.seqno),
-          candidate: candidate.host,
-          candidateAt: String(at),
-        }),
-      ),
+      galeraFinding('GaleraFlagStale', host, {
+        own: String(position.seqno),
+        candidate: candidate.host,
+        candidateAt: String(at),
+      }),
     );
 }
 
@@ -138,7 +156,7 @@ function lead(
   known: readonly Known[],
   accepted: readonly Finding[],
 ): BootstrapDecision {
-  const order = [...known].sort((a, b) => compare(b.position.seqno, a.position.seqno) || preference(a, b, given));
+  const order = ranked(known, given);
   const [best, second] = order;
   if (best === undefined) {
     const findings = [galeraFinding('GaleraNothingToLead', 'cluster', {}, 'start')];
@@ -147,22 +165,24 @@ function lead(
   const tie = order.filter(({position}) => position.seqno === best.position.seqno);
   const flag = claimsLastOut(best.node);
   const failed = placed.filter(({position}) => position.kind === 'failed').map(({host}) => host);
+  // A full copy from a damaged node would overwrite the only other data there are.
+  const aside = isDamaged(best.node) ? [...order.slice(1).map(({host}) => host), ...failed] : failed;
   const joining = [
     ...order.slice(1).map(({host}) => host),
     ...placed.filter(({position}) => position.kind === 'empty').map(({host}) => host),
   ];
   return {
     kind: 'bootstrap',
-    row: flag ? 'B9' : tie.length > 1 ? 'B13' : 'B12',
+    row: isDamaged(best.node) ? 'B14' : flag ? 'B9' : tie.length > 1 ? 'B13' : 'B12',
     on: best.host,
     uuid: best.position.uuid,
     seqno: best.position.seqno,
-    others: joining.filter((host) => !failed.includes(host)),
+    others: joining.filter((host) => !aside.includes(host)),
     because: reason(best, tie, flag),
     gap: second === undefined ? 0n : best.position.seqno - second.position.seqno,
     without: [...given.unseen.map(({host}) => host), ...failed],
-    aside: failed,
-    isNewHistory: given.unseen.length > 0,
+    aside,
+    isNewHistory: given.unseen.length > 0 || isDamaged(best.node),
     accepted,
   };
 }
@@ -171,12 +191,14 @@ function compare(a: bigint, b: bigint): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** B13: equal positions are equal data. Its own word, the record of the orderly stop, a clean stop, then column order. */
+/** B13: equal positions are equal data. Its own word, the record of the orderly stop, a clean stop, a whole file, then column order. */
 function preference(a: Known, b: Known, {recovery, hosts}: BootstrapCase): number {
   const rank = (each: Known): number =>
     (claimsLastOut(each.node) ? 8 : 0) +
     (recovery[each.host]?.lastOut === each.host ? 4 : 0) +
-    (each.position.by === 'clean stop' ? 2 : 0);
+    (each.position.by === 'clean stop' ? 2 : 0) +
+    (lacksState(each.node) ? 0 : 1) -
+    (isDamaged(each.node) ? 16 : 0);
   return rank(b) - rank(a) || hosts.indexOf(a.host) - hosts.indexOf(b.host);
 }
 

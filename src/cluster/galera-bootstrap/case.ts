@@ -1,11 +1,14 @@
 // Everything that a decision about a bootstrap may rest on, in one value: who was seen, who was not, what was recovered.
 
-import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts.ts';
 import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import {arbitratorOf} from '../mariadb.ts';
+import type {GaleraEvidence} from './evidence.ts';
 import {galeraEvidence, galeraName, recoveryOf, type SeenNode} from './evidence.ts';
 
 export type Unseen = {
@@ -21,6 +24,8 @@ export type BootstrapCase = {
   readonly hosts: readonly HostName[];
   /** Votes without data that a component may count beside its servers: 0 or 1. */
   readonly arbitrators: number;
+  /** The arbitrator's controller, where it was seen to have one. */
+  readonly arbitrator?: HostName;
   readonly seen: readonly SeenNode[];
   readonly unseen: readonly Unseen[];
   /** Not deployed: no data. */
@@ -31,20 +36,33 @@ export type BootstrapCase = {
 
 export function bootstrapCase(snapshot: Snapshot, config: ClusterConfig, overrides: readonly string[]): BootstrapCase {
   const evidence = galeraEvidence(snapshot, config);
+  const recovery = Object.fromEntries(evidence.map(({host}) => [host, recoveryOf(snapshot, host)]));
+  const given = {...caseOf(evidence, galeraName(config), recovery), overrides};
+  const arbitrator = arbitratorOf(config)?.hostname;
+  if (arbitrator === undefined) return given;
+  const isThere = (seenValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
+  return {...given, arbitrators: 1, ...(isThere ? {arbitrator} : {})};
+}
+
+/** The case without anybody's word; without `recovery` also without what only `bootstrap-galera` collects. */
+export function caseOf(
+  evidence: readonly GaleraEvidence[],
+  clusterName: string,
+  recovery: BootstrapCase['recovery'] = {},
+): BootstrapCase {
   const hosts = evidence.map(({host}) => host);
-  const recovery = Object.fromEntries(hosts.map((host) => [host, recoveryOf(snapshot, host)]));
   const answersTo = (target: HostName) => hosts.filter((host) => recovery[host]?.answers[target] === true);
   return {
-    clusterName: galeraName(config),
+    clusterName,
     hosts,
-    arbitrators: arbitratorOf(config) === undefined ? 0 : 1,
+    arbitrators: 0,
     seen: evidence.filter((each): each is SeenNode => each.kind === 'seen'),
     unseen: evidence.flatMap((each) =>
       each.kind === 'unseen' ? [{host: each.host, why: each.why, answersTo: answersTo(each.host)}] : [],
     ),
     bare: evidence.filter(({kind}) => kind === 'bare').map(({host}) => host),
     recovery,
-    overrides,
+    overrides: [],
   };
 }
 

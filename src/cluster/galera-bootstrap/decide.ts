@@ -1,15 +1,18 @@
-// Decides how a Galera that does not serve comes back: rows B1 to B13 of docs/services.md#galera-bootstrap. Pure.
+// Decides how a Galera that does not serve comes back: rows B1 to B14 of docs/services.md#galera-bootstrap. Pure.
 
 import type {Finding} from '../../core/finding.ts';
+import {weigh} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
-import {weigh} from '../action.ts';
-import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './bootstrap-case.ts';
-import {decideAtRest, settingsAgainst} from './bootstrap-decide-at-rest.ts';
+import {decideAtRest, settingsAgainst} from './at-rest.ts';
+import {type BootstrapCase, caseOf, galeraFinding, overridable, unseenFindings} from './case.ts';
+import type {GaleraEvidence} from './evidence.ts';
 import {
   againstJoin,
   historyOf,
+  isFresh,
   isPrimary,
-  isRunning,
+  isUp,
+  lacksState,
   positionOf,
   primarySides,
   type SeenNode,
@@ -24,7 +27,7 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
   if (primary.length === 0) return undefined;
   const names = primary.map(({host}) => host);
   const outside = given.seen.filter((each) => !primary.includes(each));
-  const missing = outside.filter(({facts}) => !isRunning(facts)).map(({host}) => host);
+  const missing = outside.filter(({facts}) => !isUp(facts)).map(({host}) => host);
   const notSeen = given.unseen.map(({host, why}) =>
     galeraFinding('GaleraUnseenWithPrimary', host, {why, names: names.join(', ')}),
   );
@@ -37,6 +40,10 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
     const exists = galeraFinding('GaleraPrimaryExists', 'cluster', {names: names.join(', ')});
     return {kind: 'refuse', row: 'B1', findings: [exists, ...findings]};
   }
+  const nameless = outside.filter(
+    (node) => lacksState(node) && positionOf(node, given.recovery[node.host]).kind === 'unknown',
+  );
+  if (nameless.length > 0) return {kind: 'recover', row: 'B11', on: nameless.map(({host}) => host)};
   // Whoever joins a living Primary cannot split it: a controller that is not seen keeps nobody else from coming back.
   return {
     kind: 'join',
@@ -50,11 +57,16 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
 
 function againstStart(node: SeenNode, primary: readonly SeenNode[], given: BootstrapCase): readonly Finding[] {
   const {host, facts} = node;
-  if (isRunning(facts)) return [galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)})];
+  if (isUp(facts)) return [galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)})];
   const settings = settingsAgainst(node, given);
   if (settings.length > 0) return settings;
   const position = positionOf(node, given.recovery[host]);
-  return againstJoin(node, position.kind === 'known' ? position.seqno : -1n, primary);
+  const reached = position.kind === 'known' ? position.seqno : -1n;
+  if (!lacksState(node)) return againstJoin(node, reached, primary);
+  if (position.kind === 'failed') return [galeraFinding('GaleraGrastateUnreadable', host, {})];
+  if (position.kind !== 'known') return [];
+  const grastate = {uuid: position.uuid, seqno: reached, safeToBootstrap: null};
+  return againstJoin({...node, facts: {...facts, grastate}}, reached, primary);
 }
 
 /** A minority gets the lock only without the others (`Plan.without`), and that takes the operator's word that they are off. */
@@ -70,14 +82,20 @@ function wantedForLock(given: BootstrapCase): readonly Finding[] {
 const waitCountsSeconds = 600;
 
 export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | undefined {
-  const running = given.seen.filter(({facts}) => isRunning(facts));
+  const running = given.seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
   const stopped = given.seen.filter((each) => !running.includes(each));
   const reached = running.map((node) => ({node, seqno: committed(node)}));
   const best = reached.reduce((a, b) => (b.seqno > a.seqno ? b : a));
-  const everywhere = [...unseenFindings(given), ...historiesApart([...running, ...stopped])];
+  const everywhere = [
+    ...unseenFindings(given),
+    ...historiesApart([...running, ...stopped], given),
+    ...stopped.filter(lacksState).flatMap((node) => settingsAgainst(node, given)),
+  ];
   const ahead = stopped.filter((node) => isAhead(node, best.seqno, given)).map(({host}) => host);
-  if (ahead.length > 0) return stopFirst(running, ahead, everywhere, given);
+  const members = running.map(({host}) => host);
+  if (ahead.length > 0)
+    return stopFirst(running, `${ahead.join(', ')} came further than ${members.join(', ')}`, everywhere, given);
   const objections = [
     ...everywhere,
     ...componentsApart(running, given),
@@ -86,9 +104,13 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   ];
   const {against, accepted} = weigh(objections, given.overrides);
   if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
+  // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
+  if (given.unseen.length > 0) {
+    const why = `${given.unseen.map(({host}) => host).join(', ')} may be ahead, so the others begin a new history, which takes a start`;
+    return stopFirst(running, why, everywhere, given);
+  }
   const unknown = stopped.filter((node) => positionOf(node, given.recovery[node.host]).kind === 'unknown');
   if (unknown.length > 0) return {kind: 'recover', row: 'B11', on: unknown.map(({host}) => host)};
-  const members = running.map(({host}) => host);
   if (!waited(running, given))
     return {kind: 'wait', row: 'B4', on: members, component: running.map(componentOf).join('; ')};
   return {
@@ -127,10 +149,13 @@ function waited(running: readonly SeenNode[], {recovery}: BootstrapCase): boolea
   });
 }
 
-function historiesApart(nodes: readonly SeenNode[]): readonly Finding[] {
-  const histories = new Set(nodes.flatMap(({facts}) => historyOf(facts) ?? []));
-  if (histories.size < 2) return [];
-  const sides = nodes.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
+function historiesApart(nodes: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
+  const of = (node: SeenNode): string | undefined => {
+    const position = positionOf(node, recovery[node.host]);
+    return historyOf(node.facts) ?? (position.kind === 'known' ? position.uuid : undefined);
+  };
+  if (new Set(nodes.flatMap((node) => of(node) ?? [])).size < 2) return [];
+  const sides = nodes.map((node) => `${node.host}: ${shortUuid(of(node))}`).join(', ');
   return [galeraFinding('GaleraHistoriesApart', 'cluster', {sides}, 'resolve-split-brain')];
 }
 
@@ -161,7 +186,7 @@ function deafTo(running: readonly SeenNode[], {recovery}: BootstrapCase): readon
  */
 function stopFirst(
   running: readonly SeenNode[],
-  ahead: readonly HostName[],
+  why: string,
   objections: readonly Finding[],
   given: BootstrapCase,
 ): BootstrapDecision {
@@ -169,7 +194,7 @@ function stopFirst(
   const {against} = weigh([...objections, ...settings], given.overrides);
   if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
   const on = running.map(({host}) => host);
-  return {kind: 'stop', row: 'B4', on, why: `${ahead.join(', ')} came further than ${on.join(', ')}`};
+  return {kind: 'stop', row: 'B4', on, why};
 }
 
 function isAhead(node: SeenNode, component: bigint, {recovery}: BootstrapCase): boolean {
@@ -216,7 +241,7 @@ export type BootstrapDecision =
   | {readonly kind: 'pc-recovery'; readonly row: 'B10'; readonly hosts: readonly HostName[]; readonly view: string}
   | ({
       readonly kind: 'bootstrap';
-      readonly row: 'B9' | 'B12' | 'B13';
+      readonly row: 'B9' | 'B12' | 'B13' | 'B14';
       readonly on: HostName;
       readonly uuid: string;
       readonly seqno: bigint;
@@ -253,7 +278,7 @@ function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
 
 /** B3: a server that runs and does not answer, starts, or receives a transfer. Killing it would cost its data. */
 function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
-  const busy = given.seen.filter(({facts}) => isRunning(facts) && (facts.status === null || facts.process === 'sst'));
+  const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
   const {against} = weigh(unseenFindings(given), given.overrides);
   const on = busy.map(({host}) => host);
@@ -273,9 +298,28 @@ function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
  * with Galera 26.4.23); systemd ends that after 15 minutes and begins it again. While every controller is on its way they may still meet.
  */
 function waitsInVain({host, facts}: BootstrapCase['seen'][number], {seen, hosts, recovery}: BootstrapCase): boolean {
-  const someoneIsMissing = seen.filter((other) => isRunning(other.facts)).length < hosts.length;
-  const hasView = (recovery[host]?.savedView?.members.length ?? 0) > 1;
+  const saved = recovery[host]?.savedView?.members.length ?? 0;
+  // An arbitrator that has lost its memory comes back as a stranger; one that has not lets them meet within seconds.
+  const someoneIsMissing = seen.filter((other) => isUp(other.facts)).length < Math.max(hosts.length, saved);
+  const hasView = saved > 1;
   // `deactivating`: somebody has tried to stop it, which it does not hear.
   const waits = facts.process === 'running' && ['activating', 'deactivating'].includes(facts.unit.active);
   return waits && hasView && someoneIsMissing;
+}
+
+/**
+ * Who is started first by a plain `start`, which asks nobody and collects nothing: the last one out after an orderly stop (B9), or the
+ * first of all where nobody has data (B7). undefined: it takes `bootstrap-galera`.
+ */
+export function plainStart(
+  evidence: readonly GaleraEvidence[],
+  clusterName: string,
+): {readonly row: 'B7' | 'B9'; readonly on: HostName} | undefined {
+  const decision = decideBootstrap(caseOf(evidence, clusterName));
+  if (decision.kind === 'bootstrap')
+    return decision.row === 'B9' && decision.accepted.length === 0 ? {row: 'B9', on: decision.on} : undefined;
+  const [first] = evidence;
+  return decision.row === 'B7' && first !== undefined && evidence.every(isFresh)
+    ? {row: 'B7', on: first.host}
+    : undefined;
 }

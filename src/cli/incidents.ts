@@ -1,0 +1,39 @@
+// `incidents [show ID]`: what the consoles of this machine saw happen. It asks no controller.
+
+import {findConfig} from '../config/find-config.ts';
+import {loadConfig} from '../config/load.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Incident} from '../core/incident.ts';
+import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../incidents/story.ts';
+import {findingText} from '../text/findings.ts';
+import {incidentText} from '../text/incidents.ts';
+import {incidentLog} from './console/console-memory.ts';
+import type {CliIo} from './io.ts';
+import type {CommandOptions} from './options.ts';
+import {languageOf, oneConfig} from './options.ts';
+
+/** Rejects with HpchaError `usage` where `id` names no incident, or several. */
+export async function runIncidents(io: CliIo, options: CommandOptions, id: string | undefined): Promise<number> {
+  const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
+  const all = await incidentLog(config.cluster.name, io.env).read();
+  const shown = id === undefined ? all : [named(all, id)];
+  const voice = {language: languageOf(options, io.env), zoneOffsetMinutes: -new Date().getTimezoneOffset()};
+  const linesOf = (incident: Incident): readonly string[] => {
+    if (options['markdown'] === true) return incidentMarkdown(incident, voice);
+    return id === undefined
+      ? [`${incident.id}  ${summaryLine(incident, voice)}`, `  ${findingText(incident.cause, voice.language)}`]
+      : reportLines(incident, voice);
+  };
+  if (options.json)
+    io.stdout(`${JSON.stringify({schema: 1, cluster: config.cluster.name, incidents: shown.map(incidentJson)})}\n`);
+  else io.stdout(`${shown.flatMap(linesOf).join('\n') || incidentText(voice.language, 'none')}\n`);
+  return 0;
+}
+
+function named(all: readonly Incident[], id: string): Incident {
+  const [only, ...others] = id === 'last' ? all.slice(0, 1) : all.filter((each) => each.id.includes(id));
+  const found = others.length === 0 ? only : all.find((each) => each.id === id);
+  if (found !== undefined) return found;
+  const what = only === undefined ? `there is no incident ${id}` : `several incidents fit ${id}`;
+  throw new HpchaError({code: 'usage', where: 'incidents', what, hint: 'hpcha-tui incidents'});
+}

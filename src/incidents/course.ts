@@ -1,0 +1,93 @@
+// The course of an incident as the readings tell it: when it began, which roles moved, where the way back stands.
+
+import {vipOwners} from '../cluster/keepalived.ts';
+import {redisHosts, sentinelView} from '../cluster/redis.ts';
+import type {Observed} from '../cluster/service-hosts.ts';
+import {slurmView} from '../cluster/slurm.ts';
+import {controllerNamed} from '../config/order.ts';
+import type {Finding} from '../core/finding.ts';
+import type {CauseKind, Incident, IncidentStage} from '../core/incident.ts';
+import {incidentStages} from '../core/incident.ts';
+import type {Instant, Reading} from '../core/reading.ts';
+import {seenValue} from '../core/reading.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
+import {outageOf} from './consequences.ts';
+
+export type Roles = Partial<Readonly<Record<ServiceId, HostName>>>;
+
+/** Who holds the address, is master of Redis, is in control of Slurm; absent where that is nobody or several. */
+export function holdersOf(observed: Observed): Roles {
+  const [owner, second] = vipOwners(observed);
+  const master =
+    observed.config.redis.mode === 'sentinel' ? sentinelView(redisHosts(observed)).master?.host : undefined;
+  const control = slurmView(observed).inControl?.host;
+  return {
+    ...(owner === undefined || second !== undefined ? {} : {keepalived: owner}),
+    ...(master === undefined ? {} : {redis: master}),
+    ...(control === undefined ? {} : {slurm: control}),
+  };
+}
+
+/** The last sign of life of a controller: an answer to us, or to a sentinel, which asks every second. */
+export function lastHeard({snapshot, config}: Observed, host: HostName): Instant | undefined {
+  const own = Object.values(snapshot.hosts).flatMap((column) => {
+    const reading: Reading<unknown> | undefined = column[host];
+    return reading?.kind === 'seen' ? [reading.at] : reading?.kind === 'lost' ? (reading.last?.at ?? []) : [];
+  });
+  const pinged = Object.values(snapshot.hosts.redis).flatMap((reading) => {
+    const ago = seenValue(reading)?.sentinel?.sentinels?.find(
+      ({ip}) => controllerNamed(config, ip)?.hostname === host,
+    )?.lastOkPingMs;
+    return reading.kind === 'seen' && typeof ago === 'number' ? [reading.at - reading.tookMs - ago] : [];
+  });
+  return own.length === 0 ? undefined : Math.max(...own, ...pinged);
+}
+
+/** When that controller took the role, at the latest: keepalived writes it down, the others are seen. */
+export function takenAt({snapshot}: Observed, service: ServiceId, host: HostName): Instant {
+  const reading = readingOf(snapshot, 'keepalived', host);
+  if (service !== 'keepalived' || reading.kind !== 'seen') return snapshot.at;
+  const {lastTransitionAt, vrrpState, now} = reading.value;
+  return lastTransitionAt === null || vrrpState !== 'MASTER'
+    ? reading.at
+    : reading.at - Math.max(0, now - lastTransitionAt);
+}
+
+const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
+  ['starts', /(Node|Sentinel|Slurmctld|Slurmdbd|Munge|Glusterd|Keepalived|Proxy|Service)Down$|Starting$|MountMissing$/],
+  ['transfers', /^(GaleraJoining|GaleraDonor|RedisLoading|RedisReplica(Syncing|LinkDown)|RedisStaleMaster)$/],
+  ['heals', /^Gluster(Heal|Brick)/],
+];
+
+/** Of a cause that is gone, by what is left of it. It does not go backwards. */
+export function wayBackStage(kind: CauseKind, left: readonly Finding[], before: IncidentStage): IncidentStage {
+  const isUnread = left.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
+  const stage =
+    isUnread && kind !== 'path'
+      ? 'boots'
+      : (signsOfStage.find(([, signs]) => left.some(({code}) => signs.test(code)))?.[0] ?? 'settles');
+  return before === 'over' || before === 'settles' || incidentStages.indexOf(stage) > incidentStages.indexOf(before)
+    ? stage
+    : before;
+}
+
+/** Outages that go on are closed where nothing tells of them any more, and new ones are opened. */
+export function outagesAfter(
+  before: Incident['outages'],
+  findings: readonly Finding[],
+  at: Instant,
+  sinceOf: (finding: Finding) => Instant,
+): Incident['outages'] {
+  const out = new Map(
+    findings.flatMap((finding) => {
+      const service = outageOf(finding);
+      return service === undefined ? [] : [[service, sinceOf(finding)] as const];
+    }),
+  );
+  const begun = [...out].filter(([service]) => !before.some((each) => each.service === service && each.until === null));
+  return [
+    ...before.map((each) => (each.until === null && !out.has(each.service) ? {...each, until: at} : each)),
+    ...begun.map(([service, from]) => ({service, from, until: null})),
+  ].slice(-50);
+}

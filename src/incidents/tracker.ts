@@ -1,0 +1,311 @@
+// Follows judgements over time and makes incidents of their findings. It has no clock: recordings are judged exactly as a cluster is.
+
+import type {Observed} from '../cluster/service-hosts.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {Finding} from '../core/finding.ts';
+import {keyOf, rollUp} from '../core/finding.ts';
+import type {CauseKind, Incident, IncidentStage, RoleMove} from '../core/incident.ts';
+import {causeKinds, currentStage, endOf, isAlarming} from '../core/incident.ts';
+import type {Instant} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {services} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
+import type {Cause} from './causes.ts';
+import {causesOf, returning} from './causes.ts';
+import {consequences, followsFrom, isDisturbedBy, passingSeconds} from './consequences.ts';
+import type {Roles} from './course.ts';
+import {holdersOf, lastHeard, outagesAfter, takenAt, wayBackStage} from './course.ts';
+import {levelOverTime, withFindings} from './levels.ts';
+import {isSuspicion, needsAllSides} from './suspicions.ts';
+
+/** A finding that comes back within this time has not been away. */
+const flickerMs = 5000;
+/** Effects may be seen this long before their cause is. */
+const leadMs = 15_000;
+/** A failover belongs to a cause that came or went at most so long before. */
+const failoverMs = 60_000;
+/** After a cause is gone, what is left of it stands for itself when this is over; data take as long as they are large. */
+const wayBackMs = {services: 4 * 60_000, data: 60 * 60_000};
+/** A cause that comes back within this time, as a link that comes and goes, is the same incident. */
+const reopenMs = 60_000;
+/** Until a person is told (ISA-18.2, on-delay): time for an order or a wider cause to be seen. */
+const confirmMs: Readonly<Record<CauseKind, number>> = {
+  blind: 0,
+  controller: 0,
+  path: 3000,
+  ordered: 0,
+  maintenance: 0,
+  service: 2000,
+  finding: 10_000,
+};
+
+type Sighting = {readonly since: Instant; readonly lastAt: Instant; readonly witnessed: boolean};
+type Tracked = Omit<Cause, 'finding'> & {
+  readonly incident: Incident;
+  readonly heldAt: Instant;
+  readonly turnedAt: Instant;
+};
+type Moved = Omit<RoleMove, 'withinMs'> & {readonly at: Instant};
+
+export class IncidentTracker {
+  readonly #config: ClusterConfig;
+  readonly #sightings = new Map<string, Sighting>();
+  #tracked: readonly Tracked[] = [];
+  #last: Judgement | null = null;
+  #holders: Roles = {};
+  #moved: readonly Moved[] = [];
+  #at: Instant = 0;
+
+  constructor(config: ClusterConfig) {
+    this.#config = config;
+  }
+
+  /**
+   * The judgement as people are told it: without what is only suspected, each finding marked as cause or consequence. Of the first one
+   * nothing is held back and no critical is lowered, for nobody knows how long it has lasted.
+   */
+  follow(raw: Judgement, snapshot: Snapshot): Judgement {
+    const observed = {snapshot, config: this.#config};
+    this.#at = raw.at;
+    this.#note(raw.findings, observed);
+    const suspected = raw.findings.filter(
+      (each) => this.#sighting(each).witnessed && isSuspicion(each, this.#sighting(each).since, snapshot),
+    );
+    const left = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
+    const stories = this.#stories(left, raw, observed);
+    this.#tracked = stories.map(({tracked}) => tracked);
+    const rest = [...left].map((each) => ({...each, level: levelOverTime(each, raw, this.#isPassing(each))}));
+    const findings = [
+      ...stories.flatMap((story) => story.findings),
+      ...rest,
+      ...raw.findings.filter(({level}) => level === 'info'),
+    ];
+    const isVipInDoubt = suspected.some(({code}) => code === 'VipDuplicate' || code === 'VipAbsent');
+    const vip = isVipInDoubt ? whileInDoubt(raw.vip, this.#holders.keepalived) : raw.vip;
+    this.#last = {...withFindings(raw, findings), vip, incidents: this.#tracked.map(({incident}) => incident)};
+    return this.#last;
+  }
+
+  #note(findings: readonly Finding[], observed: Observed): void {
+    const at = this.#at;
+    for (const [key, {lastAt}] of this.#sightings) {
+      const wasAway = lastAt !== this.#last?.at;
+      if (wasAway && (at - lastAt > flickerMs || needsAllSides(key))) this.#sightings.delete(key);
+    }
+    for (const finding of findings)
+      if (finding.level !== 'info') this.#sightings.set(keyOf(finding), {...this.#sighting(finding), lastAt: at});
+    const holders = holdersOf(observed);
+    const moved = services.flatMap((service): readonly Moved[] => {
+      const [from, to] = [this.#holders[service], holders[service]];
+      return from === undefined || to === undefined || from === to
+        ? []
+        : [{service, from, to, at: takenAt(observed, service, to)}];
+    });
+    this.#moved = [...this.#moved.filter((each) => at - each.at < leadMs), ...moved];
+    this.#holders = {...this.#holders, ...holders};
+  }
+
+  #sighting(finding: Finding): Sighting {
+    return this.#sightings.get(keyOf(finding)) ?? {since: this.#at, lastAt: this.#at, witnessed: this.#last !== null};
+  }
+
+  #isPassing(finding: Finding): boolean {
+    const {since, witnessed} = this.#sighting(finding);
+    return witnessed && this.#at - since < (passingSeconds.get(finding.code) ?? 0) * 1000;
+  }
+
+  /** Takes out of `left` what has a story. */
+  #stories(left: Set<Finding>, raw: Judgement, observed: Observed): readonly Story[] {
+    const unexplained = [...left]
+      .filter((each) => this.#sighting(each).witnessed)
+      .map((finding): Cause => ({key: keyOf(finding), kind: 'finding', finding, scopes: []}));
+    const causes = [...causesOf([...left], observed), ...unexplained];
+    const known = this.#tracked.filter(({incident}) => this.#at - (endOf(incident) ?? this.#at) < reopenMs);
+    const rank = ({kind, scopes}: Omit<Cause, 'finding'>): number =>
+      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' ? 0.5 : 0);
+    const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
+    return [...keys].flatMap((key) => {
+      const cause = causes.find(
+        (each) => each.key === key && (left.has(each.finding) || !raw.findings.includes(each.finding)),
+      );
+      const tracked = this.#continued(
+        known.find((each) => each.key === key),
+        cause,
+        observed,
+      );
+      return tracked === undefined ? [] : (this.#story(tracked, cause?.finding, left, raw) ?? []);
+    });
+  }
+
+  #continued(old: Tracked | undefined, cause: Cause | undefined, observed: Observed): Tracked | undefined {
+    const at = this.#at;
+    if (cause === undefined || (old !== undefined && cause.finding.code === 'ControllerReturning')) return old;
+    const {evidence: _evidence, ...finding} = cause.finding;
+    if (old !== undefined) {
+      // Its peers hear a controller before we do when it comes back: that is no new kind of trouble.
+      if (cause.kind === 'path' && old.incident.cause.code === 'ControllerLost' && old.incident.confirmed)
+        return {...old, heldAt: at};
+      const scopes = [
+        ...new Map([...old.scopes, ...cause.scopes].map((each) => [`${each.service}@${each.host}`, each])).values(),
+      ];
+      const isSame = currentStage(old.incident) === 'holds' && scopes.length === old.scopes.length;
+      const keepsCause =
+        old.incident.confirmed && (cause.kind === 'service' || finding.code === 'ControllerUnreachable');
+      const incident = {...old.incident, kind: cause.kind, cause: keepsCause ? old.incident.cause : finding};
+      return {...cause, scopes, incident, heldAt: at, turnedAt: isSame ? old.turnedAt : at};
+    }
+    const {since: seenAt, witnessed} = this.#sighting(cause.finding);
+    const since = Math.min(
+      seenAt,
+      (cause.key.startsWith('controller@') ? lastHeard(observed, finding.where) : undefined) ?? seenAt,
+    );
+    const id = `${new Date(since).toISOString().slice(2, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-${cause.key.replace('controller@', '').replaceAll(/\W+/g, '-')}`;
+    const blank = {
+      confirmed: false,
+      level: 'ok',
+      worst: 'ok',
+      course: [],
+      consequences: [],
+      moves: [],
+      outages: [],
+    } as const;
+    return {
+      ...cause,
+      incident: {id, kind: cause.kind, cause: finding, since, witnessed, ...blank},
+      heldAt: at,
+      turnedAt: at,
+    };
+  }
+
+  #explains({kind, scopes, incident, heldAt, turnedAt}: Tracked, finding: Finding): boolean {
+    const {since, witnessed} = this.#sighting(finding);
+    const holds = heldAt === this.#at;
+    if (kind === 'blind' && holds) return true;
+    if (kind === 'path')
+      return finding.level === 'unknown'
+        ? [incident.cause.where, 'cluster'].includes(finding.where)
+        : holds && finding.code === 'NoTolerance';
+    if (finding.code === 'NoTolerance')
+      return (
+        kind !== 'finding' &&
+        (holds || this.#at - heldAt < failoverMs || currentStage(incident) !== 'over') &&
+        since >= incident.since - leadMs
+      );
+    if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
+    const isTold = this.#tracked.some(
+      (each) =>
+        each.kind === 'service' &&
+        each.incident.id !== incident.id &&
+        isAlarming(each.incident) &&
+        keyOf(each.incident.cause) === keyOf(finding),
+    );
+    // Nobody orders a crash, and a boot explains none.
+    const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
+    const isNewFault =
+      currentStage(incident) === 'over' &&
+      !holds &&
+      services.some((each) => consequences[each].causes.includes(finding.code));
+    if (isTold || isCrash || isNewFault) return false;
+    if (finding.code === 'VipDuplicate')
+      return (
+        holds &&
+        ['KeepalivedDown', 'NodePartitioned'].includes(incident.cause.code) &&
+        String(finding.params['owners']).split(', ').includes(incident.cause.where)
+      );
+    if (
+      !holds &&
+      this.#at - heldAt > (/Joining|Donor|Syncing|HealPending/.test(finding.code) ? wayBackMs.data : wayBackMs.services)
+    )
+      return false;
+    if (scopes.some((scope) => followsFrom(scope, finding))) return true;
+    const isNearTurn = !holds || kind === 'ordered' || since - turnedAt < failoverMs;
+    return isNearTurn && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));
+  }
+
+  #story(tracked: Tracked, found: Finding | undefined, left: Set<Finding>, raw: Judgement): Story | undefined {
+    const at = this.#at;
+    const {kind, incident: old} = tracked;
+    const isFound = found !== undefined && left.delete(found);
+    const effects = [...left].filter((each) => this.#explains(tracked, each));
+    for (const each of effects) left.delete(each);
+    const isOver = !isFound && effects.length === 0;
+    if (isOver && !old.confirmed && kind !== 'ordered') return undefined;
+    const before = currentStage(old);
+    const stage = isOver
+      ? 'over'
+      : found === undefined || found.code === 'ControllerReturning'
+        ? wayBackStage(kind, effects, before)
+        : 'holds';
+    const head = found ?? (kind === 'controller' ? returning(old.cause.where) : recovering(old));
+    const marked = isOver ? [] : [{...head, heads: old.id}, ...effects.map((each) => ({...each, follows: old.id}))];
+    const findings = marked.map((each) => ({
+      ...each,
+      level: levelOverTime(each, raw, this.#isPassing(each) || isStillStarting(old, stage, each)),
+    }));
+    const level = rollUp(findings.map((each) => each.level));
+    const delayMs =
+      level === 'critical'
+        ? Math.min(confirmMs.service, confirmMs[kind])
+        : old.cause.code === 'ControllerUnreachable'
+          ? confirmMs.path
+          : confirmMs[kind];
+    const moves = this.#moved.filter(
+      ({service, from, at: then}) =>
+        from === old.cause.where &&
+        kind !== 'finding' &&
+        then >= old.since - flickerMs &&
+        !old.moves.some((each) => each.service === service),
+    );
+    const incident: Incident = {
+      ...old,
+      confirmed:
+        old.confirmed ||
+        (!isOver &&
+          (!old.witnessed || at - tracked.turnedAt >= delayMs) &&
+          !(kind === 'finding' && this.#isPassing(head))),
+      level,
+      worst: rollUp([old.worst, level]),
+      course:
+        old.course.at(-1)?.stage === stage
+          ? old.course
+          : [
+              ...old.course.filter((each) => each.stage !== 'over' || stage === 'holds').slice(-49),
+              {at: old.course.length === 0 ? old.since : at, stage},
+            ],
+      consequences: [...new Set([...old.consequences, ...effects.map(keyOf)])],
+      moves: [
+        ...old.moves,
+        ...moves.map(({at: then, ...move}) => ({...move, withinMs: Math.max(100, then - old.since)})),
+      ],
+      outages: outagesAfter(old.outages, findings, at, (each) => this.#sighting(each).since),
+    };
+    return {tracked: {...tracked, incident}, findings};
+  }
+}
+
+type Story = {readonly tracked: Tracked; readonly findings: readonly Finding[]};
+
+/** On a controller that was seen to come back, and serves nobody yet. */
+function isStillStarting({witnessed, cause}: Incident, stage: IncidentStage, {where, code}: Finding): boolean {
+  return (
+    witnessed &&
+    stage !== 'holds' &&
+    where === cause.where &&
+    where !== 'cluster' &&
+    !/^(Vip|SlurmStateDirLocal)/.test(code)
+  );
+}
+
+function recovering({kind, cause}: Incident): Finding {
+  if (kind === 'ordered') return cause;
+  const {where, service = 'host'} = cause;
+  return kind === 'service'
+    ? {code: 'ServiceReturning', level: 'warning', where, service, params: {service}}
+    : returning(where);
+}
+
+/** While it is not settled who holds the address: whoever has newly claimed it, else who had it. */
+function whileInDoubt(vip: Judgement['vip'], holder: HostName | undefined): Judgement['vip'] {
+  return holder === undefined ? vip : {...vip, owners: [vip.owners.find((owner) => owner !== holder) ?? holder]};
+}

@@ -1,0 +1,162 @@
+// Reads keepalived.conf as keepalived does (keepalived.conf(5)): includes, `@host` lines, `$NAME`, comments, quotes, blocks.
+
+import {posix} from 'node:path';
+import type {KeepalivedSetup} from '../../core/facts/services.ts';
+import type {HostName} from '../../core/service.ts';
+import type {OptionFiles, OptionLine} from '../option-files.ts';
+import {inReadingOrder, withoutComment} from '../option-files.ts';
+
+export const keepalivedConfPath = '/etc/keepalived/keepalived.conf';
+export const daemonSettings = ['/etc/default/keepalived', '/etc/sysconfig/keepalived'] as const;
+
+/** A line's words, and the lines of the block that it opens. */
+type Statement = {readonly words: readonly string[]; readonly body: Statement[]};
+
+export type VrrpInstance = Omit<Required<KeepalivedSetup>, 'shallow'> & {
+  /** With their prefixes, as written. */
+  readonly addresses: readonly string[];
+  readonly device: string | undefined;
+  readonly routerId: number;
+  readonly advertSeconds: number;
+};
+
+export function keepalivedInclude({file, text}: OptionLine): string | undefined {
+  const [keyword = '', path] = wordsOf(text).filter((word) => !word.startsWith('@'));
+  return /^include[amrwb]?$/.test(keyword) && path !== undefined ? posix.resolve(posix.dirname(file), path) : undefined;
+}
+
+/** A quote may begin within a word. */
+function wordsOf(line: string): readonly string[] {
+  const words = withoutComment(line, '#!').match(/(?:"[^"]*"|'[^']*'|\$\{\w+\}|[^\s{}])+|[{}]/g) ?? [];
+  return words.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'));
+}
+
+/** The lines that hold on that host, with simple `$NAME` filled in. */
+function linesFor(files: OptionFiles, host: HostName): readonly string[] {
+  const args = daemonSettings.flatMap((path) => files.get(path) ?? []).join(' ');
+  const id = /[\s"'](?:-i ?|--config-id[= ])([\w.-]+)/.exec(args)?.[1] ?? host.split('.')[0] ?? host;
+  const holding = (line: string): string => {
+    const [, not, name, rest = ''] = /^@(\^?)(\S+)(.*)/.exec(line.trim()) ?? [];
+    return name === undefined ? line.trim() : (name === id) === (not === '') ? rest.trim() : '';
+  };
+  const own = new Map([...files].map(([file, lines]) => [file, lines.map(holding)]));
+  const values = new Map([['_INSTANCE', id]]);
+  return inReadingOrder(own, keepalivedConfPath, keepalivedInclude).flatMap(({text}) => {
+    const [, name, value] = /^\$(\w+)=(.*)/.exec(text) ?? [];
+    const filled = (value ?? text).replaceAll(
+      /\$\{(\w+)\}|\$(\w+)/g,
+      (all, a?: string, b?: string) => values.get(a ?? b ?? '') ?? all,
+    );
+    if (name === undefined) return [filled];
+    values.set(name, withoutComment(filled, '#!').trim().slice(0, 1024));
+    return [];
+  });
+}
+
+/** They stand at the top, whatever went before: a brace may have been left out with the line of a password. */
+const topLevel = /^(vrrp_(instance|script|sync_group)|virtual_server|global_defs)$/;
+
+function statementsOf(lines: readonly string[]): readonly Statement[] {
+  const top: Statement[] = [];
+  let open: Statement[] = [];
+  const add = (words: readonly string[]): void => {
+    const [keyword] = words;
+    if (keyword === undefined) return;
+    if (topLevel.test(keyword)) open = [];
+    if (open.at(-1)?.words[0] === 'authentication' && !keyword.startsWith('auth_')) open.pop();
+    (open.at(-1)?.body ?? top).push({words, body: []});
+  };
+  for (const line of lines) {
+    const words: string[] = [];
+    for (const word of wordsOf(line)) {
+      if (word === '{' || word === '}') add(words.splice(0));
+      else words.push(word);
+      if (word === '{') open.push(...(open.at(-1)?.body ?? top).slice(-1));
+      if (word === '}') open.pop();
+    }
+    add(words);
+  }
+  return top;
+}
+
+function named(statements: readonly Statement[], ...keywords: readonly string[]): readonly Statement[] {
+  return statements.filter(({words}) => keywords.includes(words[0] ?? ''));
+}
+
+function entries(statements: readonly Statement[], ...blocks: readonly string[]): readonly (readonly string[])[] {
+  return named(statements, ...blocks).flatMap(({body}) => body.map(({words}) => words));
+}
+
+function settingOf(statements: readonly Statement[], keyword: string): string | undefined {
+  return named(statements, keyword).at(-1)?.words.slice(1).join(' ');
+}
+
+export function vrrpInstances(files: OptionFiles, host: HostName): readonly VrrpInstance[] {
+  const top = statementsOf(linesFor(files, host));
+  return named(top, 'vrrp_instance').map(({words: [, instance = ''], body}) => {
+    const state = settingOf(body, 'state')?.toUpperCase() ?? 'BACKUP';
+    const priority = Number(settingOf(body, 'priority')) || 100;
+    return {
+      instance,
+      state,
+      priority,
+      // keepalived ignores it for one that is born MASTER or owns the address.
+      nopreempt: named(body, 'nopreempt').length > 0 && state !== 'MASTER' && priority !== 255,
+      ...checksOf(top, instance),
+      unicastPeers: entries(body, 'unicast_peer')
+        .flat()
+        .filter((word) => /[.:]/.test(word)),
+      virtualMac: named(body, 'use_vmac').length > 0,
+      addresses: entries(body, 'virtual_ipaddress', 'virtual_ipaddress_excluded').flatMap(([address]) => address ?? []),
+      device: settingOf(body, 'interface'),
+      routerId: Number(settingOf(body, 'virtual_router_id')) || 0,
+      advertSeconds: Number(settingOf(body, 'advert_int')) || 1,
+    };
+  });
+}
+
+/** Members of a sync group change their state together: a check of any of them, or of the group, moves the address. */
+function checksOf(top: readonly Statement[], instance: string): Pick<KeepalivedSetup, 'scripts' | 'weighted'> {
+  const group = named(top, 'vrrp_sync_group').find(({body}) => entries(body, 'group').flat().includes(instance));
+  const members = [instance, ...entries(group?.body ?? [], 'group').flat()];
+  const bodies = [
+    ...(group?.body ?? []),
+    ...named(top, 'vrrp_instance').flatMap(({words, body}) => (members.includes(words[1] ?? '') ? body : [])),
+  ];
+  const weightsCount = group === undefined || named(group.body, 'sync_group_tracking_weight').length > 0;
+  const tracked = entries(bodies, 'track_script', 'track_process').flatMap(([name = '', keyword, given]) => {
+    const body = named(top, 'vrrp_script', 'vrrp_track_process').find(({words}) => words[1] === name)?.body ?? [];
+    const weight = Number.parseInt((keyword === 'weight' ? given : settingOf(body, 'weight')) ?? '0', 10) || 0;
+    const process = settingOf(body, 'process');
+    const script = process === undefined ? settingOf(body, 'script') : `pidof ${process}`;
+    return script === undefined || (weight !== 0 && !weightsCount) ? [] : [{name, script, weight}];
+  });
+  return {
+    scripts: [...new Set(tracked.map(({script}) => script))],
+    weighted: tracked.flatMap(({name, weight}) => (weight === 0 ? [] : [`${name} ${weight}`])),
+  };
+}
+
+/**
+ * How the instance that has `vip` lets it move. `scripts`: telling words of the files that checks run. null: not known, because no
+ * instance names the address, or lines are generated (`~SEQ`).
+ */
+export function parseSetup(
+  files: OptionFiles,
+  {vip, host}: {readonly vip: string; readonly host: HostName},
+  scripts: OptionFiles,
+): KeepalivedSetup | null {
+  if ([...files.values()].some((lines) => lines.some((line) => /~(SEQ|LST)/.test(line)))) return null;
+  const found = vrrpInstances(files, host).find(({addresses}) => addresses.some((each) => each.split('/')[0] === vip));
+  if (found === undefined) return null;
+  const {addresses: _addresses, device: _device, routerId: _id, advertSeconds: _advert, ...setup} = found;
+  return {...setup, shallow: setup.scripts.filter((command) => isShallow(command, scripts))};
+}
+
+/** The command itself, or the file that it runs, asks for processes and asks no service anything (L08, docs/services.md#posture-lints). */
+function isShallow(command: string, files: OptionFiles): boolean {
+  const path = command.split(/\s+/).find((word) => files.has(word));
+  const words = [command, ...(path === undefined ? [] : (files.get(path) ?? []))];
+  const asks = words.some((word) => /redis-cli|(mysql|mariadb)(-?admin)?\s+-|curl|wget|stat\s+-f|touch/.test(word));
+  return !asks && words.some((word) => /is-active|killall\s+-0|pidof|pgrep/.test(word));
+}

@@ -1,0 +1,85 @@
+// Reads slurm.conf as Slurm does (src/common/parse_config.c): includes, continued lines, several settings a line, quotes, old names.
+
+import {posix} from 'node:path';
+import type {Look} from '../../core/argv.ts';
+import type {SlurmConfFacts} from '../../core/facts/services.ts';
+import type {HostReader} from '../../transport/host.ts';
+import type {IncludeOf} from '../option-files.ts';
+import {inReadingOrder, unquoted, withIncludes, withoutComment} from '../option-files.ts';
+import {linesByFile} from '../read-kit.ts';
+
+/** slurmctld's own default of SlurmctldTimeout (slurm.conf manual). */
+const defaultControllerTimeout = 120;
+
+/** One line of settings; keys in lower case. */
+export type SlurmLine = readonly (readonly [key: string, value: string])[];
+
+/** `%c` in a path stands for the cluster's name. */
+export function slurmInclude(clusterName: string): IncludeOf {
+  return ({file, text}) => {
+    const path = /^include\s(.*)/i.exec(withoutComment(text, '#', '').trim())?.[1];
+    return path === undefined
+      ? undefined
+      : posix.resolve(posix.dirname(file), unquoted(path.trim()).replaceAll('%c', clusterName));
+  };
+}
+
+/** The text of slurm.conf with its includes in their places; null where one of them could not be read. `first`: what `look` said of `path`. */
+export async function wholeSlurmConf(
+  reader: HostReader,
+  path: string,
+  first: string,
+  look: (targets: readonly string[]) => Look,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const includeOf = slurmInclude(
+    parseSlurmConf(linesByFile(first).get(path)?.join('\n') ?? '').clusterName?.toLowerCase() ?? '',
+  );
+  const files = await withIncludes(reader, first, {includeOf, look}, signal);
+  return files === null
+    ? null
+    : inReadingOrder(files, path, includeOf)
+        .map(({text}) => text)
+        .join('\n');
+}
+
+/** Comments go first, also within quotes; then lines that end in a backslash are joined. */
+export function slurmLines(text: string): readonly SlurmLine[] {
+  const bare = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
+  return bare
+    .join('\n')
+    .replaceAll('\\\n', '')
+    .split('\n')
+    .map(
+      (line): SlurmLine =>
+        [...line.matchAll(/(?<!\S)(\w+)\s*=\s*("[^"]*"|\S*)/g)].map(([, key = '', value = '']) => [
+          key.toLowerCase(),
+          unquoted(value).replaceAll('\\#', '#'),
+        ]),
+    )
+    .filter((line) => line.length > 0);
+}
+
+export function parseSlurmConf(text: string): SlurmConfFacts {
+  const settings = slurmLines(text).flat();
+  const all = (key: string): readonly string[] => settings.flatMap(([name, value]) => (name === key ? [value] : []));
+  const last = (key: string): string | null => all(key).at(-1) ?? null;
+  const hosts = all('slurmctldhost').map((value) => value.split('(')[0] ?? '');
+  const places = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);
+  const shared = places[0]?.split(',') ?? [];
+  return {
+    clusterName: last('clustername'),
+    controllers: places.map((place) => place.split(',')[0] ?? ''),
+    ...(shared.length > 1 ? {movedBetween: shared} : {}),
+    stateSaveLocation: last('statesavelocation')?.replace(/(?<=[^/])\/$/, '') ?? null,
+    controllerTimeoutSeconds: wholeNumber(last('slurmctldtimeout')) ?? defaultControllerTimeout,
+    accountingHost: last('accountingstoragehost'),
+    accountingBackupHost: last('accountingstoragebackuphost'),
+    maxDbdMessages: wholeNumber(last('maxdbdmsgs')),
+    maxJobCount: wholeNumber(last('maxjobcount')),
+  };
+}
+
+function wholeNumber(text: string | null): number | null {
+  return text !== null && /^\d+$/.test(text) ? Number(text) : null;
+}

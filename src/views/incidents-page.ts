@@ -1,0 +1,94 @@
+// Incidents: the list of those that were seen, and one with its findings and its report.
+
+import type {Finding} from '../core/finding.ts';
+import {isOrdered} from '../core/incident.ts';
+import type {Voice} from '../incidents/story.ts';
+import {consequencesOf, reportSections, storyLine, summaryLine} from '../incidents/story.ts';
+import type {ConsoleState} from '../state/console-state.ts';
+import type {Cursor, LayerOf} from '../state/layers.ts';
+import {listedFindings} from '../state/lists.ts';
+import {verbatim} from '../text/cells.ts';
+import {incidentText} from '../text/incidents.ts';
+import {findingRows, findingSentence} from './kit/finding-rows.ts';
+import type {ListEntry} from './kit/list.ts';
+import {filteredList} from './kit/list.ts';
+import type {Row, Span} from './kit/row.ts';
+import {ruleRow, span} from './kit/row.ts';
+import type {Style} from './kit/style.ts';
+import {clean, wrap} from './kit/text-width.ts';
+import type {Page, PageContext} from './page.ts';
+
+function voiceOf({zoneOffsetMinutes}: ConsoleState, {language}: Style): Voice {
+  return {language, zoneOffsetMinutes};
+}
+
+function written(text: string, style: Style): string {
+  return clean(style.read(verbatim(text)));
+}
+
+/** The line of a cause with the number of its consequences; undefined for a finding that has none. */
+export function storySentence(finding: Finding, state: ConsoleState, style: Style): string | undefined {
+  const {judgement} = state;
+  const count = judgement === null ? 0 : consequencesOf(finding.heads, judgement).length;
+  if (judgement === null || count === 0) return undefined;
+  return written(
+    `${storyLine(finding, judgement, voiceOf(state, style))} (${incidentText(style.language, 'consequences', {count})})`,
+    style,
+  );
+}
+
+function cursorSpan(selected: boolean, style: Style): Span {
+  return span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent');
+}
+
+function listPage(title: string, entries: readonly ListEntry[], cursor: Cursor, {style, size}: PageContext): Page {
+  const {rows, items} = filteredList(entries, cursor, size.height - 2);
+  const nothing = entries.length === 0 ? incidentText(style.language, 'none') : style.say('filter.nothing');
+  const body: readonly Row[] = rows.length > 0 ? rows : [[span(`   ${nothing}`, 'dim')]];
+  return {rows: [[span(` ${title}`, 'strong')], ruleRow(size.width, style), ...body], items, last: 0};
+}
+
+export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>): Page {
+  const {state, style} = context;
+  const entries = state.incidents.map(
+    (incident): ListEntry => ({
+      key: `incident:${incident.id}`,
+      rows: (selected) => [
+        [
+          cursorSpan(selected, style),
+          span(`${style.glyphs.level[incident.worst]} `, isOrdered(incident) ? 'dim' : incident.worst),
+          span(summaryLine(incident, voiceOf(state, style))),
+        ],
+        [span(`     ${findingSentence(incident.cause, style)}`, 'dim')],
+      ],
+    }),
+  );
+  return listPage(incidentText(style.language, 'title'), entries, layer.cursor, context);
+}
+
+export function incidentPage(context: PageContext, layer: LayerOf<'incident'>): Page {
+  const {state, style, size} = context;
+  const incident = [...(state.judgement?.incidents ?? []), ...state.incidents].find(({id}) => id === layer.id);
+  if (incident === undefined) return listPage(layer.id, [], layer.cursor, context);
+  const voice = voiceOf(state, style);
+  const findings = listedFindings(state).map(
+    ({key, finding}): ListEntry => ({
+      key,
+      rows: (selected) => findingRows(finding, {style, width: size.width, selected, maxLines: 2}),
+    }),
+  );
+  const report = reportSections(incident, voice).flatMap(({title, lines}) =>
+    lines
+      .flatMap((line) => wrap(written(line, style), size.width - 6))
+      .map(
+        (line, index): ListEntry => ({
+          key: `line:${title}:${index}`,
+          rows: (selected) => [
+            ...(index === 0 ? [[span(`   ${title}`, 'strong')]] : []),
+            [cursorSpan(selected, style), span(`  ${line}`)],
+          ],
+        }),
+      ),
+  );
+  return listPage(`${incident.id}  ${summaryLine(incident, voice)}`, [...findings, ...report], layer.cursor, context);
+}

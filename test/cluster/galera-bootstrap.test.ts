@@ -1,0 +1,142 @@
+// Which node may bootstrap where files are missing, damaged or lie: and never one that another is known to be ahead of.
+
+import fc from 'fast-check';
+import {expect, it} from 'vitest';
+import {bootstrapSteps} from '../../src/actions/mariadb/bootstrap-steps.ts';
+import type {BootstrapCase} from '../../src/cluster/galera-bootstrap/case.ts';
+import {caseOf} from '../../src/cluster/galera-bootstrap/case.ts';
+import {decideBootstrap} from '../../src/cluster/galera-bootstrap/decide.ts';
+import {zeroUuid} from '../../src/cluster/mariadb.ts';
+import type {GaleraFacts} from '../../src/core/facts/services.ts';
+import {configOf, galera, uuidA, uuidB} from '../probes/support/readings.ts';
+
+type Node = {readonly file: GaleraFacts['grastate']; readonly at?: number; readonly uuid?: string};
+const crashed = {uuid: uuidA, seqno: -1n, safeToBootstrap: false};
+const damaged = {...crashed, uuid: zeroUuid};
+const stopped = (seqno: number, safeToBootstrap: boolean | null): Node => ({
+  file: {uuid: uuidA, seqno: BigInt(seqno), safeToBootstrap},
+});
+const config = configOf();
+
+function given(nodes: readonly Node[], overrides: readonly string[] = []): BootstrapCase {
+  const evidence = nodes.map(({file}, index) => ({
+    host: `server${index + 1}`,
+    kind: 'seen' as const,
+    facts: galera(config, null, {grastate: file, datadir: 'data', databases: ['acct']}),
+  }));
+  const recovery = nodes.map(({at, uuid = uuidA}, index) => [
+    `server${index + 1}`,
+    {
+      recovered: at === undefined ? null : {kind: 'position', uuid, seqno: BigInt(at)},
+      savedView: null,
+      viewTried: null,
+      lastOut: null,
+      waited: null,
+      answers: {},
+    },
+  ]);
+  return {...caseOf(evidence, config.cluster.name, Object.fromEntries(recovery)), overrides};
+}
+
+it.each<[string, Node[], object, string[]?]>([
+  [
+    'no file, half a file and a zero uuid are recovered first',
+    [{file: null}, {file: 'malformed'}, {file: damaged}],
+    {kind: 'recover', on: ['server1', 'server2', 'server3']},
+  ],
+  [
+    'data without a file lead where they are furthest',
+    [stopped(5, true), {file: null, at: 6}],
+    {kind: 'bootstrap', on: 'server2'},
+  ],
+  [
+    'a file comes before none',
+    [
+      {file: 'malformed', at: 5},
+      {file: crashed, at: 5},
+    ],
+    {on: 'server2'},
+  ],
+  [
+    'data of no cluster are not overwritten',
+    [stopped(5, true), {file: null, at: -1, uuid: zeroUuid}],
+    {findings: [{code: 'GaleraForeignData'}]},
+  ],
+  [
+    'data of another cluster neither',
+    [stopped(5, true), {file: null, at: 1, uuid: uuidB}],
+    {kind: 'refuse', row: 'B6'},
+  ],
+  [
+    'a damaged node does not lead its equal',
+    [
+      {file: damaged, at: 5},
+      {file: null, at: 5},
+    ],
+    {on: 'server2'},
+  ],
+  ['ahead of all it takes a person', [{file: damaged, at: 6}, stopped(5, true)], {kind: 'refuse', row: 'B14'}],
+  [
+    'and then the others are kept',
+    [
+      {file: damaged, at: 6},
+      {file: damaged, at: 5},
+    ],
+    {on: 'server1', aside: ['server2'], others: [], isNewHistory: true},
+    ['GaleraLeaderDamaged:server1'],
+  ],
+  [
+    'a stale flag does not count',
+    [stopped(5, true), stopped(6, null)],
+    {on: 'server2', accepted: [{code: 'GaleraFlagStale'}]},
+  ],
+  [
+    'nor do several',
+    [stopped(5, true), stopped(6, true)],
+    {on: 'server2', accepted: [{code: 'GaleraFlagsContradict'}]},
+  ],
+])('%s', (_name, nodes, wanted, overrides) => {
+  expect(decideBootstrap(given(nodes, overrides))).toMatchObject(wanted);
+});
+
+it('writes a whole file where there is none, between the stop and the start of the arbitrator', () => {
+  const state = {...given([{file: null, at: 6}, stopped(5, false)]), arbitrator: 'server3'};
+  const decision = decideBootstrap(state);
+  const steps = decision.kind === 'bootstrap' ? bootstrapSteps(decision, state, config) : [];
+  expect(steps.find(({stage}) => stage === 'bootstrap-flag')?.operation).toMatchObject({
+    kind: 'file',
+    content: [expect.stringContaining(uuidA)],
+  });
+  expect(steps.map(({title}) => title).join('|')).toMatch(
+    /^stop garb.*bootstrap the cluster.*start and join\|start the arbitrator/,
+  );
+});
+
+it('never lets a node lead that another is ahead of, or may be', () => {
+  const at = fc.integer({min: 0, max: 3});
+  const node = fc.oneof(
+    fc
+      .tuple(at, fc.constantFrom(true, false, null))
+      .map(([seqno, flag]): Node => ({...stopped(seqno, flag), at: seqno})),
+    fc.record(
+      {
+        file: fc.constantFrom<Node['file']>(null, 'malformed', crashed, damaged, {...crashed, safeToBootstrap: true}),
+        at,
+      },
+      {requiredKeys: ['file']},
+    ),
+  );
+  const holds = (nodes: readonly Node[]): void => {
+    const decision = decideBootstrap(
+      given(
+        nodes,
+        nodes.map((_node, index) => `GaleraLeaderDamaged:server${index + 1}`),
+      ),
+    );
+    const furthest = Math.max(...nodes.map((each) => each.at ?? Number.NaN));
+    expect(decision).toMatchObject(
+      Number.isNaN(furthest) ? {kind: 'recover'} : {kind: 'bootstrap', seqno: BigInt(furthest)},
+    );
+  };
+  fc.assert(fc.property(fc.array(node, {minLength: 1, maxLength: 5}), holds), {seed: 21, numRuns: 500});
+});
