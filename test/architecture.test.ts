@@ -85,6 +85,7 @@ const rooms: Readonly<Record<string, Room>> = {
     packages: [],
     noNode: io,
   },
+  discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
   operate: {rooms: ['core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {rooms: ['core', 'text', 'transport'], types: ['config'], packages: ['execa', 'diff', 'zod', 'env-paths']},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
@@ -111,6 +112,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'incidents',
       'state',
       'keys',
+      'discover',
       'lab',
       'version.ts',
     ],
@@ -154,8 +156,8 @@ const rooms: Readonly<Record<string, Room>> = {
   },
 };
 
-/** Functions that the configuration offers to pure rooms: order of hosts, no I/O. */
-const pureConfig = new Set(['config/order.ts', 'config/public-config.ts']);
+/** What every room may use: pure functions of the configuration, and the texts of templates and programs. */
+const pureConfig = new Set(['config/order.ts', 'config/public-config.ts', 'config/slurm-options.ts', 'assets.ts']);
 
 type Import = {readonly file: string; readonly target: string; readonly typeOnly: boolean; readonly dynamic: boolean};
 
@@ -307,7 +309,7 @@ describe('the layout', () => {
   }
 
   it('has no room that these rules do not know', () => {
-    const known = new Set([...Object.keys(rooms), 'main.ts', 'version.ts', 'web']);
+    const known = new Set([...Object.keys(rooms), 'assets.ts', 'main.ts', 'version.ts', 'web']);
     expect(readdirSync(src).filter((name) => !known.has(name))).toEqual([]);
   });
 

@@ -1,45 +1,28 @@
-// An esbuild plugin that puts the text of every file under templates/ into the bundle, in place of reading it from disk.
+// An esbuild plugin that puts the text of every template and program into the bundle, in place of reading it from disk.
 
-import {readdirSync, readFileSync} from 'node:fs';
+import {readdirSync} from 'node:fs';
 import path from 'node:path';
-import {fileURLToPath} from 'node:url';
 import type {Plugin} from 'esbuild';
+import {programText, templateText} from '../../src/assets.ts';
 
-const templatesFolder = fileURLToPath(new URL('../../templates/', import.meta.url));
-
-/**
- * Replaces src/actions/templates.ts, whose `templateText(name)` reads a file in development. The stand-in has the same
- * function over a map from the path below templates/ to the file's text.
- */
+/** Replaces src/assets.ts by the same functions over tables. */
 export function inlineTemplates(): Plugin {
+  const contents = (): string => standIn('template', templateText) + standIn('program', programText);
   return {
     name: 'inline-templates',
-    setup(build) {
-      build.onLoad({filter: /src\/actions\/templates\.ts$/}, () => ({
-        contents: standIn(readTemplates(templatesFolder)),
-        loader: 'js',
-      }));
-    },
+    setup: (build) => build.onLoad({filter: /src\/assets\.ts$/}, () => ({contents: contents(), loader: 'js'})),
   };
 }
 
-function readTemplates(folder: string): Record<string, string> {
+function standIn(kind: string, read: (name: string) => string): string {
+  const folder = path.resolve(import.meta.dirname, `../../${kind}s`);
   const files = readdirSync(folder, {recursive: true, withFileTypes: true}).filter((entry) => entry.isFile());
-  return Object.fromEntries(
-    files.map((file) => {
-      const full = path.join(file.parentPath, file.name);
-      return [path.relative(folder, full).split(path.sep).join('/'), readFileSync(full, 'utf8')];
-    }),
-  );
-}
-
-function standIn(templates: Record<string, string>): string {
+  const names = files.map((file) => path.relative(folder, path.join(file.parentPath, file.name)).replace(/\.eta$/, ''));
   return `
-const templates = ${JSON.stringify(templates)};
-export function templateText(name) {
-  const text = templates[name] ?? templates[name + '.eta'];
-  if (text === undefined) throw new Error('no template named ' + name);
-  return text;
+const ${kind}s = ${JSON.stringify(Object.fromEntries(names.map((name) => [name, read(name)])))};
+export function ${kind}Text(name) {
+  if (${kind}s[name] === undefined) throw new Error('no ${kind} named ' + name);
+  return ${kind}s[name];
 }
 `;
 }

@@ -1,10 +1,10 @@
 // Renders a template into a Text: everything plain stays text, every secret stays a reference, by the names that stand here.
 
 import {Eta} from 'eta/core';
+import {templateText} from '../assets.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {quote} from '../core/quoting.ts';
 import type {SecretForm, SecretRef, Text} from '../core/secret.ts';
-import {templateText} from './templates.ts';
 
 // Private-use characters: no configuration file contains them, and a value that does is refused below.
 const open = '\uE000';

@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {open, readFile, realpath, rename, rm} from 'node:fs/promises';
 import {basename, extname, resolve} from 'node:path';
-import {templateText} from '../actions/templates.ts';
+import {templateText} from '../assets.ts';
 import {groupMessages} from '../config/fault-messages.ts';
 import {configFileName, findConfig} from '../config/find-config.ts';
 import {jsonSchema} from '../config/known-keys.ts';

@@ -1,6 +1,7 @@
 // The words after `lab`: which command, which lab, which flags; flags may stand before or after the command's own words.
 
 import {HpchaError} from '../core/error.ts';
+import {LIKES, type Like} from './foreign-cluster.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';
 import {parseTraits, TRAITS, type Trait} from './traits.ts';
 
@@ -32,12 +33,13 @@ export type ParsedCall = {
   readonly release?: Release;
   readonly traits?: readonly Trait[];
   readonly format?: Format;
+  readonly like?: Like;
   readonly flags: ReadonlySet<Flag>;
 };
 
 const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages'] as const;
 export type Flag = (typeof FLAGS)[number];
-const VALUES = ['name', 'controllers', 'compute', 'release', 'traits', 'format'] as const;
+const VALUES = ['name', 'controllers', 'compute', 'release', 'traits', 'like', 'format'] as const;
 /** `legacy`: the file of the scripts that this program replaces. */
 const FORMATS = ['legacy'] as const;
 type Format = (typeof FORMATS)[number];
@@ -45,7 +47,7 @@ type Format = (typeof FORMATS)[number];
 /** Which flags a command takes beside --name. */
 const ALLOWED: Readonly<Record<Command, readonly string[]>> = {
   check: ['install-host-packages'],
-  up: ['controllers', 'compute', 'release', 'traits', 'install-host-packages'],
+  up: ['controllers', 'compute', 'release', 'traits', 'like', 'install-host-packages'],
   status: ['json'],
   config: ['format'],
   ssh: [],
@@ -147,13 +149,15 @@ function numberOf<K extends 'controllers' | 'compute'>(
   return found;
 }
 
-function choicesOf(values: ReadonlyMap<string, string>): Pick<ParsedCall, 'release' | 'traits' | 'format'> {
+function choicesOf(values: ReadonlyMap<string, string>): Pick<ParsedCall, 'release' | 'traits' | 'format' | 'like'> {
   const release = oneOf('release', RELEASES, values);
   const format = oneOf('format', FORMATS, values);
   const traits = values.get('traits');
+  const like = oneOf('like', LIKES, values);
   return {
     ...(release && {release}),
     ...(format && {format}),
+    ...(like && {like}),
     ...(traits !== undefined && {traits: parseTraits(traits)}),
   };
 }
@@ -188,6 +192,7 @@ Real controllers with their real services, in namespaces of this Linux machine. 
   up [--controllers N] [--compute M]   boot it, making what is missing (3 controllers, 1 compute node)
      [--install-host-packages]         and install by apt-get what this machine lacks
      [--release R]                     which Debian: ${RELEASES.join(', ')} (${DEFAULT_RELEASE})
+     [--like legacy|by-hand]           with a running cluster that others built, to try discover and adopt on
      [--traits ubuntu|T,T...]          machines that behave like an Ubuntu server, in all of these or in some:
 ${traits.replaceAll(/^/gm, ' '.repeat(39))}
   status [--json]                      every machine: power, cable, ssh

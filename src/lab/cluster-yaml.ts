@@ -152,7 +152,7 @@ function hardwareOfMachines(): {readonly cpus: number; readonly memoryMb: number
 }
 
 /** The passwords of a YAML that the lab wrote, so that rewriting it for more machines keeps them. */
-function passwordsIn(text: string): Readonly<Record<string, string>> {
+export function passwordsIn(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
     [...text.matchAll(/^ {2}([A-Z][A-Z0-9_]*): "([^"]*)"$/gm)].map((match) => [match[1] ?? '', match[2] ?? '']),
   );

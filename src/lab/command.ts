@@ -6,6 +6,7 @@ import {type Command, HELP, type ParsedCall, parseLabArguments} from './argument
 import {bringUp} from './bring-up.ts';
 import {legacyConfig} from './cluster-yaml.ts';
 import {labContext, machineOf, type Progress, progressTo} from './context.ts';
+import {buildForeignCluster} from './foreign-cluster.ts';
 import {labStatus, type MachineStatus, openLab, sshArgv} from './handle.ts';
 import {assertRootOnLinux, prepareHost} from './host-check.ts';
 import {vipAddress} from './naming.ts';
@@ -64,6 +65,12 @@ async function up(call: LabCall): Promise<number> {
     progress: progressOf(call),
     signal: call.signal,
   });
+  if (call.like !== undefined)
+    await buildForeignCluster(
+      await openLab(call.name, call.signal === undefined ? {} : {signal: call.signal}),
+      call.like,
+      progressOf(call),
+    );
   const paths = labPaths(labRoot(process.env), call.name);
   const flag = call.name === 'lab' ? '' : ` --name ${call.name}`;
   for (const machine of state.machines) call.io.stdout(`${machine.name.padEnd(10)} ${machine.address}\n`);

@@ -4,7 +4,7 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {templateText} from '../../src/actions/templates.ts';
+import {templateText} from '../../src/assets.ts';
 import {verifyLines} from '../../src/cli/journal.ts';
 import {tellWarnings} from '../../src/cli/loaded-config.ts';
 import {describeError} from '../../src/cli/print-error.ts';

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import fc from 'fast-check';
 import {afterAll, describe, expect, it} from 'vitest';
-import {templateText} from '../../src/actions/templates.ts';
+import {templateText} from '../../src/assets.ts';
 import {romanized} from '../../src/config/accepted-forms.ts';
 import {reviewConfig, reviewFile} from '../../src/config/load.ts';
 import {yamlText} from '../../src/config/yaml-source.ts';

@@ -1,7 +1,7 @@
 // What the configuration's checker promises: every fault is named with its line, its key and its fix.
 
 import {describe, expect, it} from 'vitest';
-import {templateText} from '../../src/actions/templates.ts';
+import {templateText} from '../../src/assets.ts';
 import {reviewConfig} from '../../src/config/load.ts';
 import {secretValues} from '../../src/config/public-config.ts';
 import {referenceEnvironment, referenceSample} from './reference-sample.ts';

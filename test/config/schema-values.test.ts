@@ -1,7 +1,7 @@
 // Values as people choose them: taken as they are meant, or refused with the key and the reason.
 
 import {describe, expect, it} from 'vitest';
-import {templateText} from '../../src/actions/templates.ts';
+import {templateText} from '../../src/assets.ts';
 import {reviewConfig} from '../../src/config/load.ts';
 import {hostsOf} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';

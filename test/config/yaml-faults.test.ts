@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {templateText} from '../../src/actions/templates.ts';
+import {templateText} from '../../src/assets.ts';
 import {reviewConfig} from '../../src/config/load.ts';
 import {formatMessage} from '../../src/config/message.ts';
 
