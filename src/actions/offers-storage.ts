@@ -126,4 +126,15 @@ export const storageOffers = [
       },
     ],
   },
+  {
+    id: 'adopt',
+    title: {en: 'take the cluster over', ko: '클러스터 인수'},
+    explain: {
+      en: 'Brings a running cluster that others built under this program, service by service; says before what would be lost.',
+      ko: '다른 방법으로 구축되어 운영 중인 클러스터를 서비스별로 인수합니다. 잃게 될 것은 미리 알려 줍니다.',
+    },
+    danger: 'disruptive',
+    services: [],
+    fields: [],
+  },
 ] as const satisfies readonly ActionOffer[];

@@ -7,6 +7,7 @@ import {services} from '../core/service.ts';
 import {parseJobId} from '../core/slurm-job.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext} from './action.ts';
+import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
 import {type DrillInput, drillNeeds, planDrill} from './drill.ts';
 import {planHeal} from './glusterfs/heal-gluster.ts';
@@ -25,7 +26,7 @@ import {planRestore, type RestoreInput, restoreNeeds} from './mariadb/restore.ts
 import type {ActionId} from './offers.ts';
 import {acknowledgeNeeds, guarded, planAcknowledge} from './past-runs.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
-import {type PhaseRange, planPhases, setupNeeds} from './setup.ts';
+import {type PhaseRange, planSetup, setupNeeds} from './setup.ts';
 import {type JobInput, type NodeInput, planJob, planNodes, slurmWorkNeeds} from './slurm/slurm-work.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
 import {planStop, stopNeeds} from './stop.ts';
@@ -57,7 +58,8 @@ const planners: Readonly<Record<ActionId | 'first-contact', Planner>> = {
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
-  phases: planner(setupNeeds, readRange, planPhases),
+  phases: planner(setupNeeds, readRange, planSetup),
+  adopt: {needs: adoptNeeds, plan: planAdopt},
   stop: planner(stopNeeds, readStop, planStop),
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),

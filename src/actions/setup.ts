@@ -1,5 +1,6 @@
 // Setup and start: composes the phases of a range into one plan, or refuses with everything that stands against it.
 
+import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
@@ -65,6 +66,15 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
     .filter((finding) => !isOverridden(finding, overrides));
   if (against.length > 0) return {kind: 'refusal', findings: sortFindings(against)};
   return {kind: 'plan', plan: compose(context, parts, platformNotes(snapshot, config))};
+}
+
+/** The same, but never on a cluster that others built: its keepalived and Slurm would be changed in an order that they do not survive. */
+export function planSetup(context: ActionContext<PhaseRange>): PlanResult {
+  if (!isBuiltByOthers(context.snapshot)) return planPhases(context);
+  return {
+    kind: 'refusal',
+    findings: [{code: 'ClusterOfOthers', level: 'critical', where: 'cluster', params: {}, remedy: 'adopt'}],
+  };
 }
 
 type Planned = {readonly phase: Phase; readonly part: PhasePart};

@@ -1,9 +1,10 @@
 // The words of `config` on the command line.
 
 import type {Command} from 'commander';
-import {type Bind, oneConfig} from './options.ts';
+import {type Bind, languageOf, oneConfig} from './options.ts';
 
 export function addConfigCommands(program: Command, bind: Bind): void {
+  addDiscover(program, bind);
   const config = program.command('config').description('the YAML file: init, check, get, import, schema, path');
   bind(
     config.command('init [file]').description('write a commented example with mode 0600; never overwrites'),
@@ -71,4 +72,36 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     const {runConfigPath} = await import('./config.ts');
     return runConfigPath(io, oneConfig(options));
   });
+}
+
+function addDiscover(program: Command, bind: Bind): void {
+  bind(
+    program
+      .command('discover <host>')
+      .description(
+        'write the configuration of a cluster that exists, from one [USER@]HOST[:PORT] of it; changes nothing',
+      )
+      .option('--output <file>', 'the file to write (default: my_multihead_cluster.yaml)')
+      .option('--force', 'replace the file where it is there already')
+      .option('--identity <file>', 'private key (default: the agent and the usual files of ~/.ssh)')
+      .option('--known-hosts <file>', 'instead of ~/.ssh/known_hosts')
+      .option('--accept-new', 'trust and record the keys of hosts that are not known yet')
+      .option('--vip <address>', 'the virtual address, where keepalived has none or several')
+      .option('--volume <name>', 'the Gluster volume, where there are several'),
+    async (io, options, words) => {
+      const {runDiscover} = await import('./discover.ts');
+      const given = (name: string): string | undefined =>
+        typeof options[name] === 'string' ? options[name] : undefined;
+      return runDiscover(io, words[0] ?? '', {
+        output: given('output'),
+        identity: given('identity'),
+        knownHosts: given('knownHosts'),
+        vip: given('vip'),
+        volume: given('volume'),
+        acceptNew: options['acceptNew'] === true,
+        force: options['force'] === true,
+        language: languageOf(options, io.env),
+      });
+    },
+  );
 }

@@ -193,7 +193,7 @@ export async function runConfigImport(
 }
 
 /** Whole or not at all. */
-async function writePrivate(path: string, text: string, force: boolean): Promise<void> {
+export async function writePrivate(path: string, text: string, force: boolean): Promise<void> {
   const partial = force ? `${path}.${randomBytes(4).toString('hex')}` : path;
   const handle = await open(partial, 'wx', 0o600).catch((cause: unknown) => {
     const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';

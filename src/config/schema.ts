@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import {Secret} from '../core/secret.ts';
+import {isSlurmOption} from './slurm-options.ts';
 import {slurmGres, slurmTime, timeServers, timeZone} from './spellings.ts';
 import {webSchema} from './web-schema.ts';
 
@@ -82,11 +83,28 @@ const controllerSchema = z.strictObject({
   ssh: sshSchema.partial().optional(),
 });
 
+const slurmOptions = z
+  .record(
+    z.string(),
+    z.union([z.string().regex(/^[^"\\\p{Cc}\uE000\uE001]*$/u, 'one line without " and \\'), z.number()]),
+  )
+  .superRefine((options, context) => {
+    for (const key of Object.keys(options).filter((each) => !isSlurmOption(each)))
+      context.addIssue({
+        code: 'custom',
+        path: [key],
+        message: 'a setting of slurm.conf that does not follow from other keys',
+      });
+  })
+  .optional()
+  .describe("Further settings, named as in slurm.conf. An empty value: Slurm's own default.");
+
 const computeNodeSchema = z.strictObject({
   hostname,
   ip_address: ipv4,
   cpus: z.int().min(1),
   memory: z.int().min(1).describe('MB that Slurm may give to jobs.'),
+  options: slurmOptions,
   sockets: z.int().min(1).optional(),
   threads_per_core: z.int().min(1).optional(),
   gres: z
@@ -130,6 +148,7 @@ const partitionSchema = z.strictObject({
   name: plainName.refine((name) => !/^default$/i.test(name), 'a name other than DEFAULT, which Slurm uses itself'),
   nodes: z.union([z.literal('ALL'), z.array(hostname).min(1)]).default('ALL'),
   default: z.boolean().default(false),
+  options: slurmOptions,
   max_time: z
     .union([z.string(), z.int().min(1)])
     .transform((written, context) => {
@@ -157,6 +176,7 @@ const slurmSchema = z.strictObject({
   accounting: z.boolean().default(true).describe('slurmdbd on Galera.'),
   db_password: secret.optional().describe('Default: environment.DB_SLURM_PASSWORD.'),
   process_tracking: z.enum(['auto', 'cgroup', 'linuxproc']).default('auto'),
+  options: slurmOptions,
   partitions: z
     .array(partitionSchema)
     .min(1)

@@ -28,7 +28,7 @@ export function orderOf({action}: Pick<Plan, 'action'>, {operation, stage}: Step
   if (['drill', 'test', 'backup', 'slurm-job'].includes(action)) return undefined;
   if (action.startsWith('maintenance')) return {service: 'host', action: 'maintenance'};
   if (['file', 'files', 'directory', 'block', 'user', 'program'].includes(operation.kind)) return undefined;
-  if (operation.kind === 'verify' && (action === 'setup' || action === 'start')) return undefined;
+  if (operation.kind === 'verify' && ['setup', 'start', 'adopt'].includes(action)) return undefined;
   if (operation.kind === 'package') return {service: 'host', action};
   const unit = 'unit' in operation ? operation.unit : '';
   const service = serviceNamedIn(unit) ?? serviceNamedIn(stage) ?? serviceNamedIn(action);

@@ -1,5 +1,6 @@
 // A Snapshot: all readings at a moment. Judges, actions and screens take it; nobody fetches behind its back.
 
+import type {InventoryFacts} from './facts/inventory.ts';
 import type {
   GaleraFacts,
   GaleraRecoveryFacts,
@@ -30,6 +31,7 @@ export type PerHostFacts = {
   readonly web: WebFacts;
   readonly survey: SurveyFacts;
   readonly galeraRecovery: GaleraRecoveryFacts;
+  readonly inventory: InventoryFacts;
 };
 
 /** Probes that are read once for the cluster, from one elected controller. */
@@ -51,22 +53,25 @@ export type Snapshot = {
 
 /** A snapshot in which nothing has been asked yet. */
 export function emptySnapshot(cluster: string, at: Instant): Snapshot {
+  return {cluster, at, hosts: mapColumns(() => ({})), shared: {glusterVolume: notAsked, slurmCluster: notAsked}};
+}
+
+/** The readings by host of every probe, each as `column` makes them. */
+export function mapColumns(
+  column: <P extends PerHostProbe>(id: P) => Readonly<Record<HostName, Reading<PerHostFacts[P]>>>,
+): Snapshot['hosts'] {
   return {
-    cluster,
-    at,
-    hosts: {
-      reach: {},
-      host: {},
-      glusterfs: {},
-      mariadb: {},
-      redis: {},
-      slurm: {},
-      keepalived: {},
-      web: {},
-      survey: {},
-      galeraRecovery: {},
-    },
-    shared: {glusterVolume: notAsked, slurmCluster: notAsked},
+    reach: column('reach'),
+    host: column('host'),
+    glusterfs: column('glusterfs'),
+    mariadb: column('mariadb'),
+    redis: column('redis'),
+    slurm: column('slurm'),
+    keepalived: column('keepalived'),
+    web: column('web'),
+    survey: column('survey'),
+    galeraRecovery: column('galeraRecovery'),
+    inventory: column('inventory'),
   };
 }
 

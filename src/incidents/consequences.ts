@@ -51,8 +51,8 @@ export const consequences: Readonly<Record<ServiceId, Consequences>> = {
     disturbs: ['web', 'keepalived'],
   },
   slurm: {
-    causes: codes('SlurmMungeDown SlurmctldDown SlurmdbdDown'),
-    here: codes('SlurmctldLost SlurmctldNotAnswering SlurmctldUnasked'),
+    causes: codes('SlurmMungeDown SlurmctldDown SlurmdbdDown SlurmctldNotAnswering'),
+    here: codes('SlurmctldLost SlurmctldUnasked'),
     around: codes('SlurmAccountingDown SlurmAccountingQueue SlurmClusterUnread'),
     outage: codes('SlurmNoController SlurmNobodyInControl'),
     disturbs: ['web'],
@@ -75,12 +75,24 @@ export const consequences: Readonly<Record<ServiceId, Consequences>> = {
   },
   host: {
     causes: [],
-    here: codes('ControllerLost ControllerUnreachable ManagementPathLost NodePartitioned TimeNotSynchronised'),
+    here: codes(
+      'ControllerLost ControllerUnreachable ManagementPathLost NodePartitioned TimeNotSynchronised DrillResidue',
+    ),
     around: [],
     outage: [],
     disturbs: [],
   },
 };
+
+/** One fault that several rules find: the most telling code, and its other sides. */
+export const sidesOf: Readonly<Record<string, readonly string[]>> = {
+  VipDuplicate: codes('VipOrphaned VipStaleNeighbour NoTolerance'),
+  DiskDatadirFull: codes('DiskFull'),
+};
+
+export function isSideOf(cause: Finding, {code, where}: Finding): boolean {
+  return sidesOf[cause.code]?.includes(code) === true && [where, 'cluster'].includes(cause.where);
+}
 
 const lasting = (seconds: number, text: string) => codes(text).map((code) => [code, seconds] as const);
 

@@ -64,7 +64,7 @@ const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
 export function wayBackStage(kind: CauseKind, left: readonly Finding[], before: IncidentStage): IncidentStage {
   const isUnread = left.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
   const stage =
-    isUnread && kind !== 'path'
+    isUnread && kind === 'controller'
       ? 'boots'
       : (signsOfStage.find(([, signs]) => left.some(({code}) => signs.test(code)))?.[0] ?? 'settles');
   return before === 'over' || before === 'settles' || incidentStages.indexOf(stage) > incidentStages.indexOf(before)
@@ -90,4 +90,13 @@ export function outagesAfter(
     ...before.map((each) => (each.until === null && !out.has(each.service) ? {...each, until: at} : each)),
     ...begun.map(([service, from]) => ({service, from, until: null})),
   ].slice(-50);
+}
+
+/** A lull between two stages is no stage, and an end counts only where the cause itself came again. */
+export function courseWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
+  if (course.at(-1)?.stage === stage) return course;
+  const kept = course.filter((each) =>
+    each.stage === 'over' ? stage === 'holds' : each.stage !== 'settles' || stage === 'over',
+  );
+  return kept.at(-1)?.stage === stage ? kept : [...kept.slice(-49), {at: course.length === 0 ? since : at, stage}];
 }

@@ -13,9 +13,9 @@ import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import type {Cause} from './causes.ts';
 import {causesOf, returning} from './causes.ts';
-import {consequences, followsFrom, isDisturbedBy, passingSeconds} from './consequences.ts';
+import {consequences, followsFrom, isDisturbedBy, isSideOf, passingSeconds, sidesOf} from './consequences.ts';
 import type {Roles} from './course.ts';
-import {holdersOf, lastHeard, outagesAfter, takenAt, wayBackStage} from './course.ts';
+import {courseWith, holdersOf, lastHeard, outagesAfter, takenAt, wayBackStage} from './course.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {isSuspicion, needsAllSides} from './suspicions.ts';
 
@@ -35,7 +35,7 @@ const confirmMs: Readonly<Record<CauseKind, number>> = {
   controller: 0,
   path: 3000,
   ordered: 0,
-  maintenance: 0,
+  maintenance: 2000,
   service: 2000,
   finding: 10_000,
 };
@@ -69,9 +69,7 @@ export class IncidentTracker {
     const observed = {snapshot, config: this.#config};
     this.#at = raw.at;
     this.#note(raw.findings, observed);
-    const suspected = raw.findings.filter(
-      (each) => this.#sighting(each).witnessed && isSuspicion(each, this.#sighting(each).since, snapshot),
-    );
+    const suspected = this.#suspected(raw.findings, snapshot);
     const left = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
     const stories = this.#stories(left, raw, observed);
     this.#tracked = stories.map(({tracked}) => tracked);
@@ -85,6 +83,16 @@ export class IncidentTracker {
     const vip = isVipInDoubt ? whileInDoubt(raw.vip, this.#holders.keepalived) : raw.vip;
     this.#last = {...withFindings(raw, findings), vip, incidents: this.#tracked.map(({incident}) => incident)};
     return this.#last;
+  }
+
+  /** With them the lost tolerance that came at the same moment: it is counted from the same answers. */
+  #suspected(findings: readonly Finding[], snapshot: Snapshot): readonly Finding[] {
+    const since = (finding: Finding): Instant => this.#sighting(finding).since;
+    const open = findings.filter((each) => this.#sighting(each).witnessed && isSuspicion(each, since(each), snapshot));
+    return [
+      ...open,
+      ...findings.filter((each) => each.code === 'NoTolerance' && open.some((other) => since(other) === since(each))),
+    ];
   }
 
   #note(findings: readonly Finding[], observed: Observed): void {
@@ -122,8 +130,8 @@ export class IncidentTracker {
       .map((finding): Cause => ({key: keyOf(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...left], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (endOf(incident) ?? this.#at) < reopenMs);
-    const rank = ({kind, scopes}: Omit<Cause, 'finding'>): number =>
-      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' ? 0.5 : 0);
+    const rank = ({key, kind, scopes}: Omit<Cause, 'finding'>): number =>
+      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' || (key.split('@')[0] ?? '') in sidesOf ? 0.5 : 0);
     const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
     return [...keys].flatMap((key) => {
       const cause = causes.find(
@@ -182,13 +190,16 @@ export class IncidentTracker {
     const {since, witnessed} = this.#sighting(finding);
     const holds = heldAt === this.#at;
     if (kind === 'blind' && holds) return true;
+    if (kind === 'finding')
+      return holds && isSideOf(incident.cause, finding) && Math.abs(since - incident.since) < leadMs;
+    if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
+      return this.#at - heldAt < failoverMs;
     if (kind === 'path')
       return finding.level === 'unknown'
         ? [incident.cause.where, 'cluster'].includes(finding.where)
         : holds && finding.code === 'NoTolerance';
     if (finding.code === 'NoTolerance')
       return (
-        kind !== 'finding' &&
         (holds || this.#at - heldAt < failoverMs || currentStage(incident) !== 'over') &&
         since >= incident.since - leadMs
       );
@@ -253,7 +264,7 @@ export class IncidentTracker {
     const moves = this.#moved.filter(
       ({service, from, at: then}) =>
         from === old.cause.where &&
-        kind !== 'finding' &&
+        tracked.scopes.some((scope) => [scope.service, ...consequences[scope.service].disturbs].includes(service)) &&
         then >= old.since - flickerMs &&
         !old.moves.some((each) => each.service === service),
     );
@@ -266,13 +277,7 @@ export class IncidentTracker {
           !(kind === 'finding' && this.#isPassing(head))),
       level,
       worst: rollUp([old.worst, level]),
-      course:
-        old.course.at(-1)?.stage === stage
-          ? old.course
-          : [
-              ...old.course.filter((each) => each.stage !== 'over' || stage === 'holds').slice(-49),
-              {at: old.course.length === 0 ? old.since : at, stage},
-            ],
+      course: courseWith(old, stage, at),
       consequences: [...new Set([...old.consequences, ...effects.map(keyOf)])],
       moves: [
         ...old.moves,

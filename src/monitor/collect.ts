@@ -188,6 +188,7 @@ class Collection {
       web,
       survey,
       galeraRecovery,
+      inventory,
       glusterVolume,
       slurmCluster,
     ] = await Promise.all([
@@ -201,6 +202,7 @@ class Collection {
       this.#column('web'),
       this.#column('survey'),
       this.#column('galeraRecovery'),
+      this.#column('inventory'),
       this.#shared('glusterVolume'),
       this.#shared('slurmCluster'),
     ]);
@@ -218,6 +220,7 @@ class Collection {
         web,
         survey,
         galeraRecovery,
+        inventory,
       },
       shared: {glusterVolume, slurmCluster},
     };
@@ -239,7 +242,7 @@ class Collection {
 
   /** A survey is for all hosts; whether a compute node is reached matters only to those who survey it. */
   #asksComputeNodes(id: PerHostProbe): boolean {
-    return id === 'survey' || (id === 'reach' && this.#wanted.has('survey'));
+    return id === 'survey' || id === 'inventory' || (id === 'reach' && this.#wanted.has('survey'));
   }
 
   async #readHost<P extends PerHostProbe>(id: P, target: Target): Promise<Reading<PerHostFacts[P]>> {

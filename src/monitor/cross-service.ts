@@ -4,7 +4,7 @@
 import {brickSets, hasQuorum, mountFault, peerMatrix} from '../cluster/glusterfs.ts';
 import {vipOwners} from '../cluster/keepalived.ts';
 import {galeraView, serves} from '../cluster/mariadb.ts';
-import {witnessOf} from '../cluster/presence.ts';
+import {redisVotes, witnessOf} from '../cluster/presence.ts';
 import {slurmView} from '../cluster/slurm.ts';
 import {controllersOf} from '../config/order.ts';
 import type {GlusterFacts} from '../core/facts.ts';
@@ -45,6 +45,13 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   return of('ControllerUnreachable', 'unknown');
 }
 
+/** It answers us and none of its peers. They notice within seconds; glusterd takes half a minute. */
+function isRedisCutOff(input: JudgeInput, host: HostName): boolean {
+  const votes = redisVotes(input, host).filter(({by}) => by !== host);
+  const answers = seenValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info != null;
+  return answers && votes.length > 0 && votes.every(({says}) => says === 'gone');
+}
+
 /** X3: reachable for us, and in the minority of two quorum services: cut off from its peers. */
 function partitionFindings(input: JudgeInput): readonly Finding[] {
   const view = galeraView(input.snapshot, input.config);
@@ -59,14 +66,17 @@ function partitionFindings(input: JudgeInput): readonly Finding[] {
     .filter((host) => galeraMinority.has(host))
     .filter((host) => {
       const others = members.filter((member) => member.hostname !== host);
-      return others.length >= 2 && others.every((other) => matrix.see(host, other.hostname) !== 'connected');
+      return (
+        others.length >= 2 &&
+        (others.every((other) => matrix.see(host, other.hostname) !== 'connected') || isRedisCutOff(input, host))
+      );
     })
     .map((host) => ({
       code: 'NodePartitioned',
       level: 'critical',
       where: host,
       service: 'host',
-      params: {links: '4567, 24007'},
+      params: {links: isRedisCutOff(input, host) ? '4567, 6379' : '4567, 24007'},
       evidence: {
         command: 'wsrep_cluster_status; gluster pool list',
         raw: `${host}: non-Primary, every Gluster peer disconnected`,

@@ -1,6 +1,7 @@
 // Judges a snapshot: every service by its own judge, then what only shows across services, then the roll-up. Pure.
 
 import {vipOwners} from '../cluster/keepalived.ts';
+import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {witnessOf} from '../cluster/presence.ts';
 import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
@@ -50,7 +51,9 @@ export function judge(input: JudgeInput): Judgement {
   const services = mapServices((id) => parts[id].verdict);
   const cross = judgeCrossService(input, services);
   const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
-  const findings = sortFindings(withMaintenanceRemedy(input.snapshot, all));
+  const findings = sortFindings(
+    withMaintenanceRemedy(input.snapshot, isBuiltByOthers(input.snapshot) ? all.map(withoutSetup) : all),
+  );
   return {
     cluster: input.config.cluster.name,
     at: input.snapshot.at,
@@ -118,4 +121,13 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
     },
   ]);
   return Object.fromEntries(entries);
+}
+
+/** `start` and `setup` refuse a cluster that others built. Its settings are mended by a takeover, a database by its own action. */
+function withoutSetup(finding: Finding): Finding {
+  const {remedy, ...rest} = finding;
+  if (!/^(start|setup)/.test(remedy ?? '')) return finding;
+  if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
+    return {...rest, remedy: 'adopt'};
+  return finding.service === 'mariadb' ? {...rest, remedy: 'bootstrap-galera'} : rest;
 }

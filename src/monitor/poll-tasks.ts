@@ -82,6 +82,7 @@ export const watchedMs: Readonly<Record<PerHostProbe | PerClusterProbe, number>>
   web: 10_000,
   survey: 0,
   galeraRecovery: 0,
+  inventory: 0,
   glusterVolume: 20_000,
   slurmCluster: 20_000,
 };

@@ -10,6 +10,7 @@ import type {
   ProbeId,
   Snapshot,
 } from '../core/snapshot.ts';
+import {mapColumns} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {probesOf} from '../probes/registry.ts';
 import {type CollectDeps, collect} from './collect.ts';
@@ -90,16 +91,8 @@ export function mergeLooks(first: Snapshot, second: Snapshot): Snapshot {
     cluster: second.cluster,
     at: second.at,
     hosts: {
+      ...mapColumns(column),
       reach: keepHearing(first.hosts.reach, column('reach')),
-      host: column('host'),
-      glusterfs: column('glusterfs'),
-      mariadb: column('mariadb'),
-      redis: column('redis'),
-      slurm: column('slurm'),
-      keepalived: column('keepalived'),
-      web: column('web'),
-      survey: column('survey'),
-      galeraRecovery: column('galeraRecovery'),
     },
     shared: {glusterVolume: shared('glusterVolume'), slurmCluster: shared('slurmCluster')},
   };

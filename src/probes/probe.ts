@@ -16,7 +16,7 @@ type ProbeTiming = {
 };
 
 /** Probes that also ask compute nodes. */
-export type AnyHostProbe = 'reach' | 'survey';
+export type AnyHostProbe = 'reach' | 'survey' | 'inventory';
 
 export type PerHostProbeDefinition<P extends PerHostProbe> = ProbeTiming & {
   readonly per: 'host';

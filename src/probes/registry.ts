@@ -7,6 +7,7 @@ import type {PerClusterProbe, PerHostProbe, ProbeId} from '../core/snapshot.ts';
 import {glusterProbe} from './glusterfs/read.ts';
 import {glusterVolumeProbe} from './glusterfs/read-volume.ts';
 import {hostProbe} from './host/read.ts';
+import {inventoryProbe} from './inventory.ts';
 import {keepalivedProbe} from './keepalived/read.ts';
 import {galeraProbe} from './mariadb/read.ts';
 import {galeraRecoveryProbe} from './mariadb/read-recovery.ts';
@@ -29,6 +30,7 @@ export const perHostProbes: {readonly [P in PerHostProbe]: PerHostProbeDefinitio
   web: webProbe,
   survey: surveyProbe,
   galeraRecovery: galeraRecoveryProbe,
+  inventory: inventoryProbe,
 };
 
 export const perClusterProbes: {readonly [P in PerClusterProbe]: PerClusterProbeDefinition<P>} = {
@@ -70,7 +72,7 @@ const serviceOf = {
 } as const;
 
 export function asksOn(id: PerHostProbe, controller: ControllerConfig, config: ClusterConfig): boolean {
-  if (id === 'reach' || id === 'host' || id === 'survey') return true;
+  if (id === 'reach' || id === 'host' || id === 'survey' || id === 'inventory') return true;
   if (id === 'galeraRecovery') return controller.services.mariadb;
   return controller.services[serviceOf[id]] || (id === 'mariadb' && isArbitrator(controller, config));
 }

@@ -2,6 +2,7 @@
 
 import type {Finding, FindingParams} from '../core/finding.ts';
 import {fillTemplate, type Language, type Messages} from '../core/message.ts';
+import {adoptMessages} from './findings/adopt.ts';
 import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/galera.ts';
 import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
 import {hostMessages} from './findings/host.ts';
@@ -31,6 +32,7 @@ export const catalogue: Messages = {
   ...switchServiceMessages,
   ...operateStorageMessages,
   ...backupMessages,
+  ...adoptMessages,
 };
 
 /** Holes that an action fills with words of its own, not with names or numbers. */

@@ -2,6 +2,7 @@
 // them: the English template of a text is its key, so that a journal of last year is read in Korean too.
 
 import {fillTemplate, type Language, type PlanTexts} from '../core/message.ts';
+import {adoptTexts} from './plans/adopt.ts';
 import {cellTexts, conditionTexts, unseenTexts} from './plans/cells.ts';
 import {configurationFileTexts, configurationTexts} from './plans/configuration.ts';
 import {loginTexts} from './plans/login.ts';
@@ -26,6 +27,7 @@ export const planTexts: PlanTexts = {
   ...backupTexts,
   ...oldLineTexts,
   ...loginTexts,
+  ...adoptTexts,
 };
 
 /** A text of a plan (title, loss, reason, cell) in that language; what no catalogue knows stays as it was written. */

@@ -79,6 +79,7 @@ export function withoutAnswer({snapshot, config}: RecordedCluster, host: HostNam
       web: hosts.web,
       survey: hosts.survey,
       galeraRecovery: hosts.galeraRecovery,
+      inventory: {},
     },
   };
   return judged(silent, config);

@@ -1,5 +1,6 @@
 // Phase 5: keepalived, so that the virtual address is on exactly one controller, and moves when that one fails.
 
+import {instanceName} from '../../cluster/ownership.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -18,8 +19,7 @@ import {inService} from '../web/paths.ts';
 
 /** Where controllers ask each other whether they could serve; not a port of any service that runs here. */
 export const witnessPort = 7979;
-/** One address, one instance; the event log and the status name it. */
-export const instanceName = 'hpcha_vip';
+
 /** Seconds before a starting keepalived takes part: services and peers get a moment at boot. */
 const startupDelay = 2;
 

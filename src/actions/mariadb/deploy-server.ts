@@ -96,6 +96,7 @@ export const evsOptions: readonly string[] = [
   'evs.inactive_check_period=PT0.25S',
 ];
 
+export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
 export const mariadbUnit = 'mariadb.service';
 /** Left where a running server's settings changed; a server at rest reads its settings when it is started. */
 export const mariadbMark = 'mariadb';
@@ -125,7 +126,7 @@ export function serverSteps(
       title: 'write the server settings',
       operation: {
         kind: 'file',
-        path: '/etc/mysql/mariadb.conf.d/70-hpcha.cnf',
+        path: serverSettingsFile,
         content: render('mariadb/galera.cnf', serverSettings(controller, snapshot, config)),
         mode: '0644',
         owner: 'root',

@@ -5,6 +5,7 @@ import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
@@ -257,7 +258,7 @@ const plugins = {
 } as const;
 
 export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
-  return render('slurm/slurm.conf', {
+  const rendered = render('slurm/slurm.conf', {
     clusterName: slurmClusterName(config),
     controllers: controllersOf(config, 'slurm').map(({hostname, ip_address}) => ({
       name: hostname,
@@ -271,9 +272,22 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
     configOverrides: config.lab,
     accounting: accountingHosts(config).map(({hostname}) => hostname),
     gresTypes: gresTypes(config),
-    nodes: config.nodes.compute_nodes.map(nodeLine),
-    partitions: config.slurm.partitions.map(partitionLine),
+    nodes: config.nodes.compute_nodes.map((node) => withOptions(nodeLine(node), ' ', node.options)),
+    partitions: config.slurm.partitions.map((each) => withOptions(partitionLine(each), ' ', each.options)),
   });
+  // slurm.conf holds no secret, so it is all text.
+  return config.slurm.options === undefined
+    ? rendered
+    : [`${withOptions(rendered.join(''), '\n', config.slurm.options)}\n`];
+}
+
+/** The site's own settings after ours, and instead of those of the same name. */
+function withOptions(ours: string, between: string, options: ClusterConfig['slurm']['options'] = {}): string {
+  const given = Object.entries(options);
+  return [
+    ...ours.split(between).filter((setting) => !given.some(([key]) => sameKey(key, setting.split('=')[0] ?? ''))),
+    ...given.flatMap(([key, value]) => (value === '' ? [] : [slurmSetting(key, String(value))])),
+  ].join(between);
 }
 
 function nodeLine(node: ComputeNodeConfig): string {

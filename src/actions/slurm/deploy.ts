@@ -7,6 +7,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInSlurm} from '../../core/quoting.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {sameKey} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import type {PackageSet} from '../distribution.ts';
@@ -203,7 +204,9 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
-  const texts = {slurm: slurmConf(config, tracking), cgroup: tracking === 'cgroup'};
+  // Who chooses the plugin keeps the cgroup.conf that goes with it.
+  const chosenBySite = Object.keys(config.slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
+  const texts = {slurm: slurmConf(config, tracking), cgroup: tracking === 'cgroup' && !chosenBySite};
   const places = slurmPlaces(config);
   const own = places.prefix !== null;
   const packages = (host: string, set: PackageSet) =>

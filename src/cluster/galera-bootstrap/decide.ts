@@ -260,7 +260,22 @@ export type BootstrapDecision =
     } & Attested);
 
 export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
-  return splitBrain(given) ?? decideJoin(given) ?? onTheirWay(given) ?? decideNonPrimary(given) ?? decideAtRest(given);
+  return (
+    splitBrain(given) ??
+    dataElsewhere(given) ??
+    decideJoin(given) ??
+    onTheirWay(given) ??
+    decideNonPrimary(given) ??
+    decideAtRest(given)
+  );
+}
+
+/** An old copy in /var/lib/mysql would be taken for that node's position. */
+function dataElsewhere({seen}: BootstrapCase): BootstrapDecision | undefined {
+  const findings = seen.flatMap(({host, facts: {otherDatadir: path}}) =>
+    path === undefined ? [] : [galeraFinding('GaleraDatadirElsewhere', host, {path})],
+  );
+  return findings.length === 0 ? undefined : {kind: 'refuse', row: 'B6a', findings};
 }
 
 /** B2: never decided by a program (docs/services.md#split-brain). */

@@ -26,6 +26,8 @@ export type GaleraFacts = {
   readonly configuredName: string | null;
   /** The option file that has the last word on `configuredAddress`. */
   readonly addressFile?: string;
+  /** Where the option files put the data, if not in /var/lib/mysql: the facts of its files then say nothing. */
+  readonly otherDatadir?: string;
   /** Leftovers that would make a start a bootstrap (docs/services.md#galera-facts). */
   readonly bootstrapLeftovers: readonly string[];
   /** 'absent': no directory; 'fresh': only system databases and never joined; 'data': anything else. */

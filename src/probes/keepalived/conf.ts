@@ -2,9 +2,10 @@
 
 import {posix} from 'node:path';
 import type {KeepalivedSetup} from '../../core/facts/services.ts';
+import {withoutComment} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
-import {inReadingOrder, withoutComment} from '../option-files.ts';
+import {inReadingOrder} from '../option-files.ts';
 
 export const keepalivedConfPath = '/etc/keepalived/keepalived.conf';
 export const daemonSettings = ['/etc/default/keepalived', '/etc/sysconfig/keepalived'] as const;

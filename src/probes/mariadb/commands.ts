@@ -45,7 +45,7 @@ export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootst
 /** Groups, includes and the few options that matter, of those files and folders. */
 export function galeraOptionsLook(paths: readonly string[] = optionRoots): Look {
   const keys =
-    '^[[:space:]]*([[]|!include|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
+    '^[[:space:]]*([[]|!include|datadir|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
   return defineLook('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
 }
 

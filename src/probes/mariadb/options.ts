@@ -1,8 +1,9 @@
 // Reads MariaDB's option files as the server does (mysys/my_default.c): includes, groups, comments, quotes; the last line wins.
 
 import {posix} from 'node:path';
+import {unquoted, withoutComment} from '../../core/quoting.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
-import {inReadingOrder, unquoted, withoutComment} from '../option-files.ts';
+import {inReadingOrder} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';
 
 export type GaleraFileSettings = {
@@ -12,6 +13,7 @@ export type GaleraFileSettings = {
   /** `file: line` of every wsrep_new_cluster that would make a start a bootstrap. */
   readonly newCluster: readonly string[];
   readonly addressFile?: string;
+  readonly datadir?: string;
 };
 
 const entries = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
@@ -48,6 +50,7 @@ function withOption(settings: GaleraFileSettings, file: string, line: string): G
     .replaceAll('-', '_')
     .replace(/^(loose_)?(enable_)?/, '');
   const isOn = !/^(0|off|false)$/i.test(value);
+  if (name === 'datadir') return {...settings, datadir: value.replace(/\/$/, '')};
   if (name === 'wsrep_on') return {...settings, on: isOn};
   if (name === 'skip_wsrep_on' || name === 'disable_wsrep_on') return {...settings, on: false};
   if (name === 'wsrep_cluster_address') return {...settings, address: value, addressFile: file};

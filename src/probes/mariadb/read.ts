@@ -219,6 +219,7 @@ function fileFacts(
     gvwstate: gvwstateOf(listing.files),
     configuredAddress: settings.on === false ? null : settings.address,
     configuredName: settings.name,
+    ...(settings.datadir === undefined || settings.datadir === datadir ? {} : {otherDatadir: settings.datadir}),
     ...(settings.addressFile === undefined ? {} : {addressFile: settings.addressFile}),
     bootstrapLeftovers: [
       ...(listing.bootstrapFlag ? [catalogue.bootstrapFlag] : []),

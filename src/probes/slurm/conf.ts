@@ -3,16 +3,15 @@
 import {posix} from 'node:path';
 import type {Look} from '../../core/argv.ts';
 import type {SlurmConfFacts} from '../../core/facts/services.ts';
+import {unquoted, withoutComment} from '../../core/quoting.ts';
+import {slurmLines} from '../../core/slurm-conf.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {IncludeOf} from '../option-files.ts';
-import {inReadingOrder, unquoted, withIncludes, withoutComment} from '../option-files.ts';
+import {inReadingOrder, withIncludes} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';
 
 /** slurmctld's own default of SlurmctldTimeout (slurm.conf manual). */
 const defaultControllerTimeout = 120;
-
-/** One line of settings; keys in lower case. */
-export type SlurmLine = readonly (readonly [key: string, value: string])[];
 
 /** `%c` in a path stands for the cluster's name. */
 export function slurmInclude(clusterName: string): IncludeOf {
@@ -43,26 +42,10 @@ export async function wholeSlurmConf(
         .join('\n');
 }
 
-/** Comments go first, also within quotes; then lines that end in a backslash are joined. */
-export function slurmLines(text: string): readonly SlurmLine[] {
-  const bare = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
-  return bare
-    .join('\n')
-    .replaceAll('\\\n', '')
-    .split('\n')
-    .map(
-      (line): SlurmLine =>
-        [...line.matchAll(/(?<!\S)(\w+)\s*=\s*("[^"]*"|\S*)/g)].map(([, key = '', value = '']) => [
-          key.toLowerCase(),
-          unquoted(value).replaceAll('\\#', '#'),
-        ]),
-    )
-    .filter((line) => line.length > 0);
-}
-
 export function parseSlurmConf(text: string): SlurmConfFacts {
   const settings = slurmLines(text).flat();
-  const all = (key: string): readonly string[] => settings.flatMap(([name, value]) => (name === key ? [value] : []));
+  const all = (key: string): readonly string[] =>
+    settings.flatMap(([name, value]) => (name.toLowerCase() === key ? [value] : []));
   const last = (key: string): string | null => all(key).at(-1) ?? null;
   const hosts = all('slurmctldhost').map((value) => value.split('(')[0] ?? '');
   const places = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);

@@ -222,6 +222,10 @@ export const recoverGaleraMessages: Messages = {
     en: '{host} came furthest ({own}), but Galera has marked its data as unsafe: it died within a change of tables or a transfer, or was voted out. With --override GaleraLeaderDamaged:{host} it leads and the data of the others are kept aside. To let another lead, move its data directory away.',
     ko: '{host}이(가) 가장 앞서 있지만({own}) Galera가 그 데이터를 안전하지 않다고 표시했습니다. 테이블 변경이나 상태 전송 중에 죽었거나 불일치로 제외된 경우입니다. --override GaleraLeaderDamaged:{host}을(를) 주면 이 노드로 시작하고 다른 노드의 데이터는 따로 보관합니다. 다른 노드로 시작하려면 이 노드의 데이터 디렉터리를 옮기십시오.',
   },
+  GaleraDatadirElsewhere: {
+    en: '{host} keeps its databases in {path}; this program reads positions only from /var/lib/mysql and decides nothing. Compare the output of galera_recovery on all nodes by hand.',
+    ko: '{host}의 데이터베이스는 {path}에 있습니다. 이 프로그램은 /var/lib/mysql에서만 위치를 읽으므로 판단하지 않습니다. 모든 노드의 galera_recovery 출력을 직접 비교하십시오.',
+  },
 };
 
 // Messages about copies of the databases and the way back, by code.

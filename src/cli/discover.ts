@@ -1,0 +1,230 @@
+// The command `discover`: reads a cluster that exists, asks what cannot be read, and writes its configuration.
+
+import {randomBytes} from 'node:crypto';
+import {resolve} from 'node:path';
+import {stringify} from 'yaml';
+import {configFileName} from '../config/find-config.ts';
+import {reviewFile} from '../config/load.ts';
+import {secretValues} from '../config/public-config.ts';
+import {resolveConfig} from '../config/resolve.ts';
+import type {SshConfig} from '../config/schema.ts';
+import {clusterSchema} from '../config/schema.ts';
+import {HpchaError, toHpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import type {Secret} from '../core/secret.ts';
+import {slurmEntities, slurmValue} from '../core/slurm-conf.ts';
+import type {Discovery} from '../discover/describe.ts';
+import {describeCluster, machineWith} from '../discover/describe.ts';
+import {explore, type Member} from '../discover/explore.ts';
+import {addressOf, type Machine, readMachine} from '../discover/machine.ts';
+import {discoverText} from '../text/discover.ts';
+import type {HostReader} from '../transport/host.ts';
+import {openTransport} from '../transport/open-transport.ts';
+import {writePrivate} from './config.ts';
+import type {CliIo} from './io.ts';
+import {sudoAnswer} from './loaded-config.ts';
+
+export type DiscoverOptions = Readonly<
+  Record<'output' | 'identity' | 'knownHosts' | 'vip' | 'volume', string | undefined>
+> & {
+  readonly acceptNew: boolean;
+  readonly force: boolean;
+  readonly language: Language;
+};
+
+type Place = {readonly hostname: string; readonly address: string};
+/** Opens a connection that can only look, for as long as `use` takes. */
+type Visit = <T>(place: Place, use: (reader: HostReader) => Promise<T>, databasePassword?: string) => Promise<T>;
+
+/** 0, or 1 where a part had to be guessed. Rejects as the first machine's connection does, and with `config` where the written file needs a hand. */
+export async function runDiscover(io: CliIo, target: string, options: DiscoverOptions): Promise<number> {
+  const {language} = options;
+  const {host, ssh} = loginOf(target, io, options);
+  const visit = visitor(io, ssh, options.acceptNew);
+  const read = (place: Place): Promise<Machine> => {
+    io.stderr(`${discoverText(language, 'reading', {host: place.hostname})}\n`);
+    return visit(place, (reader) => readMachine(reader, io.signal));
+  };
+  const entry = {hostname: host, address: host};
+  const first = await read(entry);
+  if (!Object.values(first.services).includes(true))
+    throw new HpchaError({
+      code: 'refused',
+      where: host,
+      what: discoverText(language, 'nothing'),
+      hint: discoverText(language, 'nothingHint'),
+    });
+  const members = await explore(first, ({name, address}) => read({hostname: name, address}));
+  const nodes = await visit(entry, (reader) => computeNodes(reader, members, io.signal));
+  const database = await databasePassword(io, members, visit, language);
+  const made = (): string => randomBytes(18).toString('base64url');
+  const found = (name: keyof Machine['passwords']): string =>
+    members.map(({machine}) => machine?.passwords[name]).find(Boolean) ?? made();
+  const tree = describeCluster({
+    members,
+    ssh,
+    nodeAddresses: nodes.addresses,
+    ...(await choices(io, members, options)),
+    passwords: {
+      DB_ROOT_PASSWORD: database.password ?? made(),
+      DB_SLURM_PASSWORD: found('accounting'),
+      REDIS_PASSWORD: found('redis'),
+      SESSION_SECRET: made(),
+    },
+  });
+  const doubts = [
+    ...members.flatMap(({hostname, unreached}) =>
+      unreached === undefined ? [] : [discoverText(language, 'unreached', {host: hostname, why: unreached})],
+    ),
+    ...(nodes.unresolved.length === 0
+      ? []
+      : [discoverText(language, 'unresolved', {nodes: nodes.unresolved.join(' ')})]),
+    ...(database.why === undefined ? [] : [discoverText(language, 'noPassword', {why: database.why})]),
+  ];
+  const file = options.output ?? configFileName;
+  const head = [`hpcha-tui discover ${target}`, ...doubts].map((line) => `# ${line.replaceAll('\n', ' ')}\n`).join('');
+  await writePrivate(
+    resolve(io.cwd, file),
+    head + stringify(tree, withPlainDollars, {aliasDuplicateObjects: false, version: '1.1'}),
+    options.force,
+  );
+  for (const {hostname, address, services} of members)
+    io.stdout(
+      `${hostname.padEnd(14)} ${address.padEnd(15)} ${Object.entries(services)
+        .flatMap(([name, has]) => (has ? [name] : []))
+        .join(' ')}\n`,
+    );
+  for (const doubt of doubts) io.stderr(`${doubt}\n`);
+  io.stdout(`${discoverText(language, 'written', {file})}\n`);
+  await reviewFile(resolve(io.cwd, file), io.env);
+  return doubts.length === 0 ? 0 : 1;
+}
+
+function loginOf(
+  target: string,
+  io: CliIo,
+  {identity, knownHosts, language}: DiscoverOptions,
+): {readonly host: string; readonly ssh: Partial<SshConfig>} {
+  const [, user = 'root', host, port = '22'] = /^(?:(\w[\w.-]*)@)?(\w[\w.-]*)(?::([1-9]\d*))?$/.exec(target) ?? [];
+  if (host === undefined || Number(port) > 65_535)
+    throw new HpchaError({code: 'usage', where: `discover ${target}`, what: discoverText(language, 'target')});
+  return {
+    host,
+    ssh: {
+      user,
+      port: Number(port),
+      ...(identity && {identity_file: resolve(io.cwd, identity)}),
+      ...(knownHosts && {known_hosts: resolve(io.cwd, knownHosts)}),
+    },
+  };
+}
+
+function visitor(io: CliIo, ssh: Partial<SshConfig>, acceptNew: boolean): Visit {
+  let sudo: Secret | null = null;
+  const askPassword = async (prompt: string): Promise<Secret> => {
+    sudo = await sudoAnswer(io, {}, sudo)(prompt);
+    return sudo;
+  };
+  return async ({hostname, address}, use, password) => {
+    const any = '0.0.0.0';
+    const bare = resolveConfig(
+      clusterSchema.parse({
+        cluster: {name: 'unknown'},
+        ssh,
+        database: {password},
+        network: {vip: any},
+        nodes: {controllers: [{hostname: 'unknown', ip_address: any}]},
+      }),
+      {},
+    );
+    // Past the schema: the first machine may be known by a name alone.
+    const controllers = bare.nodes.controllers.map((each) => ({...each, hostname, ip_address: address}));
+    const transport = openTransport(
+      {...bare, nodes: {...bare.nodes, controllers}},
+      {secrets: secretValues(bare), signal: io.signal, askPassword, hostKey: acceptNew ? 'accept-new' : 'strict'},
+    );
+    try {
+      return await use(transport.connection(hostname).reader);
+    } finally {
+      await transport.close();
+    }
+  };
+}
+
+async function computeNodes(reader: HostReader, members: readonly Member[], signal: AbortSignal) {
+  const inventory = machineWith(members, 'slurm')?.inventory;
+  const addresses = new Map<string, string>();
+  const unresolved: string[] = [];
+  for (const [name, settings] of slurmEntities(inventory?.slurm.conf ?? '', 'NodeName')) {
+    const at = slurmValue(settings, 'NodeAddr') ?? slurmValue(settings, 'NodeHostname') ?? name;
+    const address =
+      members.find(({hostname}) => hostname === name)?.address ??
+      (inventory && (await addressOf(reader, inventory, at, signal)));
+    if (address === undefined) unresolved.push(name);
+    else addresses.set(name, address);
+  }
+  return {addresses, unresolved};
+}
+
+/** Neither a password nor a reason: root needs none. The replaced scripts gave root the password of Slurm's accounting. */
+async function databasePassword(
+  io: CliIo,
+  members: readonly Member[],
+  visit: Visit,
+  language: Language,
+): Promise<{readonly password?: string; readonly why?: string}> {
+  const servers = members.filter(({machine}) => machine?.services.mariadb);
+  const member =
+    servers.find(({machine}) => machine?.inventory.listening.some(({port}) => port === 3306)) ?? servers[0];
+  if (member?.machine === undefined || member.machine.inventory.accounts !== null) return {};
+  const {databaseRoot, accounting} = member.machine.passwords;
+  const known = [...new Set([io.env['DB_ROOT_PASSWORD'], databaseRoot, accounting])].filter(Boolean);
+  let why = 'root';
+  for (let turn = 0; turn < known.length + (io.stdinIsTty ? 3 : 0); turn += 1) {
+    const password =
+      known[turn] ?? (await io.ask(discoverText(language, 'password', {host: member.hostname}), {hidden: true}));
+    if (password === '') break;
+    const failure = await visit(
+      member,
+      (reader) => reader.query("SHOW STATUS LIKE 'Uptime'", io.signal),
+      password,
+    ).then(
+      () => undefined,
+      (thrown: unknown) => toHpchaError(thrown, member.hostname),
+    );
+    if (failure === undefined) return {password};
+    why = failure.what;
+    if (failure.code !== 'auth') return {password, why};
+  }
+  return {why};
+}
+
+/** Where there is exactly one, nobody is asked. */
+async function choices(
+  io: CliIo,
+  members: readonly Member[],
+  options: DiscoverOptions,
+): Promise<Pick<Discovery, 'vip' | 'volume'>> {
+  const choose = async (flag: 'vip' | 'volume', found: readonly string[]): Promise<string> => {
+    const what = discoverText(options.language, flag, {found: found.join(', ') || '-'});
+    const given =
+      options[flag] ??
+      (found.length === 1 ? found[0] : io.stdinIsTty ? (await io.ask(`${what}\n> `)).trim() : undefined);
+    const chosen = found.length === 0 ? given : found.find((each) => each === given || each.startsWith(`${given}/`));
+    if (chosen === undefined) throw new HpchaError({code: 'usage', where: 'discover', what, hint: `--${flag} …`});
+    return chosen;
+  };
+  const addresses = machineWith(members, 'keepalived')?.inventory.vrrp.flatMap((each) => each.addresses) ?? [];
+  const volumes = machineWith(members, 'glusterfs')?.volumes.map(({name}) => name) ?? [];
+  return {
+    vip: await choose('vip', addresses),
+    volume: volumes.length === 0 ? undefined : await choose('volume', volumes),
+  };
+}
+
+/** A dollar sign in what was found is no variable. */
+function withPlainDollars(key: string, value: unknown): unknown {
+  return typeof value === 'string' && !['password', 'session_secret'].includes(key)
+    ? value.replaceAll('$', () => '$$')
+    : value;
+}

@@ -1,0 +1,32 @@
+// Which settings of slurm.conf a site may choose itself (`options`), and which follow from the rest of the configuration.
+
+import {sameKey} from '../core/slurm-conf.ts';
+
+/** Redundancy rests on them, or the units do. */
+const replaced = [
+  ...['ClusterName', 'SlurmctldHost', 'ControlMachine', 'ControlAddr', 'BackupController', 'BackupAddr'],
+  ...['StateSaveLocation', 'SlurmctldTimeout', 'SlurmdTimeout', 'AccountingStorageType', 'AccountingStorageHost'],
+  ...['AccountingStorageBackupHost', 'SlurmctldPidFile', 'SlurmdPidFile', 'SlurmctldLogFile', 'SlurmdLogFile'],
+  ...['Include', 'NodeName', 'NodeAddr', 'PartitionName', 'NodeSet', 'DownNodes'],
+];
+
+/** Probes, firewall and file owners know no other value. */
+export const fixedSlurmSettings = {
+  SlurmUser: 'slurm',
+  AuthType: 'auth/munge',
+  SlurmctldPort: '6817',
+  SlurmdPort: '6818',
+  AccountingStoragePort: '6819',
+} as const;
+
+/** The template sets them to something else than Slurm's default, unless an option says otherwise. */
+export const presetSlurmSettings = [
+  ...['SlurmdSpoolDir', 'ReturnToService', 'MpiDefault', 'ProctrackType', 'TaskPlugin', 'JobAcctGatherType'],
+  ...['SchedulerType', 'SelectType', 'SelectTypeParameters'],
+];
+
+export function isSlurmOption(key: string): boolean {
+  return (
+    /^[A-Za-z]\w*$/.test(key) && ![...replaced, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
+  );
+}

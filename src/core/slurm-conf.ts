@@ -1,0 +1,95 @@
+// The language of slurm.conf (Slurm, src/common/parse_config.c and hostlist.c): settings, nodes and partitions, lists of hosts.
+
+import {unquoted, withoutComment} from './quoting.ts';
+
+/** One line of settings; keys as they are written, though Slurm ignores their case. */
+export type SlurmLine = readonly (readonly [key: string, value: string])[];
+
+/** Comments go first, also within quotes; then lines that end in a backslash are joined. */
+export function slurmLines(text: string): readonly SlurmLine[] {
+  const bare = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
+  return bare
+    .join('\n')
+    .replaceAll('\\\n', '')
+    .split('\n')
+    .map(
+      (line): SlurmLine =>
+        [...line.matchAll(/(?<!\S)(\w+)\s*=\s*("[^"]*"|\S*)/g)].map(([, key = '', value = '']) => [
+          key,
+          unquoted(value).replaceAll('\\#', '#'),
+        ]),
+    )
+    .filter((line) => line.length > 0);
+}
+
+export function sameKey(a: string, b: string): boolean {
+  return a.toLowerCase() === b.toLowerCase();
+}
+
+/** The last one wins. */
+export function slurmValue(settings: SlurmLine, key: string): string | undefined {
+  return settings.findLast(([name]) => sameKey(name, key))?.[1];
+}
+
+export function slurmSetting(key: string, value: string): string {
+  const escaped = value.replaceAll('#', '\\#');
+  return /\s/.test(value) ? `${key}="${escaped}"` : `${key}=${escaped}`;
+}
+
+/** Whether the line describes nodes or a partition, and not the whole cluster. */
+export function isEntity(line: SlurmLine): boolean {
+  return /^(NodeName|PartitionName|NodeSet|DownNodes|FrontendName)$/i.test(line[0]?.[0] ?? '');
+}
+
+export function slurmGlobals(text: string): SlurmLine {
+  return slurmLines(text)
+    .filter((line) => !isEntity(line))
+    .flat();
+}
+
+/** Slurm's own limit for one range (MAX_RANGE); here for the whole list. */
+const mostHosts = 65_536;
+
+/** `n[01-02],gpu1` → n01, n02, gpu1. */
+export function expandHosts(list: string): readonly string[] {
+  return (list.match(/(?:\[[\d,-]*\]|[^,])+/g) ?? [])
+    .flatMap((item) =>
+      item.split(/\[([\d,-]*)\]/).reduce<readonly string[]>(
+        (names, part, index) => {
+          const ends = index % 2 === 0 ? [part] : part.split(',').flatMap(numbersOf);
+          return names.slice(0, Math.ceil(mostHosts / ends.length)).flatMap((name) => ends.map((end) => name + end));
+        },
+        [''],
+      ),
+    )
+    .slice(0, mostHosts);
+}
+
+function numbersOf(range: string): readonly string[] {
+  const [from = '', to = from] = range.split('-');
+  const length = Math.min(mostHosts, Number(to) - Number(from) + 1);
+  return Array.from({length}, (_, index) => String(Number(from) + index).padStart(from.length, '0'));
+}
+
+/** Each node or partition by its name, with what the DEFAULT lines before it say. */
+export function slurmEntities(
+  text: string,
+  kind: 'NodeName' | 'PartitionName' | 'NodeSet',
+): ReadonlyMap<string, SlurmLine> {
+  const found = new Map<string, SlurmLine>();
+  const defaults: SlurmLine[number][] = [];
+  for (const [[key, names] = ['', ''], ...settings] of slurmLines(text)) {
+    if (!sameKey(key, kind)) continue;
+    if (sameKey(names, 'DEFAULT')) {
+      defaults.push(...settings);
+      continue;
+    }
+    const lists = settings.map(([name, value]) => (/^Node(Addr|Hostname)$/i.test(name) ? expandHosts(value) : []));
+    for (const [index, name] of expandHosts(names).entries())
+      found.set(name, [
+        ...defaults,
+        ...settings.map(([each, value], at) => [each, lists[at]?.[index] ?? value] as const),
+      ]);
+  }
+  return found;
+}

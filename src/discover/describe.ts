@@ -1,0 +1,180 @@
+// The configuration that describes what was found, as the tree that is written to YAML. Pure.
+
+import type {SshConfig} from '../config/schema.ts';
+import {isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
+import type {InventoryFacts} from '../core/facts/inventory.ts';
+import {redisDirective} from '../core/facts/inventory.ts';
+import type {SlurmLine} from '../core/slurm-conf.ts';
+import {expandHosts, sameKey, slurmEntities, slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
+import {unitNames} from '../probes/inventory.ts';
+import {parseSlurmConf} from '../probes/slurm/conf.ts';
+import type {Member} from './explore.ts';
+import type {Machine, MemberService} from './machine.ts';
+
+export type Discovery = {
+  readonly members: readonly Member[];
+  readonly ssh: Partial<SshConfig>;
+  /** With its prefix, where keepalived has one. */
+  readonly vip: string;
+  readonly volume: string | undefined;
+  /** Compute nodes whose names resolve. */
+  readonly nodeAddresses: ReadonlyMap<string, string>;
+  /** By the names of the section `environment`. */
+  readonly passwords: Readonly<
+    Record<'DB_ROOT_PASSWORD' | 'DB_SLURM_PASSWORD' | 'REDIS_PASSWORD' | 'SESSION_SECRET', string>
+  >;
+};
+
+/** The first machine that could be asked and has that service. */
+export function machineWith(members: readonly Member[], service: MemberService): Machine | undefined {
+  return members.find(({machine}) => machine?.services[service])?.machine;
+}
+
+export function describeCluster(found: Discovery): object {
+  const {members} = found;
+  const slurm = machineWith(members, 'slurm');
+  const conf = slurm?.inventory.slurm.conf ?? '';
+  const galera = machineWith(members, 'mariadb');
+  const name = [parseSlurmConf(conf).clusterName, galera?.galeraName].find((each) =>
+    /^[A-Za-z][\w-]*$/.test(each ?? ''),
+  );
+  return {
+    cluster: {name: name ?? 'cluster'},
+    ssh: found.ssh,
+    nodes: {
+      controllers: members.map(({hostname, address, aliases, services}) => ({
+        hostname,
+        ip_address: address,
+        aliases: aliases.length === 0 ? undefined : aliases,
+        services,
+      })),
+      compute_nodes: [...slurmEntities(conf, 'NodeName')].flatMap(([hostname, settings]) =>
+        found.nodeAddresses.has(hostname)
+          ? [{hostname, ip_address: found.nodeAddresses.get(hostname), ...nodeOf(settings)}]
+          : [],
+      ),
+    },
+    network: networkOf(found),
+    // A takeover sets this account's password and rights: it must be none that exists.
+    database: galera && {
+      user: 'hpcha_admin',
+      password: '${DB_ROOT_PASSWORD}',
+      cluster_name: galera.galeraName ?? 'my_wsrep_cluster',
+      arbitrator: members.some(({machine}) => unitNames.garb.some((unit) => machine?.inventory.units[unit])),
+    },
+    redis: redisOf(machineWith(members, 'redis')?.inventory),
+    storage: storageOf(machineWith(members, 'glusterfs'), found.volume),
+    slurm: slurm && slurmOf(slurm.inventory.slurm, found.nodeAddresses),
+    accounts: slurm?.accounts['slurm'] && {slurm: slurm.accounts['slurm']},
+    units: unitsOf(members),
+    web: {session_secret: '${SESSION_SECRET}'},
+    environment: found.passwords,
+  };
+}
+
+function networkOf({members, vip}: Discovery): object {
+  const inventories = members.flatMap(({machine}) => machine?.inventory ?? []);
+  const instance = inventories.flatMap(({vrrp}) => vrrp).find(({addresses}) => addresses.includes(vip));
+  const [address, prefix] = vip.split('/');
+  return {
+    vip: address,
+    vip_prefix: prefix === undefined ? undefined : Number(prefix),
+    interface: instance?.device,
+    vrid: instance?.routerId || undefined,
+    // Login nodes and other clients are in no list; a firewall would shut them out.
+    firewall: inventories.some(({files}) => files.includes('/etc/hpcha-firewall.nft')) ? 'managed' : 'off',
+  };
+}
+
+function redisOf(inventory: InventoryFacts | undefined): object | undefined {
+  if (inventory === undefined) return undefined;
+  const [name, , , quorum] = redisDirective(inventory.sentinel, 'sentinel', 'monitor') ?? [];
+  const [, amount = '0', unit = ''] =
+    /^(\d+)([kmg]?)/.exec(redisDirective(inventory.redis, 'maxmemory')?.[0]?.toLowerCase() ?? '') ?? [];
+  return {
+    mode: redisDirective(inventory.redis, 'cluster-enabled')?.[0] === 'yes' ? 'cluster' : 'sentinel',
+    password: '${REDIS_PASSWORD}',
+    sentinel: name === undefined ? undefined : {master_name: name, quorum: Number(quorum)},
+    maxmemory: `${Math.ceil(Number(amount) * 1024 ** (['', 'k', 'm', 'g'].indexOf(unit) - 2))}mb`,
+  };
+}
+
+function storageOf(machine: Machine | undefined, name: string | undefined): object | undefined {
+  const volume = machine?.volumes.find((each) => each.name === name);
+  if (volume === undefined) return undefined;
+  return {
+    gluster: {
+      volume_name: volume.name,
+      replica_count: volume.replicaCount - volume.arbiterCount,
+      arbiter: volume.arbiterCount > 0,
+      brick_path: volume.bricks[0]?.replace(/^[^/]*/, ''),
+      mount_point: machine?.mounts.get(volume.name),
+    },
+  };
+}
+
+/** All settings that have no key of their own. */
+function optionsOf(settings: SlurmLine, ...described: readonly string[]): object | undefined {
+  const rest = settings.filter(
+    ([key], index) =>
+      isSlurmOption(key) &&
+      !described.some((each) => sameKey(each, key)) &&
+      slurmValue(settings.slice(index + 1), key) === undefined,
+  );
+  return rest.length === 0 ? undefined : Object.fromEntries(rest);
+}
+
+function nodeOf(settings: SlurmLine): object {
+  const count = (key: string): number => Number(slurmValue(settings, key) ?? 1);
+  const product = ['Boards', 'SocketsPerBoard', 'Sockets', 'CoresPerSocket', 'ThreadsPerCore'].reduce(
+    (all, key) => all * count(key),
+    1,
+  );
+  return {
+    cpus: Number(slurmValue(settings, 'CPUs') ?? slurmValue(settings, 'Procs') ?? product),
+    memory: count('RealMemory'),
+    options: optionsOf(settings, 'CPUs', 'RealMemory'),
+  };
+}
+
+function slurmOf({conf, prefix}: InventoryFacts['slurm'], nodes: Discovery['nodeAddresses']): object {
+  const settings = slurmGlobals(conf);
+  const partitions = [...slurmEntities(conf, 'PartitionName')].map(([name, own]) => {
+    const list = slurmValue(own, 'Nodes') ?? '';
+    const hosts = expandHosts(list);
+    const plain = hosts.length > 0 && hosts.every((host) => nodes.has(host));
+    return {
+      name,
+      nodes: plain ? hosts : 'ALL',
+      default: sameKey(slurmValue(own, 'Default') ?? '', 'YES'),
+      max_time: slurmValue(own, 'MaxTime'),
+      options: optionsOf(
+        [['Nodes', list], ...own],
+        'Default',
+        'MaxTime',
+        ...(plain || list === 'ALL' ? ['Nodes'] : []),
+      ),
+    };
+  });
+  return {
+    prefix: prefix ?? undefined,
+    cluster_name: slurmValue(settings, 'ClusterName'),
+    accounting: slurmValue(settings, 'AccountingStorageType')?.endsWith('slurmdbd') === true,
+    options: optionsOf([...presetSlurmSettings.map((key) => [key, ''] as const), ...settings]),
+    partitions: partitions.length === 0 ? undefined : partitions,
+  };
+}
+
+function unitsOf(members: readonly Member[]): object | undefined {
+  const inventories = members.flatMap(({machine}) => machine?.inventory ?? []);
+  const present = inventories.flatMap(({units}) => Object.keys(units));
+  const {redis, sentinel} = machineWith(members, 'redis')?.inventory ?? {};
+  const others = Object.entries({
+    ...Object.fromEntries(
+      Object.entries(unitNames).map(([usual, names]) => [usual, names.find((name) => present.includes(name))]),
+    ),
+    'redis-server': redis?.unit,
+    'redis-sentinel': sentinel?.unit,
+  }).filter(([usual, found]) => found !== undefined && found !== usual);
+  return others.length === 0 ? undefined : Object.fromEntries(others);
+}

@@ -1,0 +1,112 @@
+// From one machine to all that its services name, and to those that they name.
+
+import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {HostName} from '../core/service.ts';
+import {isAddress} from '../probes/host-names.ts';
+import {parseSlurmConf} from '../probes/slurm/conf.ts';
+import type {Machine, MemberService, Mention} from './machine.ts';
+
+export type Member = {
+  readonly hostname: HostName;
+  readonly address: string;
+  /** Further addresses by which services know it. */
+  readonly aliases: readonly string[];
+  readonly services: Machine['services'];
+  /** Absent where it could not be asked: it is then described by what its peers say. */
+  readonly machine?: Machine;
+  readonly unreached?: string;
+};
+
+/** A pool of storage servers is not a row of head nodes. */
+const mostMembers = 64;
+
+/** The members in Slurm's order of succession. `visit` rejects with HpchaError where a machine cannot be read. */
+export async function explore(
+  first: Machine,
+  visit: (mention: Mention) => Promise<Machine>,
+): Promise<readonly Member[]> {
+  const machines = [first];
+  const failures = new Map<string, string>();
+  const mentions = (): readonly Mention[] => {
+    const floating = floatingAddresses(machines);
+    return machines
+      .flatMap((each) => each.mentions)
+      .filter(({address}) => !address.startsWith('127.') && !floating.includes(address));
+  };
+  const machineAt = (address: string): Machine | undefined =>
+    machines.find(({addresses}) => addresses.includes(address));
+  const tried = new Set<string>();
+  for (;;) {
+    const next = mentions().find(({address}) => !tried.has(address) && machineAt(address) === undefined);
+    if (next === undefined) break;
+    if (tried.add(next.address).size > mostMembers)
+      throw new HpchaError({
+        code: 'refused',
+        where: first.hostname,
+        what: `its services name more than ${mostMembers} machines`,
+        hint: 'hpcha-tui config init',
+      });
+    try {
+      machines.push(await visit(next));
+    } catch (thrown) {
+      if (!isHpchaError(thrown) || thrown.code === 'cancelled') throw thrown;
+      failures.set(next.address, thrown.what);
+    }
+  }
+  const all = mentions();
+  const byName = Map.groupBy(all, ({address}) => machineAt(address)?.hostname ?? nameOf(address, all, first));
+  const order = [
+    ...parseSlurmConf(first.inventory.slurm.conf)
+      .controllers.map((name) => name.split('.')[0] ?? name)
+      .filter((name) => byName.has(name) || name === first.hostname),
+    ...[...byName.keys(), first.hostname].sort(),
+  ];
+  return [...new Set(order)].map((hostname) => memberOf(hostname, byName.get(hostname) ?? [], machines, failures));
+}
+
+function floatingAddresses(machines: readonly Machine[]): readonly string[] {
+  return machines.flatMap(({inventory}) =>
+    inventory.vrrp.flatMap(({addresses}) => addresses.map((each) => each.split('/')[0] ?? '')),
+  );
+}
+
+function nameOf(address: string, mentions: readonly Mention[], {inventory}: Machine): HostName {
+  const name =
+    mentions.find((each) => each.address === address && !isAddress(each.name))?.name ??
+    inventory.hosts.find(([each]) => each === address)?.[1];
+  return name?.split('.')[0] ?? `host-${address.replaceAll(/\W/g, '-')}`;
+}
+
+function memberOf(
+  hostname: HostName,
+  mentions: readonly Mention[],
+  machines: readonly Machine[],
+  failures: ReadonlyMap<string, string>,
+): Member {
+  const machine = machines.find((each) => each.hostname === hostname);
+  const own = machine?.addresses.find(
+    (each) => !each.startsWith('127.') && !floatingAddresses(machines).includes(each),
+  );
+  const [address = own ?? '', ...aliases] = [...new Set(mentions.map((each) => each.address))].sort(
+    (a, b) => Number(failures.has(a)) - Number(failures.has(b)),
+  );
+  if (machine !== undefined) return {hostname, address, aliases, services: machine.services, machine};
+  const named = (service: MemberService): boolean => mentions.some((each) => each.service === service);
+  // Multicast VRRP and the web services keep no list of their members.
+  const usual = (service: MemberService): boolean =>
+    named(service) || machines.every(({services}) => services[service]);
+  return {
+    hostname,
+    address,
+    aliases,
+    unreached: failures.get(address) ?? '',
+    services: {
+      glusterfs: named('glusterfs'),
+      mariadb: named('mariadb'),
+      redis: named('redis'),
+      slurm: named('slurm'),
+      web: usual('web'),
+      keepalived: usual('keepalived'),
+    },
+  };
+}

@@ -1,0 +1,174 @@
+// What one machine tells of itself and of the other members of its services. Read from files, so a service may be down.
+
+import {posix} from 'node:path';
+import type {Look} from '../core/argv.ts';
+import type {AccountNumbers} from '../core/facts/host.ts';
+import type {InventoryFacts} from '../core/facts/inventory.ts';
+import {redisDirective} from '../core/facts/inventory.ts';
+import {unquoted, withoutComment} from '../core/quoting.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
+import {glusterVolumeFilesLook} from '../probes/glusterfs/commands.ts';
+import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
+import {isAddress, parseResolved, resolveLook} from '../probes/host-names.ts';
+import {readInventory, readRedisConf, readWhole, settingsLook, wordsByLine} from '../probes/inventory.ts';
+import {galeraOptionsLook} from '../probes/mariadb/commands.ts';
+import {galeraSettings, mariadbInclude} from '../probes/mariadb/options.ts';
+import {wholeText, withIncludes} from '../probes/option-files.ts';
+import {linesByFile} from '../probes/read-kit.ts';
+import {slurmConfPath} from '../probes/slurm/commands.ts';
+import {parseSlurmConf} from '../probes/slurm/conf.ts';
+import {surveyAccountsLook, surveyAddressesLook, surveyGroupsLook} from '../probes/survey/commands.ts';
+import {parseAccounts, parseAddresses} from '../probes/survey/parse.ts';
+import type {HostReader} from '../transport/host.ts';
+
+export type MemberService = Exclude<ServiceId, 'host'>;
+
+/** `name` as that service has it, which may be an address; `address`: what it means on the machine that named it. */
+export type Mention = {readonly service: MemberService; readonly name: string; readonly address: string};
+
+export type Machine = {
+  readonly hostname: HostName;
+  readonly addresses: readonly string[];
+  readonly services: Readonly<Record<MemberService, boolean>>;
+  readonly mentions: readonly Mention[];
+  readonly inventory: InventoryFacts;
+  readonly galeraName: string | null;
+  readonly volumes: readonly VolumeInfo[];
+  /** Volume → where it is mounted, or would be at boot. */
+  readonly mounts: ReadonlyMap<string, string>;
+  readonly accounts: Readonly<Record<string, AccountNumbers>>;
+  readonly passwords: Readonly<Record<'redis' | 'accounting' | 'databaseRoot', string | undefined>>;
+};
+
+/** Rejects as the connection does, and with `parse` where the login may not read a service's files. */
+export async function readMachine(reader: HostReader, signal: AbortSignal): Promise<Machine> {
+  const ask = (look: Look): Promise<string> => readWhole(reader, look, signal);
+  const lines = async (...paths: string[]): Promise<string> =>
+    [...linesByFile(await ask(settingsLook(paths))).values()].flat().join('\n');
+  const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
+  const inventory = await readInventory(reader, hostname, signal);
+  const {units, redis, slurm, vrrp, files} = inventory;
+  const options = await withIncludes(
+    reader,
+    await ask(galeraOptionsLook()),
+    {includeOf: mariadbInclude, look: galeraOptionsLook},
+    signal,
+  );
+  const galera = galeraSettings(options ?? new Map());
+  const redisNodes = posix.resolve(
+    redisDirective(redis, 'dir')?.[0] ?? '/',
+    redisDirective(redis, 'cluster-config-file')?.[0] ?? 'nodes.conf',
+  );
+  const named: Named = [
+    ...namedIn(inventory),
+    ...as('glusterfs', (await lines('/var/lib/glusterd/peers')).match(/(?<=^hostname1=).+/gm)),
+    ...as(
+      'mariadb',
+      /gcomm:\/\/([^?]+)/
+        .exec(galera.address ?? '')?.[1]
+        ?.split(',')
+        .map((each) => each.trim().replace(/:\d+$/, '')),
+    ),
+    ...as('redis', (await lines(redisNodes)).match(/(?<= )[\d.]+(?=:\d+@)/g)),
+  ];
+  const directives = redis === null ? [] : await readRedisConf(reader, redis.path, signal);
+  const accountingFile = posix.join(posix.dirname(slurmConfPath({prefix: slurm.prefix ?? undefined})), 'slurmdbd.conf');
+  const rootPassword = /^\s*password\s*=(.+)/m.exec(await lines('/root/.my.cnf'))?.[1];
+  return {
+    hostname,
+    inventory,
+    galeraName: galera.name,
+    addresses: parseAddresses(await ask(surveyAddressesLook()), hostname).flatMap(({addresses}) =>
+      addresses.map((each) => each.split('/')[0] ?? ''),
+    ),
+    services: {
+      glusterfs: 'glusterd' in units,
+      mariadb: galera.on === true,
+      redis: redis !== null,
+      slurm: 'slurmctld' in units && slurm.conf !== '',
+      web: files.some((path) => path.endsWith('/hpcha-web.target')),
+      keepalived: vrrp.length > 0,
+    },
+    mentions: await Promise.all(
+      named.map(async ([service, name, at = name]) => ({
+        service,
+        name,
+        address: (await addressOf(reader, inventory, at, signal)) ?? at,
+      })),
+    ),
+    volumes: withBrickPaths(
+      parseVolumeFiles(await ask(glusterVolumeFilesLook())),
+      await lines('--include=*:*', '/var/lib/glusterd/vols'),
+    ),
+    mounts: new Map(
+      wordsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
+        type.endsWith('glusterfs') && !/^\/(var\/)?(run|tmp)\//.test(path)
+          ? [[source.replace(/^.*:\/?/, ''), path]]
+          : [],
+      ),
+    ),
+    accounts: parseAccounts(await ask(surveyAccountsLook()), await ask(surveyGroupsLook())),
+    passwords: {
+      redis: directives.findLast(([name]) => name === 'requirepass')?.[1],
+      accounting: slurmValue(slurmGlobals(await lines(accountingFile)), 'StoragePass'),
+      databaseRoot: rootPassword && unquoted(withoutComment(rootPassword, '#').trim()),
+    },
+  };
+}
+
+type Named = readonly (readonly [service: MemberService, name: string, address?: string | undefined])[];
+
+function as(service: MemberService, names: readonly string[] | null | undefined): Named {
+  return (names ?? []).map((name) => [service, name]);
+}
+
+/** Slurm's first: it knows names and addresses, and its order is that of succession. */
+function namedIn({slurm, sentinel, vrrp, connections}: InventoryFacts): Named {
+  const addresses = new Map(
+    slurmGlobals(slurm.conf).map(([, value]) => [value.split('(')[0], /\((.+)\)$/.exec(value)?.[1]]),
+  );
+  const {controllers, movedBetween = []} = parseSlurmConf(slurm.conf);
+  return [
+    ...[...controllers, ...movedBetween].map(
+      (name) => ['slurm', name, movedBetween.includes(name) ? name : addresses.get(name)] as const,
+    ),
+    // A server that was started with an empty gcomm:// names nobody, and talks to all.
+    ...as(
+      'mariadb',
+      connections.filter(({port, peerPort}) => port === 4567 || peerPort === 4567).map(({peer}) => peer),
+    ),
+    ...as(
+      'redis',
+      sentinel?.directives.flatMap(([, kind = '', , host]) => (/^(monitor|known-)/.test(kind) ? (host ?? []) : [])),
+    ),
+    ...as(
+      'keepalived',
+      vrrp.flatMap(({unicastPeers}) => unicastPeers),
+    ),
+  ];
+}
+
+/** What the name means on that machine. Its own file first: a thousand nodes must not be a thousand commands. */
+export async function addressOf(
+  reader: HostReader,
+  {hosts}: InventoryFacts,
+  name: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  if (isAddress(name)) return name;
+  const listed = hosts.find(([address = '', ...names]) => names.includes(name) && !/^127\.|:/.test(address))?.[0];
+  if (listed !== undefined || !/^\w[\w.-]*$/.test(name)) return listed;
+  return parseResolved(wholeText((await reader.lookAll([resolveLook(name)], signal))[0]) ?? '')[0];
+}
+
+/** A volume's file writes dashes for slashes; the files of its bricks have the true paths. */
+function withBrickPaths(volumes: readonly VolumeInfo[], brickFiles: string): readonly VolumeInfo[] {
+  const paths = brickFiles.match(/(?<=^path=).+/gm) ?? [];
+  const pathOf = (written: string): string =>
+    paths.find((path) => path.replaceAll('/', '-') === written.replaceAll('/', '-')) ?? written;
+  return volumes.map((volume) => ({
+    ...volume,
+    bricks: volume.bricks.map((brick) => brick.replace(/(?<=:).*/, pathOf)),
+  }));
+}

@@ -1,0 +1,204 @@
+// Reads what somebody else has set up on a machine. Asked by discover and adopt only, and needs root.
+
+import {posix} from 'node:path';
+import type {Argv, Look} from '../core/argv.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {InventoryFacts, RedisFile} from '../core/facts/inventory.ts';
+import {takeoverFolder} from '../core/facts/inventory.ts';
+import {unquoted} from '../core/quoting.ts';
+import type {HostName} from '../core/service.ts';
+import type {HostReader} from '../transport/host.ts';
+import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
+import {keepalivedConfLook} from './keepalived/read.ts';
+import type {IncludeOf} from './option-files.ts';
+import {inReadingOrder, wholeText, withIncludes} from './option-files.ts';
+import type {PerHostProbeDefinition} from './probe.ts';
+import {defineLook} from './read-kit.ts';
+import {slurmConfPath} from './slurm/commands.ts';
+import {wholeSlurmConf} from './slurm/conf.ts';
+
+/** The names that distributions give a service's unit, Debian's first. */
+export const unitNames = {
+  mariadb: ['mariadb', 'mysql', 'mysqld'],
+  garb: ['garb', 'garbd'],
+  'redis-server': ['redis-server', 'redis', 'valkey-server', 'valkey'],
+  'redis-sentinel': ['redis-sentinel', 'valkey-sentinel'],
+  chrony: ['chrony', 'chronyd'],
+  ssh: ['ssh', 'sshd'],
+} as const;
+
+const folders = [
+  ...['/etc/systemd/system', '/etc/nginx/conf.d', '/etc/profile.d/slurm.sh', '/etc/hpcha-firewall.nft'],
+  ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', takeoverFolder],
+];
+
+function rootLook(name: string, argv: Argv): Look {
+  return defineLook(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2]});
+}
+
+/** All lines of those files but comments, as `file:line`. */
+export function settingsLook(targets: readonly string[]): Look {
+  return rootLook('settings', ['grep', '-RHasvE', '^[[:space:]]*(#|$)', ...targets]);
+}
+
+/** Rejects where the answer is cut off or was denied: half an inventory would hide what a takeover loses. */
+export async function readWhole(reader: HostReader, look: Look, signal: AbortSignal): Promise<string> {
+  return whole(reader, wholeText({kind: 'output', look, output: await reader.look(look, signal)}));
+}
+
+function whole<T>(reader: HostReader, read: T | null): T {
+  if (read !== null) return read;
+  throw new HpchaError({
+    code: 'parse',
+    where: reader.host,
+    what: 'its settings could not be read whole',
+    hint: 'log in as root, or as an account with full sudo',
+  });
+}
+
+export const inventoryProbe: PerHostProbeDefinition<'inventory'> = {
+  per: 'host',
+  id: 'inventory',
+  service: 'host',
+  intervalMs: 0,
+  timeoutMs: 30_000,
+  read: (reader, {controller}, signal) => readInventory(reader, controller.hostname, signal),
+};
+
+export async function readInventory(
+  reader: HostReader,
+  hostname: HostName,
+  signal: AbortSignal,
+): Promise<InventoryFacts> {
+  const ask = (name: string, ...argv: Argv): Promise<string> => readWhole(reader, rootLook(name, argv), signal);
+  const names = [...Object.values(unitNames).flat(), 'slurmctld', 'slurmd', 'glusterd', 'keepalived', 'redis*.service'];
+  const units = parseUnitCommands(
+    await ask('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
+  );
+  const sockets = wordsByLine(await ask('sockets', 'ss', '-Htan', '--cgroup'));
+  const keepalived = await withIncludes(
+    reader,
+    await readWhole(reader, keepalivedConfLook(), signal),
+    {includeOf: keepalivedInclude, look: keepalivedConfLook},
+    signal,
+  );
+  const redisFile = async (program: RegExp): Promise<RedisFile | null> => {
+    const [unit, words] = Object.entries(units).find(([, [command = '']]) => program.test(command)) ?? [];
+    const path = words?.find((word) => word.endsWith('.conf'));
+    if (unit === undefined || path === undefined) return null;
+    return {unit, path, directives: (await readRedisConf(reader, path, signal)).map(withoutPassword)};
+  };
+  return {
+    files: wordsByLine(await ask('files', 'find', ...folders, '-maxdepth', '1', '-type', 'f'))
+      .map((words) => words.join(' '))
+      .sort(),
+    units,
+    slurm: await readSlurm(reader, units, signal),
+    vrrp: vrrpInstances(whole(reader, keepalived), hostname),
+    redis: await redisFile(/(redis|valkey)-server$/),
+    sentinel: await redisFile(/-sentinel$/),
+    listening: sockets
+      .filter(([state]) => state === 'LISTEN')
+      .map((words) => ({port: endOf(words[3]).port, unit: /([^/]+)\.service$/.exec(words.at(-1) ?? '')?.[1] ?? '?'})),
+    connections: sockets
+      .filter(([state]) => state === 'ESTAB')
+      .map(([, , , own, other]) => ({port: endOf(own).port, peer: endOf(other).address, peerPort: endOf(other).port})),
+    accounts: await readAccounts(reader, signal),
+    hosts: wordsByLine(await ask('hosts', 'sed', 's/#.*//', '/etc/hosts')),
+  };
+}
+
+export function wordsByLine(text: string): readonly (readonly string[])[] {
+  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
+}
+
+function endOf(socket = ''): {readonly address: string; readonly port: number} {
+  const colon = socket.lastIndexOf(':');
+  return {address: socket.slice(0, colon).replace(/^\[::ffff:(.*)\]$/, '$1'), port: Number(socket.slice(colon + 1))};
+}
+
+/** Of a command only its paths are kept: another word may be a password. */
+function parseUnitCommands(text: string): InventoryFacts['units'] {
+  return Object.fromEntries(
+    text.split('\n\n').flatMap((block) => {
+      const name = /^Id=(.*)\.service$/m.exec(block)?.[1];
+      const words =
+        /argv\[\]=([^;]*)/
+          .exec(block)?.[1]
+          ?.split(' ')
+          .filter((word) => word.startsWith('/')) ?? [];
+      return name !== undefined && /^(ActiveState=activ|UnitFileState=(enabled|masked-runtime))/m.test(block)
+        ? [[name, words]]
+        : [];
+    }),
+  );
+}
+
+async function readSlurm(
+  reader: HostReader,
+  units: InventoryFacts['units'],
+  signal: AbortSignal,
+): Promise<InventoryFacts['slurm']> {
+  const [daemon = ''] = units['slurmctld'] ?? units['slurmd'] ?? [];
+  const prefix = /^(?!\/usr\/sbin)(.+)\/sbin\/slurm\w+$/.exec(daemon)?.[1];
+  const path = slurmConfPath({prefix});
+  const read = async (file: string): Promise<string> => {
+    const first = await readWhole(reader, settingsLook([file]), signal);
+    return whole(reader, await wholeSlurmConf(reader, file, first, settingsLook, signal)).replaceAll(
+      /(Pass\s*=).*/gi,
+      '$1',
+    );
+  };
+  return {
+    prefix: prefix ?? null,
+    conf: await read(path),
+    accountingConf: await read(posix.join(posix.dirname(path), 'slurmdbd.conf')),
+  };
+}
+
+/** The directives of a Redis or a sentinel, includes in their places, passwords too. */
+export async function readRedisConf(
+  reader: HostReader,
+  path: string,
+  signal: AbortSignal,
+): Promise<RedisFile['directives']> {
+  const includeOf: IncludeOf = ({text}) => {
+    const [name, file] = redisWords(text);
+    return name === 'include' ? file : undefined;
+  };
+  const files = await withIncludes(
+    reader,
+    await readWhole(reader, settingsLook([path]), signal),
+    {includeOf, look: settingsLook},
+    signal,
+  );
+  return inReadingOrder(whole(reader, files), path, includeOf).map(({text}) => redisWords(text));
+}
+
+/** As sdssplitargs does; CONFIG REWRITE writes every byte beyond ASCII as \xHH. */
+function redisWords(line: string): readonly string[] {
+  return (line.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? []).map((word) =>
+    word.startsWith('"')
+      ? unquoted(word).replaceAll(
+          /(?:\\x[0-9a-f]{2})+|\\(.)/gi,
+          (bytes, plain?: string) => plain ?? Buffer.from(bytes.replaceAll('\\x', ''), 'hex').toString(),
+        )
+      : unquoted(word),
+  );
+}
+
+function withoutPassword(words: readonly string[]): readonly string[] {
+  const secret = words.slice(0, 2).findIndex((word) => /pass$|auth$|^user$/i.test(word));
+  return secret < 0 ? words : words.slice(0, secret + 1);
+}
+
+async function readAccounts(reader: HostReader, signal: AbortSignal): Promise<InventoryFacts['accounts']> {
+  try {
+    const rows = await reader.query('SELECT User, Host FROM mysql.global_priv ORDER BY 1, 2', signal);
+    return rows.map((row) => ({user: row['User'] ?? '', host: row['Host'] ?? ''}));
+  } catch (thrown) {
+    // Why a server that should answer does not is told by the probe of MariaDB.
+    if (isHpchaError(thrown) && thrown.code !== 'cancelled') return null;
+    throw thrown;
+  }
+}
