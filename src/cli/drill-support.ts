@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import type {ClusterConfig} from '../config/schema.ts';
 import {isHpchaError} from '../core/error.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import {IncidentTracker} from '../incidents/tracker.ts';
 import {judge} from '../monitor/judge.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {askAction} from '../operate/plan-action.ts';
@@ -89,11 +90,18 @@ const rememberedLooks = 4;
 /** A whole look, judged; what only several looks together show (two slurmctld in control at once) is judged over the last ones. */
 function rememberingLook(config: ClusterConfig, transport: Transport): DrillSupport['look'] {
   let history: readonly Snapshot[] = [];
+  const tracker = new IncidentTracker(config);
   return async (signal) => {
     const {judgement, snapshot} = await lookTwice(lookProbes, {config, transport, now: () => Date.now()}, signal);
     const together = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
     history = [snapshot, ...history].slice(0, rememberedLooks);
     const known = judgement.findings.some(({code}) => code === 'SlurmDualControl');
-    return {level: judgement.level, findings: known ? judgement.findings : [...together, ...judgement.findings]};
+    // A drill ends on the first sign of harm, so its findings are never held back; incidents are for its report.
+    const {incidents = []} = tracker.follow(judgement, snapshot);
+    return {
+      incidents,
+      level: judgement.level,
+      findings: known ? judgement.findings : [...together, ...judgement.findings],
+    };
   };
 }

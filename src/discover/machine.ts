@@ -99,7 +99,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
     ),
     volumes: withBrickPaths(
       parseVolumeFiles(await ask(glusterVolumeFilesLook())),
-      await lines('--include=*:*', '/var/lib/glusterd/vols'),
+      await ask(settingsLook(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
     ),
     mounts: new Map(
       wordsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>

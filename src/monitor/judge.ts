@@ -126,6 +126,7 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
 /** `start` and `setup` refuse a cluster that others built. Its settings are mended by a takeover, a database by its own action. */
 function withoutSetup(finding: Finding): Finding {
   const {remedy, ...rest} = finding;
+  if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};
   if (!/^(start|setup)/.test(remedy ?? '')) return finding;
   if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
     return {...rest, remedy: 'adopt'};

@@ -64,7 +64,7 @@ function picture(report: DrillReport, words: ReportWords): readonly string[] {
 }
 
 function details(
-  {findings, seen, conditions, states}: DrillReport,
+  {findings, seen, conditions, states, causes = []}: DrillReport,
   words: ReportWords,
   language: Language,
 ): readonly string[] {
@@ -79,6 +79,7 @@ function details(
   return [
     ...(list.length === 0 ? [words.agrees] : list),
     '',
+    ...causes.flatMap((cause) => [`> ${findingText(cause, language)}`, '']),
     words.seen(codes.length === 0 ? words.nothing : codes.join(', ')),
     '',
     words.states(passed.join(', ')),

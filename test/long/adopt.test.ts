@@ -5,7 +5,7 @@ import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {type Fault, fillDisk, freezeUnit, killUnit, stopUnit} from '../../src/actions/drills/faults.ts';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {act} from '../lab/support/acts.ts';
-import {cli, statusOf, untilGreen} from '../lab/support/cli.ts';
+import {cli, statusOf, untilCalm, untilGreen} from '../lab/support/cli.ts';
 
 const kept = process.env['HPCHA_TEST_LAB'];
 const name = kept ?? 'hpchaothers';
@@ -60,7 +60,7 @@ async function found(): Promise<string[]> {
   ].sort();
 }
 
-const soon = {timeout: 150_000, interval: 500};
+const soon = {timeout: 90_000, interval: 500};
 const password = (key: string) => new RegExp(`${key}: "(.*)"`).exec(readFileSync(lab.config, 'utf8'))?.[1];
 const sql = () => `MYSQL_PWD=${password('DB_ROOT_PASSWORD')} mariadb -N`;
 const redis = () => `REDISCLI_AUTH=${password('REDIS_PASSWORD')} redis-cli -c`;
@@ -117,7 +117,9 @@ async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   expect(await on('server1', 'sacctmgr -nP show account physics; scontrol show config')).toMatch(
     /^physics.*PriorityWeightFairShare += 10000/s,
   );
-  await untilGreen(config, 180_000);
+  // Moves of the address count for ten minutes.
+  await untilCalm(config, 120_000);
+  await untilGreen(config, 660_000);
   expect((await act(config, name, 'adopt')).stdout).toMatch(/^0 changed, \d+ unchanged, 0 failed$/m);
 }
 
@@ -128,10 +130,20 @@ describe('as the replaced scripts leave it', () => {
     posture = await found();
   });
   afterAll(wipe);
-  const news = async () => (await found()).filter((each) => !posture.includes(each));
+  const news = async () => (await found()).filter((each) => !posture.includes(each) && !each.startsWith('VipFlapping'));
 
   it('is told what will go wrong, and no fault', () => {
-    expect([...new Set(posture.map((each) => each.split('@')[0]))]).toMatchInlineSnapshot();
+    expect([...new Set(posture.map((each) => each.split('@')[0]))]).toEqual([
+      'GaleraAddressEmpty',
+      'GaleraFlushOff',
+      'GlusterOption',
+      'NoTolerance',
+      'RedisMasterWithoutReplica',
+      'RedisMayEvict',
+      'SlurmAccountingLocalhost',
+      'SlurmMountNotAwaited',
+      'VipWeightTooSmall',
+    ]);
   });
 
   const by = (inject: string, restore: string): Fault => ({inject, restore});

@@ -153,7 +153,7 @@ describe('bringing Galera back on real controllers', () => {
     expect(own.stdout.trim()).toBe('0');
   });
 
-  it('makes a component Primary in memory after all were cut apart and one lost its power, and restarts nobody', async () => {
+  it('begins a new history after all were cut apart and one lost its power, which may be ahead', async () => {
     await freshTable(lab, 'server1');
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 20);
@@ -168,7 +168,7 @@ describe('bringing Galera back on real controllers', () => {
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
     expect(`${result.stdout}${result.stderr}`).toMatch(/give Galera the time|0 failed/);
     expect(result.exitCode).toBe(0);
-    expect(await startTimes()).toEqual(started);
+    expect(await startTimes()).not.toEqual(started);
     await lab.mend('server3');
     await lab.poweron('server3');
     await expectRecovered(lab, result, 'server1').catch(async () => {

@@ -6,6 +6,7 @@ import {describe, expect, it} from 'vitest';
 import {brickSets, hostSlack} from '../../src/cluster/glusterfs.ts';
 import {versionIn} from '../../src/cluster/redis.ts';
 import type {GlusterBrickFacts} from '../../src/core/facts/services.ts';
+import {seenValue} from '../../src/core/reading.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {hostNamer} from '../../src/probes/glusterfs/parse.ts';
 import {fstabOptions, inFstab} from '../../src/probes/glusterfs/read.ts';
@@ -23,6 +24,7 @@ import {jobEvents, parseJobs} from '../../src/web/realtime/derive-events.ts';
 import {fileHost} from '../support/file-host.ts';
 import {snapshotOf} from '../support/judged-scene.ts';
 import {labConfig} from '../support/lab-config.ts';
+import {recordedCluster} from '../support/recorded-cluster.ts';
 
 const signal = new AbortController().signal;
 
@@ -169,6 +171,12 @@ describe('a name', () => {
 });
 
 describe('lists', () => {
+  it('are not called well where a line was not understood', async () => {
+    const {snapshot, config} = await recordedCluster();
+    Object.assign(seenValue(snapshot.shared.slurmCluster) ?? {}, {unreadLines: ['?']});
+    expect(judge({snapshot, config, history: []}).findings.map(({code}) => code)).toContain('SlurmLineNotUnderstood');
+  });
+
   it('keep the second line of a reason with its nodes, and name a line that is not understood', () => {
     const nodes = parseNodes('drained|1|c1|fan\nticket 7\nidle|4|c[2-5]|none\nnew+state|1|c6|none\n', 'h');
     expect(nodes).toMatchObject({

@@ -126,6 +126,16 @@ describe('block', () => {
     });
   });
 
+  it('finds its markers after an editor wrote CRLF, and touches no block without an end', async () => {
+    const {cluster, host} = one();
+    host.files.set('/etc/hosts', {content: 'x\r\n# BEGIN hpcha cluster\r\nold\r\n# END hpcha cluster\r\n', ...owner});
+    await converge(cluster, wanted);
+    expect(host.files.get('/etc/hosts')?.content).toBe('x\r\n# BEGIN hpcha cluster\n10.0.0.1 a\n# END hpcha cluster\n');
+    host.files.set('/etc/hosts', {content: '# BEGIN hpcha cluster\nold\n', ...owner});
+    await expect(converge(cluster, wanted)).rejects.toThrow();
+    expect(host.files.get('/etc/hosts')?.content).toBe('# BEGIN hpcha cluster\nold\n');
+  });
+
   it('is added to a file that does not end with a newline', async () => {
     const {cluster, host} = one();
     host.files.set('/etc/hosts', {content: '127.0.0.1 localhost', ...owner});

@@ -158,7 +158,7 @@ export function repairSteps(view: ClusterView, controllers: readonly ControllerC
   const idle = instances.filter(({controller, port}) => isIdle(memberOf(view, controller, port)));
   const chosen: RedisClusterNodeFacts[] = [];
   const followers = [...newcomers, ...idle].flatMap((newcomer) => {
-    const master = masterFor(view, newcomer, chosen);
+    const master = masterFor(view, newcomer, chosen, controllers);
     if (master === undefined) return [];
     chosen.push(master);
     return [followStep(newcomer, master)];
@@ -193,13 +193,20 @@ function masterFor(
   view: ClusterView,
   {controller}: Newcomer,
   chosen: readonly RedisClusterNodeFacts[],
+  controllers: readonly ControllerConfig[],
 ): RedisClusterNodeFacts | undefined {
+  // Among equals the one before it in the ring: else two may choose each other, and the last find only its own.
+  const behind = ({ip}: RedisClusterNodeFacts): number =>
+    (controllers.indexOf(controller) -
+      controllers.findIndex(({ip_address}) => ip_address === ip) +
+      controllers.length) %
+    controllers.length;
   const replicas = (master: RedisClusterNodeFacts) =>
     view.nodes.filter((node) => node.masterId === master.id && isAlive(node)).length +
     chosen.filter(({id}) => id === master.id).length;
   return view.nodes
     .filter((node) => node.slots > 0 && isAlive(node) && node.ip !== controller.ip_address)
-    .sort((a, b) => replicas(a) - replicas(b) || a.id.localeCompare(b.id))[0];
+    .sort((a, b) => replicas(a) - replicas(b) || behind(a) - behind(b) || a.id.localeCompare(b.id))[0];
 }
 
 function waitForNewcomer({controller, port}: Newcomer, controllers: number): Step {

@@ -60,6 +60,8 @@ export type DrillReport = {
   readonly services: readonly ServiceReport[];
   readonly streams: readonly StreamReport[];
   readonly findings: readonly Finding[];
+  /** Of the incidents, as a console would have told them. */
+  readonly causes?: readonly Finding[];
   /** What was seen from the fault until all was green: codes of findings, when first. */
   readonly seen: readonly {readonly code: string; readonly where: string; readonly at: number}[];
   readonly timeline: Timeline;

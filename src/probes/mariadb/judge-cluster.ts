@@ -92,6 +92,9 @@ function oneMember(input: JudgeInput, view: GaleraView, main: PrimaryView, membe
   const facts = reading.value;
   // Installed and never joined: its cell says that it is not deployed.
   if (!isGalera(facts)) return [];
+  // On its way out it leaves the group first and stops answering next: neither is a fault of its own.
+  if (facts.unit.active === 'deactivating' && !view.primaries.some((primary) => primary.host === host))
+    return [found('GaleraNodeDown', 'warning', host, {state: facts.unit.active}, proof)];
   const speaks = view.speakers.some((speaker) => speaker.host === host);
   if (speaks && !view.primaries.some((primary) => primary.host === host)) {
     if (facts.process === 'sst' || facts.unit.active === 'activating')

@@ -3,6 +3,8 @@
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Incident} from '../../core/incident.ts';
+import {withIncidents} from '../../core/incident.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {findingText} from '../../text/findings.ts';
 import type {DrillDeps, Judged} from './drill-deps.ts';
@@ -95,6 +97,7 @@ export class Harm {
   readonly #seen = new Map<string, Seen>();
   readonly #after: Finding[] = [];
   #found: Finding | null = null;
+  #incidents: readonly Incident[] = [];
 
   /** `now`: milliseconds since the drill began. */
   constructor(deps: Watched, now: () => number) {
@@ -133,7 +136,16 @@ export class Harm {
     if (worst !== null && !this.#after.some(({code}) => code === worst.code)) this.#after.push(worst);
   }
 
-  #take({findings}: Judged): Finding | null {
+  /** The causes that were told meanwhile, oldest first. */
+  get causes(): readonly Finding[] {
+    return this.#incidents
+      .map(({cause}) => cause)
+      .filter(({code}) => code !== 'DrillResidue')
+      .toReversed();
+  }
+
+  #take({findings, incidents = []}: Judged): Finding | null {
+    this.#incidents = withIncidents(this.#incidents, incidents);
     for (const {code, where, level} of findings) {
       // The mark that this drill itself has left on its target is no news.
       if (level === 'info' || code === 'DrillResidue' || this.#seen.has(`${code} ${where}`)) continue;

@@ -16,6 +16,7 @@ export type ReportInput = {
   readonly reads: Readonly<Partial<Record<CanaryService, FinalReads>>>;
   readonly states: readonly {readonly state: DrillState; readonly at: number}[];
   readonly seen: DrillReport['seen'];
+  readonly causes?: readonly Finding[];
   readonly findings: readonly Finding[];
   readonly startedAt: string;
   /** It was ended before its time, after something was broken. */
@@ -52,6 +53,7 @@ export function composeReport(input: ReportInput): DrillReport {
       result: input.aborted ? 'aborted' : bad ? 'failed' : 'passed',
     },
     ...{states: input.states, moments, services, streams, findings, seen: input.seen},
+    ...(input.causes && {causes: input.causes}),
     healMs: greenAt === null || restoreAt === null ? null : Math.round(greenAt - restoreAt),
     outageMs: greenAt === null || injectAt === null ? null : Math.round(greenAt - injectAt),
     timeline: reportTimeline(

@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding, Level} from '../../core/finding.ts';
+import type {Incident} from '../../core/incident.ts';
 import type {Permit} from '../../core/operation.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {RunEventBody} from '../../core/run-event.ts';
@@ -19,7 +20,11 @@ export type Power = {
   arm(host: HostName, seconds: number): Promise<() => Promise<void>>;
 };
 
-export type Judged = {readonly level: Level; readonly findings: readonly Finding[]};
+export type Judged = {
+  readonly level: Level;
+  readonly findings: readonly Finding[];
+  readonly incidents?: readonly Incident[];
+};
 
 /** From the composition root, because the engine may not know probes, actions or the lab. */
 export type DrillSupport = {

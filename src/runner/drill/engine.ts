@@ -224,6 +224,7 @@ class Drill {
       },
       ...{
         seen: this.#harm.seen,
+        causes: this.#harm.causes,
         findings: [...this.#findings, ...this.#harm.afterRestore],
         startedAt: this.#startedAt,
         aborted: this.#aborted,

@@ -163,7 +163,8 @@ describe('a host that does not let us in', () => {
     try {
       const status = await cli(['status', '--config', lab.config]);
       expect(status.tookMs).toBeLessThan(6000);
-      expect(status.exitCode).toBe(3);
+      // Its peers hear it, so it is no mystery.
+      expect(status.exitCode).toBe(1);
       expect(status.stdout).toContain('server2');
       const setup = await cli(['setup', '--yes', '--config', lab.config]);
       expect(setup.exitCode).toBe(69);

@@ -1,0 +1,65 @@
+// Every recording of the folder, judged by today's rules, against its story. Stories are model-labelled, from what was done to the lab.
+
+import {copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {expect, it, onTestFinished} from 'vitest';
+import {incidentLog} from '../../src/cli/console/console-memory.ts';
+import {judgeRecording, verdictsOf} from '../../src/cli/judge-recording.ts';
+import {readRecording} from '../../src/cli/read-recording.ts';
+import {isOrdered} from '../../src/core/incident.ts';
+import {majorityAnswers} from '../../src/incidents/levels.ts';
+import {headlines, incidentMarkdown} from '../../src/incidents/story.ts';
+
+const folder = join(import.meta.dirname, 'recorded');
+/** `changes`: of the verdict, at most; `critical`: the codes that were truly so. */
+const stories: Record<string, {causes: string[]; changes: number; critical: string[]}> = JSON.parse(
+  readFileSync(join(folder, 'stories.json'), 'utf8'),
+);
+const judged = async (name: string) => judgeRecording(await readRecording(join(folder, `${name}.hpcha`)), name);
+
+it.each(readdirSync(folder).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? []))('%s', async (name) => {
+  const story = stories[name];
+  if (story === undefined) throw new Error(`write its story into stories.json`);
+  const result = await judged(name);
+  const moments = result.moments.map(({today}) => today);
+  const critical = moments.flatMap(({findings}) =>
+    findings.filter(({level}) => level === 'critical').map(({code}) => code),
+  );
+  expect(result.incidents.filter((each) => !isOrdered(each)).map(({cause}) => `${cause.code}@${cause.where}`)).toEqual(
+    story.causes,
+  );
+  expect([...new Set(critical)].sort()).toEqual(story.critical);
+  expect(verdictsOf(result, 'today').length - 1).toBeLessThanOrEqual(story.changes);
+  expect(result.alarms).toBeLessThanOrEqual(2 * story.causes.length);
+  expect(moments.filter((each) => each.level === 'unknown' && majorityAnswers(each)).length).toBe(0);
+  expect(moments.at(-1)?.level).toBe('ok');
+});
+
+it.each([
+  ['power-off-owner', 'ControllerReturning'],
+  ['mariadb-killed', 'ServiceReturning'],
+  ['ordered-galera-restart', 'OrderedChange'],
+  ['ssh-lost-to-all', 'NoControllerReachable'],
+])('%s is one line for a while: %s', async (name, code) => {
+  const lines = (await judged(name)).moments.map(({today}) =>
+    headlines(today)
+      .filter((each) => each.level !== 'info' || each.heads)
+      .map((each) => each.code)
+      .join(),
+  );
+  expect(lines).toContain(code);
+});
+
+it('opens a log of version 1, and tells it for a ticket in both languages', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'hpcha-incidents-'));
+  onTestFinished(() => rmSync(home, {recursive: true}));
+  mkdirSync(join(home, 'hpcha/incidents'), {recursive: true});
+  copyFileSync(join(import.meta.dirname, 'log-1.jsonl'), join(home, 'hpcha/incidents/lab.jsonl'));
+  const kept = await incidentLog('lab', {XDG_STATE_HOME: home}).read();
+  for (const language of ['en', 'ko'] as const) {
+    const text = kept.flatMap((each) => incidentMarkdown(each, {language, zoneOffsetMinutes: 0})).join('\n');
+    expect(text).toMatch(/server1.*0\.[78]/s);
+    expect(text).not.toMatch(/[{}]|undefined/);
+  }
+});
