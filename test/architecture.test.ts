@@ -157,7 +157,13 @@ const rooms: Readonly<Record<string, Room>> = {
 };
 
 /** What every room may use: pure functions of the configuration, and the texts of templates and programs. */
-const pureConfig = new Set(['config/order.ts', 'config/public-config.ts', 'config/slurm-options.ts', 'assets.ts']);
+const pureConfig = new Set([
+  'config/order.ts',
+  'config/public-config.ts',
+  'config/slurm-options.ts',
+  'config/spellings.ts',
+  'assets.ts',
+]);
 
 type Import = {readonly file: string; readonly target: string; readonly typeOnly: boolean; readonly dynamic: boolean};
 

@@ -2,13 +2,13 @@
 
 import {randomBytes} from 'node:crypto';
 import {resolve} from 'node:path';
-import {stringify} from 'yaml';
 import {configFileName} from '../config/find-config.ts';
 import {reviewFile} from '../config/load.ts';
 import {secretValues} from '../config/public-config.ts';
 import {resolveConfig} from '../config/resolve.ts';
 import type {SshConfig} from '../config/schema.ts';
 import {clusterSchema} from '../config/schema.ts';
+import {configText} from '../config/yaml-source.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
@@ -83,11 +83,7 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
   ];
   const file = options.output ?? configFileName;
   const head = [`hpcha-tui discover ${target}`, ...doubts].map((line) => `# ${line.replaceAll('\n', ' ')}\n`).join('');
-  await writePrivate(
-    resolve(io.cwd, file),
-    head + stringify(tree, withPlainDollars, {aliasDuplicateObjects: false, version: '1.1'}),
-    options.force,
-  );
+  await writePrivate(resolve(io.cwd, file), head + configText(tree), options.force);
   for (const {hostname, address, services} of members)
     io.stdout(
       `${hostname.padEnd(14)} ${address.padEnd(15)} ${Object.entries(services)
@@ -220,11 +216,4 @@ async function choices(
     vip: await choose('vip', addresses),
     volume: volumes.length === 0 ? undefined : await choose('volume', volumes),
   };
-}
-
-/** A dollar sign in what was found is no variable. */
-function withPlainDollars(key: string, value: unknown): unknown {
-  return typeof value === 'string' && !['password', 'session_secret'].includes(key)
-    ? value.replaceAll('$', () => '$$')
-    : value;
 }

@@ -1,5 +1,6 @@
 // What a takeover would lose or cannot do, and what it leaves behind: said before anything is touched.
 
+import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllerNamed} from '../../config/order.ts';
 import {fixedSlurmSettings, isSlurmOption, presetSlurmSettings} from '../../config/slurm-options.ts';
 import {slurmTime} from '../../config/spellings.ts';
@@ -12,7 +13,7 @@ import type {SlurmLine} from '../../core/slurm-conf.ts';
 import {expandHosts, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
-import {isAddress} from '../../probes/host-names.ts';
+
 import {serverSettingsFile} from '../mariadb/deploy-server.ts';
 import {processTracking, slurmConf} from '../slurm/deploy-files.ts';
 import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
@@ -96,7 +97,7 @@ export function againstTakeover(takeover: Takeover): readonly Finding[] {
       'AdoptAccountsByName',
       onEach(takeover, 'mariadb', ({accounts}) =>
         (accounts ?? [])
-          .filter(({user, host}) => user !== '' && /[a-z]/i.test(host) && host !== 'localhost' && !isAddress(host))
+          .filter(({user, host}) => user !== '' && /[a-z]/i.test(host) && host !== 'localhost' && !host.includes(':'))
           .map(({user, host}) => `${user}@${host}`),
       ),
     ),
@@ -116,9 +117,7 @@ function unwell(takeover: Takeover): readonly string[] {
   const {snapshot} = takeover;
   const fresh = (service: 'mariadb' | 'redis'): readonly HostName[] =>
     hostsWith(takeover, service).filter((host) => !hasFile(takeover, host, `${takeoverFolder}/begun`));
-  const owners = hostsWith(takeover, 'keepalived').filter(
-    (host) => seenValue(readingOf(snapshot, 'keepalived', host))?.vipOn != null,
-  );
+  const owners = vipOwners(takeover);
   return [
     ...fresh('mariadb')
       .filter((host) => {
@@ -147,7 +146,7 @@ function unsupported(takeover: Takeover): readonly string[] {
     const host = slurmValue(slurmGlobals(text), key) ?? 'localhost';
     const here =
       ['localhost', '127.0.0.1', config.network.vip].includes(host) ||
-      controllerNamed(config, isAddress(host) ? host : (host.split('.')[0] ?? host));
+      [host, ...host.split('.', 1)].some((name) => controllerNamed(config, name));
     return here ? [] : [slurmSetting(key, host)];
   };
   return [
@@ -162,8 +161,10 @@ function unsupported(takeover: Takeover): readonly string[] {
         : []),
     ]),
     ...hostsWith(takeover, 'mariadb').flatMap((host) => {
-      const path = seenValue(readingOf(snapshot, 'mariadb', host))?.otherDatadir;
-      return path === undefined ? [] : [`datadir=${path}`];
+      const {otherDatadir: path, variables} = seenValue(readingOf(snapshot, 'mariadb', host)) ?? {};
+// Our provider options replace theirs: a node without TLS could not join those with it.
+const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
+return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
     }),
   ];
 }

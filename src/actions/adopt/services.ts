@@ -1,5 +1,6 @@
 // What each service needs beyond setup's own steps when somebody else has built it.
 
+import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import {takeoverFolder} from '../../core/facts/inventory.ts';
 import type {Operation} from '../../core/operation.ts';
@@ -172,10 +173,9 @@ function volume(takeover: Takeover): readonly Insertion[] {
 
 /** Old and new do not hear each other (another version, password, multicast), so they never run at the same time. */
 function address(takeover: Takeover): readonly Insertion[] {
-  const {snapshot, config} = takeover;
-  const {vip} = config.network;
+  const {vip} = takeover.config.network;
   const hosts = hostsWith(takeover, 'keepalived');
-  const owner = hosts.find((host) => seenValue(readingOf(snapshot, 'keepalived', host))?.vipOn != null);
+  const [owner] = vipOwners(takeover);
   const others = hosts.filter((host) => host !== owner);
   return [
     insertion(

@@ -19,6 +19,9 @@ import {writeCheckSteps} from './write-check.ts';
 
 // Steps that form the pool: the first controller probes the others; whoever is in it already is left alone.
 
+/** `pool list` shows only the first name of a member, which in others' pools is an address or a full name. */
+const peerNames = ['gluster', 'peer', 'status'] as const;
+
 export function peerSteps(stage: string, namesStage: string, config: ClusterConfig): readonly Step[] {
   const controllers = controllersOf(config, 'glusterfs');
   const [first, ...others] = controllers;
@@ -33,7 +36,7 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
         operation: {
           kind: 'exec',
           argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
-          unless: {argv: ['gluster', 'pool', 'list'], expect: {kind: 'stdout-matches', pattern: inPool(other)}},
+          unless: {argv: peerNames, expect: {kind: 'stdout-matches', pattern: inPool(other)}},
         },
         before: [checkOn(other.hostname, 'port-open', {port: 24007})],
         // The pool is complete only when every member sees every other (asymmetry is an outage in waiting).
@@ -57,7 +60,7 @@ function nameFirstStep(stage: string, second: ControllerConfig, first: Controlle
       kind: 'exec',
       argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
       unless: {
-        argv: ['gluster', 'pool', 'list'],
+        argv: peerNames,
         expect: {kind: 'stdout-matches', pattern: `\\s${escaped(first.hostname)}\\s`},
       },
     },
