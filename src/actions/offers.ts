@@ -159,7 +159,7 @@ export const switchOffers = [
     title: {en: 'maintenance of a controller', ko: '컨트롤러 유지보수'},
     explain: {
       en: 'Takes a controller out of every service in the right order, and brings it back; refused where a service would lose its quorum.',
-      ko: '컨트롤러를 올바른 순서로 모든 서비스에서 빼거나 되돌립니다. 정족수를 잃게 되면 거부합니다.',
+      ko: '컨트롤러를 올바른 순서로 모든 서비스에서 빼거나 되돌립니다. 쿼럼을 잃게 되면 거부합니다.',
     },
     danger: 'disruptive',
     services: ['host'],
@@ -186,7 +186,7 @@ export const switchOffers = [
 export const offers = [
   {
     id: 'phases',
-    title: {en: 'converge phases', ko: '단계 수렴'},
+    title: {en: 'converge phases', ko: '단계 설정 적용'},
     explain: {
       en: 'Brings a range of phases to what the configuration says; what is right already is left alone.',
       ko: '선택한 단계를 설정대로 맞춥니다. 이미 맞는 것은 그대로 둡니다.',
@@ -204,7 +204,7 @@ export const offers = [
     title: {en: 'stop services', ko: '서비스 중지'},
     explain: {
       en: 'Stops everything, or one service, in the order in which nothing loses what it knows; start brings it back.',
-      ko: '전체 또는 한 서비스를 안전한 순서로 중지합니다. start로 되돌립니다.',
+      ko: '전체 또는 한 서비스를 안전한 순서로 중지합니다. start로 다시 시작합니다.',
     },
     danger: 'destructive',
     services: [],

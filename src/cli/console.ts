@@ -99,7 +99,7 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   } finally {
     await Promise.all(opened.map(({recorder}) => recorder.close()));
     await Promise.all(opened.map(({transport}) => transport.close()));
-    await told.tell(io);
+    await told.tell(io, language);
   }
 }
 

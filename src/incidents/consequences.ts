@@ -101,7 +101,7 @@ const lasting = (seconds: number, text: string) => codes(text).map((code) => [co
  * the drills measure (docs/limits.md). What lasts longer has its own level again, and stands for itself.
  */
 export const passingSeconds: ReadonlyMap<string, number> = new Map([
-  ...lasting(5, 'VipAbsent VipOwnerUnseen'),
+  ...lasting(5, 'VipAbsent VipOwnerUnseen GaleraSqlSilent'),
   ...lasting(
     12,
     `GaleraViewsDiffer GaleraUnknownMember GaleraFlowControl GaleraLinkFlaps GaleraPeerDelayed ${givesUpAddress}`,

@@ -82,7 +82,7 @@ export const wordTexts = {
   'vip.on': {en: 'VIP on {hosts}', ko: 'VIP: {hosts}'},
   'vip.unseen': {en: 'owner not seen', ko: '소유자 확인 안 됨'},
   'vip.nobody': {en: 'nobody holds the VIP', ko: 'VIP를 가진 곳 없음'},
-  'vip.ready': {en: '{count} ready to take over', ko: '인계 준비 {count}'},
+  'vip.ready': {en: '{count} ready to take over', ko: '승계 준비 {count}'},
 
   'host.load': {en: 'load {load}', ko: '부하 {load}'},
   'host.disk': {en: 'disk {percent} %', ko: '디스크 {percent} %'},

@@ -46,7 +46,7 @@ export const postureLints: readonly PostureLint[] = [
     id: 'L03',
     what: {
       en: 'wsrep_cluster_address empty or without all members',
-      ko: 'wsrep_cluster_address가 비었거나 구성원 누락',
+      ko: 'wsrep_cluster_address가 비었거나 멤버 누락',
     },
     codes: ['GaleraAddressEmpty', 'GaleraAddressIncomplete'],
     mends: 'start --phase 2',
@@ -58,7 +58,7 @@ export const postureLints: readonly PostureLint[] = [
     mends: null,
     instead: {
       en: 'phases converge; a second run changes nothing',
-      ko: '단계는 수렴하며 두 번째 실행은 아무것도 바꾸지 않음',
+      ko: '단계는 설정과 다른 부분만 바꾸며 두 번째 실행은 아무것도 바꾸지 않음',
     },
   },
   {
@@ -109,7 +109,7 @@ export const postureLints: readonly PostureLint[] = [
   },
   {
     id: 'L11',
-    what: {en: 'fewer than three sentinels, or a quorum of one', ko: '센티널 세 개 미만이거나 정족수 1'},
+    what: {en: 'fewer than three sentinels, or a quorum of one', ko: '센티널 세 개 미만이거나 쿼럼 1'},
     codes: ['RedisSentinelLayout', 'RedisSentinelsMissing'],
     mends: 'start --phase 3',
   },
@@ -121,19 +121,22 @@ export const postureLints: readonly PostureLint[] = [
   },
   {
     id: 'L13',
-    what: {en: 'commits are not on disk when they are acknowledged', ko: '완료된 커밋이 디스크에 없음'},
+    what: {
+      en: 'commits are not on disk when they are acknowledged',
+      ko: '커밋 완료 응답 시점에 디스크 기록이 보장되지 않음',
+    },
     codes: ['GaleraFlushOff'],
     mends: 'start --phase 2',
   },
   {
     id: 'L14',
-    what: {en: 'a lost member is noticed late', ko: '구성원 손실 감지가 느림'},
+    what: {en: 'a lost member is noticed late', ko: '멤버 손실 감지가 느림'},
     codes: ['GaleraSlowDetection'],
     mends: 'start --phase 2',
   },
   {
     id: 'L15',
-    what: {en: 'shape or quorum options of the volume', ko: '볼륨 형태와 정족수 옵션'},
+    what: {en: 'shape or quorum options of the volume', ko: '볼륨 형태와 쿼럼 옵션'},
     codes: ['GlusterShapeDiffers', 'GlusterOption'],
     mends: 'start --phase 1',
   },

@@ -82,7 +82,7 @@ const english: RunWords = {
 };
 
 const korean: RunWords = {
-  danger: {safe: '안전', disruptive: '중단 위험', destructive: '파괴적'},
+  danger: {safe: '안전', disruptive: '중단 위험', destructive: '고위험'},
   level: {ok: '정상', warning: '경고', critical: '위험', unknown: '알 수 없음', info: '참고'},
   mayLose: '잃을 수 있는 것',
   phase: (number) => `${number}단계`,
@@ -90,10 +90,10 @@ const korean: RunWords = {
   refused: '거부됨, 바뀐 것 없음:',
   override: '강제하려면:',
   seenLater: (why) => `위 단계가 끝나야 볼 수 있음 (${why})`,
-  evidence: (why) => `증거만 모으는 계획: ${why}. 다음은 그 결과에 달려 있습니다.`,
-  evidenceFirst: (why) => `먼저 증거를 모음: ${why}`,
+  evidence: (why) => `근거만 모으는 계획: ${why}. 다음은 그 결과에 달려 있습니다.`,
+  evidenceFirst: (why) => `먼저 근거를 모음: ${why}`,
   undecided: (times, why) =>
-    `결정하지 못했습니다. 증거를 ${times}번 모았지만 여전히: ${why}\n  조치: 같은 명령을 다시 실행하십시오. 모은 것은 hpcha-tui runs list에 있습니다\n`,
+    `결정하지 못했습니다. 근거를 ${times}번 모았지만 여전히: ${why}\n  조치: 같은 명령을 다시 실행하십시오. 모은 것은 hpcha-tui runs list에 있습니다\n`,
   dryRun: '모의 실행, 바뀐 것 없음. 실행하면:',
   started: (run, title, steps, actor, reason) =>
     `실행 ${run}: ${title} (단계 ${steps}개, 실행자 ${actor}${reason === null ? '' : `, 이유: ${reason}`})`,

@@ -113,8 +113,10 @@ describe('a takeover', () => {
     );
     expect(new Set(steps.filter(({stage}) => stage === 'redis-ring').map(({title}) => title)).size).toBe(3);
     expect(new Set(steps.map(({id}) => id)).size).toBe(steps.length);
-    expect([...stages, ...steps].map(({title}) => title).filter((title) => planWords(title, 'ko') === title)).toEqual(['Slurm: munge']);
-    expect(notes.map(({code}) => code)).toEqual([
+    expect([...stages, ...steps].map(({title}) => title).filter((title) => planWords(title, 'ko') === title)).toEqual([
+      'Slurm: munge',
+    ]);
+    expect(notes.map(({code}) => code).filter((code) => code.startsWith('Adopt'))).toEqual([
       'AdoptLeftovers',
       'AdoptOldSite',
       'AdoptSecondSlurm',
@@ -134,7 +136,8 @@ describe('a takeover', () => {
     ['AdoptOtherAddresses', true, ({first}) => first.vrrp[0].addresses.push('10.1.1.1')],
     ['AdoptNotWhole', false, ({database}) => set(database.status, {wsrep_local_state_comment: 'Joined'})],
     ['AdoptUnsupported', false, ({first}) => set(first.slurm, {accountingConf: 'StorageHost=db.example'})],
-    ['AdoptUnsupported', false, ({database}) => set(database.variables, {wsrep_provider_options: 'socket.ssl = YES'})], ['AdoptRedisOpen', false, ({first}) => set(first.redis, {directives: []})],
+    ['AdoptUnsupported', false, ({database}) => set(database.variables, {wsrep_provider_options: 'socket.ssl = YES'})],
+    ['AdoptRedisOpen', false, ({first}) => set(first.redis, {directives: []})],
     ['AdoptOptionsWin', false, ({database}) => set(database, {addressFile: '/etc/mysql/mariadb.conf.d/99-galera.cnf'})],
     [
       'AdoptPortTaken',

@@ -39,7 +39,7 @@ describe('backup', () => {
     expect(plan.steps.map(({on}) => on)).not.toContain('server2');
     expect(plan.notes).toMatchObject([{code: 'BackupLeftOut', params: {hosts: 'server2, server3'}}]);
     const donor = running({wsrep_local_state: '2', wsrep_local_state_comment: 'Donor/Desynced'});
-    const none = withReadings(one, 'mariadb', {server1: seen(donor)});
+    const none = withReadings(one, 'mariadb', {server1: seen(donor), server3: seen(rested(7n, false))});
     expectWords(findingOf(ask('backup', {}, none), 'BackupNowhere'), {
       en: [/No controller has a database that is Synced/, /bootstrap-galera/],
       ko: [/Synced인 데이터베이스가 없습니다/, /bootstrap-galera/],

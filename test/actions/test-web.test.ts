@@ -72,7 +72,7 @@ describe('test --test web', () => {
   it('says what stays, and what it does not try', () => {
     expectWords(findingOf(plan(), 'TestWebTraces'), {
       en: [/account hpcha-test .* its jobs in the accounting of Slurm/, /outside provider is not tried/],
-      ko: [/Unix 계정 hpcha-test.*Slurm 회계/, /시험하지 않습니다/],
+      ko: [/Unix 계정 hpcha-test.*Slurm 어카운팅/, /시험하지 않습니다/],
     });
   });
 

@@ -60,7 +60,7 @@ describe('the configuration', () => {
     const at = {level: 'warning', file: 'c.yaml', line: 3, column: 1, key: 'nodes.controllers'} as const;
     tellWarnings(io, [{...at, what: '2 controllers cannot lose one and keep a quorum', hint: 'leave it'}], 'ko');
     expect(io.err()).toBe(
-      '경고: c.yaml:3:1: nodes.controllers: 컨트롤러 2대로는 하나를 잃으면 정족수를 지킬 수 없음\n    조치: leave it\n',
+      '경고: c.yaml:3:1: nodes.controllers: 컨트롤러 2대로는 하나를 잃으면 쿼럼을 지킬 수 없음\n    조치: leave it\n',
     );
   });
 });

@@ -39,7 +39,7 @@ describe('a word that a command does not take', () => {
     const io = fakeIo();
     await runProgram(['stop', 'redis', '--yes', '--lang', 'ko'], io);
     expect(io.err()).toBe(
-      '오류: stop: 여기서는 redis(이)라는 말을 쓰지 않습니다\n  조치: hpcha-tui stop --help로 플래그를 볼 수 있습니다\n',
+      '오류: stop: 여기서는 redis라는 말을 쓰지 않습니다\n  조치: hpcha-tui stop --help로 플래그를 볼 수 있습니다\n',
     );
   });
 

@@ -140,3 +140,25 @@ it('never lets a node lead that another is ahead of, or may be', () => {
   };
   fc.assert(fc.property(fc.array(node, {minLength: 1, maxLength: 5}), holds), {seed: 21, numRuns: 500});
 });
+
+it('starts no node into a serving cluster whose data tell nothing of where they belong', () => {
+  const evidence = [
+    {
+      host: 'server1',
+      kind: 'seen' as const,
+      facts: galera(config, {wsrep_cluster_status: 'Primary', wsrep_cluster_state_uuid: uuidA}),
+    },
+    ...given([stopped(5, false), {file: 'malformed'}]).seen.slice(1),
+  ];
+  const server2 = {
+    recovered: {kind: 'error', why: 'damaged page'} as const,
+    savedView: null,
+    viewTried: null,
+    lastOut: null,
+    waited: null,
+    answers: {},
+  };
+  expect(decideBootstrap(caseOf(evidence, config.cluster.name, {server2}))).toMatchObject({
+    findings: [{code: 'GaleraPrimaryExists'}, {code: 'GaleraGrastateUnreadable'}],
+  });
+});

@@ -18,8 +18,17 @@ describe('withParticles', () => {
     ['서비스로', '서비스로'],
     ['서울(으)로', '서울로'],
     ['slurm이(가)', 'slurm이'],
+    ['/data/brick이(가)', '/data/brick이'],
+    ['web을(를)', 'web을'],
+    ['data_volume이(가)', 'data_volume이'],
+    ['VIP이(가)', 'VIP가'],
+    ['check을(를)', 'check를'],
+    ['file(으)로', 'file로'],
+    ['server2(kim)이(가)', 'server2(kim)가'],
+    ['auto(이)어야', 'auto여야'],
+    ['D1(이)라는', 'D1이라는'],
     ['mariadb이(가)', 'mariadb가'],
-    ['node(server1)을(를)', 'node(server1)을'],
+    ['node(server1)을(를)', 'node(server1)를'],
   ])('says %s as %s', (written, said) => {
     expect(withParticles(written)).toBe(said);
   });

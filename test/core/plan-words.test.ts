@@ -36,7 +36,7 @@ describe('planWords', () => {
         'ko',
       ),
     ).toBe(
-      '저장된 것은 없음: 10.0.0.9를 통한 연결이 약 300 ms 동안 한 번 끊깁니다. 저장된 것은 없음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
+      '저장된 데이터는 잃지 않음: 10.0.0.9를 통한 연결이 약 300 ms 동안 한 번 끊깁니다. 저장된 데이터는 잃지 않음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
     );
     expect(planWords('move slots 0-5,9 from server1 to server2; move slots 7 from server3 to server1', 'ko')).toBe(
       '슬롯 0-5,9를 server1에서 server2로 이동; 슬롯 7을 server3에서 server1로 이동',
@@ -57,7 +57,7 @@ describe('the catalogue', () => {
     const known = 'stop nginx';
     const value = (name: string): string => (english.includes(`{=${name}}`) ? known : `server${names.indexOf(name)}`);
     const text = english.replace(/\{[*=]?(\w+)\}/g, (_, name: string) => value(name));
-    const pieces = korean.split(/\{\w+\}|이\(가\)|은\(는\)|을\(를\)|와\(과\)|\(으\)로/);
+    const pieces = korean.split(/\{\w+\}|이\(가\)|은\(는\)|을\(를\)|와\(과\)|\(으\)로|\(이\)라는/);
     const said = planWords(text, 'ko');
     for (const piece of pieces) expect(said).toContain(piece.trim());
     for (const name of names) expect(said).toContain(planWords(value(name), 'ko'));

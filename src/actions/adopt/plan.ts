@@ -8,11 +8,10 @@ import type {Finding} from '../../core/finding.ts';
 import {sortFindings, weigh} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {Reading} from '../../core/reading.ts';
-import {notAsked} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
-import {wantedShape} from '../glusterfs/deploy-volume.ts';
+import {brickOwners, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance} from '../redis/deploy-files.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
@@ -103,6 +102,16 @@ function afterMoves(takeover: Takeover): Snapshot {
   }));
   if (missingBricks(takeover).length === 0) return {...snapshot, hosts: {...snapshot.hosts, slurm}};
   const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...wantedShape(config)}];
+  const bricks = brickOwners(config).map(({hostname: host}) => ({
+    host,
+    path: config.storage.gluster.brick_path,
+    online: true,
+    ...{pid: null, sizeBytes: null, freeBytes: null, healPending: 0, splitBrain: 0},
+  }));
+  const glusterVolume = changed(snapshot.shared.glusterVolume, (facts) => ({
+    ...facts,
+    volume: facts.volume && {...facts.volume, replicaCount: bricks.length, bricks},
+  }));
   const survey = everywhere(
     snapshot.hosts.survey,
     (facts): SurveyFacts => ({...facts, brick: 'volume', glusterVolumes}),
@@ -110,6 +119,6 @@ function afterMoves(takeover: Takeover): Snapshot {
   return {
     ...snapshot,
     hosts: {...snapshot.hosts, slurm, survey},
-    shared: {...snapshot.shared, glusterVolume: notAsked},
+    shared: {...snapshot.shared, glusterVolume},
   };
 }

@@ -85,7 +85,11 @@ export function brickSteps(stage: string, config: ClusterConfig): readonly Step[
 }
 
 /** Whether the volume is there already, whether one of its bricks has lost its content (`GlusterBrickBlank`), and how directories heal. */
-export type VolumeStanding = {readonly exists: boolean; readonly blank: boolean; readonly granular: boolean};
+export type VolumeStanding = {
+  readonly exists: boolean;
+  readonly blank: boolean;
+  readonly granular: 'on' | 'enable' | null;
+};
 
 /** All on one controller: these commands take locks of the whole pool. */
 export function volumeSteps(
@@ -101,7 +105,9 @@ export function volumeSteps(
     startStep(stage, on, config, blank),
     // A blank brick stays away until it is replaced; the others serve without it.
     ...(blank ? [] : [lackingStep(stage, on, config)]),
-    ...(config.storage.gluster.replica_count === 1 || granular ? [] : [granularStep(stage, on, config)]),
+    ...(config.storage.gluster.replica_count === 1 || granular === null
+      ? []
+      : [granularStep(stage, on, config, granular)]),
   ];
 }
 
@@ -234,7 +240,7 @@ function optionStep(stage: string, on: HostName, config: ClusterConfig): Step {
 }
 
 /** Not among the options: on a volume that serves, `volume set` refuses it, and everything that is set with it (GlusterFS 10.3). */
-function granularStep(stage: string, on: HostName, config: ClusterConfig): Step {
+function granularStep(stage: string, on: HostName, config: ClusterConfig, said: string): Step {
   const volume = config.storage.gluster.volume_name;
   return step({
     stage,
@@ -243,7 +249,7 @@ function granularStep(stage: string, on: HostName, config: ClusterConfig): Step 
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'heal', volume, 'granular-entry-heal', 'enable'),
-      unless: {argv: info(volume), expect: pattern(['cluster.granular-entry-heal: on'])},
+      unless: {argv: info(volume), expect: pattern([`cluster.granular-entry-heal: ${said}`])},
     },
   });
 }

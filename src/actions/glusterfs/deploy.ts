@@ -2,6 +2,7 @@
 
 import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -14,15 +15,20 @@ import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
 import {mountSteps, nodeMountSteps} from './deploy-mount.ts';
+import type {VolumeStanding} from './deploy-volume.ts';
 import {brickOwners, brickSteps, knownVolume, sameShape, shapeText, volumeSteps, wantedShape} from './deploy-volume.ts';
 import {writeCheckSteps} from './write-check.ts';
 
 // Steps that form the pool: the first controller probes the others; whoever is in it already is left alone.
 
-/** `pool list` shows only the first name of a member, which in others' pools is an address or a full name. */
-const peerNames = ['gluster', 'peer', 'status'] as const;
+/** `pool list` shows only the first name of a member, which in a pool that others formed is an address or a full name. */
+function namesLook(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
+  const names = surveyOf(snapshot, controllers[0]?.hostname ?? '')?.glusterPeers ?? [];
+  const short = names.every((name) => controllers.some(({hostname}) => hostname === name));
+  return short ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
+}
 
-export function peerSteps(stage: string, namesStage: string, config: ClusterConfig): readonly Step[] {
+export function peerSteps(stage: string, namesStage: string, config: ClusterConfig, peerNames: Argv): readonly Step[] {
   const controllers = controllersOf(config, 'glusterfs');
   const [first, ...others] = controllers;
   if (first === undefined || others.length === 0) return [];
@@ -46,12 +52,18 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
             : [],
       }),
     ),
-    ...others.slice(0, 1).map((second) => nameFirstStep(namesStage, second, first, others.length)),
+    ...others.slice(0, 1).map((second) => nameFirstStep(namesStage, second, first, others.length, peerNames)),
   ];
 }
 
 /** A pool's first member is known to the others by its address until somebody probes it by name. */
-function nameFirstStep(stage: string, second: ControllerConfig, first: ControllerConfig, count: number): Step {
+function nameFirstStep(
+  stage: string,
+  second: ControllerConfig,
+  first: ControllerConfig,
+  count: number,
+  peerNames: Argv,
+): Step {
   return step({
     stage,
     on: second.hostname,
@@ -205,7 +217,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...controllers.flatMap((controller) => daemonSteps(controller, snapshot)),
       ...(exists ? [] : brickSteps(stages.daemon.id, config)),
-      ...peerSteps(stages.peers.id, stages.names.id, config),
+      ...peerSteps(stages.peers.id, stages.names.id, config, namesLook(snapshot, controllers)),
       ...volumeSteps(stages.volume.id, first.hostname, config, {
         exists,
         blank: blank.length > 0,
@@ -225,10 +237,12 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   };
 }
 
-/** `on` is how a new volume says it, `enable` how one does where the command was given. */
-function healsByEntries(snapshot: Snapshot): boolean {
+/** How the volume will say it: a new one `on`, one where the command is given `enable`. null: it was given already. */
+function healsByEntries(snapshot: Snapshot): VolumeStanding['granular'] {
   const options = seenValue(snapshot.shared.glusterVolume)?.volume?.options;
-  return /^(enable|yes|true|1)$/.test(options?.['cluster.granular-entry-heal'] ?? '');
+  const said = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
+  if (said === 'on') return said;
+  return /^(enable|yes|true|1)$/.test(said) ? null : 'enable';
 }
 
 function nodeSteps(on: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {

@@ -68,9 +68,9 @@ export class ToldOnce {
   }
 
   /** Writes what there is to tell, by the journals of those runs as they are now. */
-  async tell(io: CliIo): Promise<void> {
+  async tell(io: CliIo, language: Language = 'en'): Promise<void> {
     for (const [runId, once] of this.#runs) {
-      io.stderr(firstPasswordText(await progressOf(runId, io), once, 'en'));
+      io.stderr(firstPasswordText(await progressOf(runId, io), once, language));
     }
   }
 }

@@ -22,7 +22,7 @@ export const actionTexts = {
   'remedy.key': {en: 'x: {title}', ko: 'x: {title}'},
   'refusal.override': {
     en: 'O overrides this: {code} on {where}. The plan is destructive then, and at your own risk.',
-    ko: 'O: {where}의 {code} 무시. 그러면 계획은 파괴적이 되며 위험은 운영자의 몫입니다.',
+    ko: 'O: {where}의 {code} 조건을 넘어 강제로 진행합니다. 계획은 고위험이 되고 책임은 운영자에게 있습니다.',
   },
   'plan.no-preview': {
     en: 'What each step would change is not looked at with --watch; the command with --dry-run shows it.',
@@ -32,41 +32,41 @@ export const actionTexts = {
     en: '… more was seen than fits here: a higher window shows it, or the command with --dry-run',
     ko: '… 더 있음: 창을 키우거나 명령에 --dry-run을 붙여 확인',
   },
-  'plan.overridden': {en: 'overridden', ko: '무시함'},
+  'plan.overridden': {en: 'overridden', ko: '강제 진행'},
   'plan.evidence-next': {
     en: 'When this has run, the action is asked again by itself.',
     ko: '이 실행이 끝나면 자동으로 다시 계획합니다.',
   },
   'notice.no-action': {en: 'there is no action {action}', ko: '{action} 작업이 없음'},
-  'notice.no-remedy': {en: 'this finding names no remedy', ko: '이 발견 사항에는 조치가 없음'},
+  'notice.no-remedy': {en: 'this finding names no remedy', ko: '이 진단 결과에는 조치가 없음'},
   'notice.close-plan-first': {en: 'close this dialog first (esc)', ko: '먼저 이 대화상자를 닫으세요 (esc)'},
   'notice.remedy-elsewhere': {en: 'on the command line: hpcha-tui {remedy}', ko: '명령줄에서: hpcha-tui {remedy}'},
-  'notice.not-overridable': {en: 'this refusal cannot be overridden', ko: '이 거부는 무시할 수 없음'},
+  'notice.not-overridable': {en: 'this refusal cannot be overridden', ko: '이 거부는 강제 진행할 수 없음'},
   'notice.evidence-failed': {
     en: 'the evidence could not be collected: {action} was not asked again',
-    ko: '증거를 모으지 못함: {action}에 다시 묻지 않음',
+    ko: '근거를 모으지 못함: {action}에 다시 묻지 않음',
   },
   'notice.evidence-rounds': {
     en: '{action} still wants evidence after several rounds: look at its findings',
-    ko: '여러 번 모았지만 {action}이(가) 증거를 더 요구함: 발견 사항 확인',
+    ko: '여러 번 모았지만 {action}이(가) 근거를 더 요구함: 진단 결과 확인',
   },
   'notice.evidence-ready': {
     en: 'the evidence is there: a asks {action} again',
-    ko: '증거 준비됨: a로 {action}에 다시 묻기',
+    ko: '근거 준비됨: a로 {action}에 다시 묻기',
   },
   'notice.evidence-asked': {
     en: 'the evidence is there: asking {action} again',
-    ko: '증거 준비됨: {action}에 다시 묻는 중',
+    ko: '근거 준비됨: {action}에 다시 묻는 중',
   },
 } as const satisfies Readonly<Record<string, Message>>;
 
 // Words of the dialogs: phases, plan, confirmation, operate mode, quitting.
 
 export const dialogTexts = {
-  'phases.title': {en: 'phases: which ones to converge', ko: '단계: 수렴할 범위'},
+  'phases.title': {en: 'phases: which ones to converge', ko: '단계: 적용할 범위'},
   'phases.intro': {
     en: 'Converging changes only what differs; what is right already is left alone.',
-    ko: '수렴은 다른 것만 바꾸며, 이미 맞는 것은 그대로 둡니다.',
+    ko: '설정과 다른 부분만 바꾸고 나머지는 그대로 둡니다.',
   },
   'phases.range': {en: 'chosen: {from} to {to} ({count} phases)', ko: '선택: {from}–{to} (단계 {count}개)'},
   'phases.range-one': {en: 'chosen: {from} alone', ko: '선택: {from}만'},
@@ -83,7 +83,7 @@ export const dialogTexts = {
   'plan.failed': {en: 'no plan could be made', ko: '계획을 만들 수 없음'},
   'plan.hint': {en: 'do', ko: '조치'},
   'plan.refused': {en: 'refused', ko: '거부됨'},
-  'plan.evidence': {en: 'more evidence is needed first: {why}', ko: '먼저 증거가 더 필요함: {why}'},
+  'plan.evidence': {en: 'more evidence is needed first: {why}', ko: '먼저 근거가 더 필요함: {why}'},
   'plan.counts': {
     en: '{steps} steps · {change} would change · {same} already right · {unknown} decided when reached{failing}',
     ko: '단계 {steps}개 · 변경 {change} · 이미 맞음 {same} · 실행 시 결정 {unknown}{failing}',
@@ -114,7 +114,7 @@ export const dialogTexts = {
   'plan.step-gone': {en: 'that step is not in the plan any more', ko: '그 단계는 더 이상 계획에 없음'},
   'danger.safe': {en: 'safe', ko: '안전'},
   'danger.disruptive': {en: 'disruptive', ko: '중단 위험'},
-  'danger.destructive': {en: 'destructive', ko: '파괴적'},
+  'danger.destructive': {en: 'destructive', ko: '고위험'},
   'step.on': {en: 'on', ko: '위치'},
   'step.stage': {en: 'stage', ko: '단계'},
   'step.operation': {en: 'operation', ko: '작업'},
@@ -149,7 +149,7 @@ export const dialogTexts = {
   },
   'quit.attach': {en: 'To see it again: hpcha-tui runs attach {run}', ko: '다시 보기: hpcha-tui runs attach {run}'},
   'quit.keys': {en: 'y quit · esc stay', ko: 'y 종료 · esc 계속'},
-  'cancel.title': {en: 'cancel the run', ko: '실행 취소'},
+  'cancel.title': {en: 'cancel the run', ko: '실행 중단'},
   'cancel.ask': {
     en: 'Ask run {run} to stop after the steps that it is in.',
     ko: '실행 {run}에 진행 중인 단계까지만 하고 멈추도록 요청합니다.',
@@ -158,7 +158,7 @@ export const dialogTexts = {
     en: 'Nothing is undone; the same phases can be run again and go on from there.',
     ko: '되돌리지 않습니다. 같은 단계를 다시 실행하면 이어서 진행됩니다.',
   },
-  'cancel.keys': {en: 'y cancel it · esc let it go on', ko: 'y 취소 · esc 계속'},
+  'cancel.keys': {en: 'y cancel it · esc let it go on', ko: 'y 중단 요청 · esc 계속 실행'},
   'notice.watch-only': {
     en: 'started with --watch: this console can never change anything',
     ko: '--watch로 시작됨: 이 콘솔은 아무것도 바꿀 수 없음',
@@ -239,7 +239,7 @@ export const drillTexts = {
   'drill.on': {en: 'on {target}', ko: '대상 {target}'},
   'drill.class.P': {en: 'class P', ko: 'P등급'},
   'drill.class.W': {en: 'class W, brief outage expected', ko: 'W등급, 짧은 중단 예상'},
-  'drill.class.L': {en: 'class L, lab only', ko: 'L등급, 실험실 전용'},
+  'drill.class.L': {en: 'class L, lab only', ko: 'L등급, 시험 환경 전용'},
   'drill.state.preflight': {en: 'preflight', ko: '사전 점검'},
   'drill.state.baseline': {en: 'baseline', ko: '기준 측정'},
   'drill.state.armed': {en: 'armed', ko: '복원 장전'},
@@ -257,7 +257,7 @@ export const drillTexts = {
   },
   'drill.dead-man-power': {
     en: 'the lab gives {target} its power back in {left} if nobody does',
-    ko: '아무도 켜지 않으면 실험실이 {left} 뒤 {target} 전원을 켬',
+    ko: '아무도 켜지 않으면 시험 환경이 {left} 뒤 {target} 전원을 켬',
   },
   'drill.overdue': {en: 'its dead-man is due now', ko: '자동 복원 시각이 지남'},
   'drill.restored': {en: 'restored {since} ago', ko: '복원 후 {since}'},

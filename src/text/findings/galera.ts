@@ -13,7 +13,7 @@ export const galeraMessages: Messages = {
   },
   GaleraViewsDiffer: {
     en: 'Primary members disagree on who is in the cluster ({names}): a change of view, or the start of a split',
-    ko: 'Primary 구성원들의 멤버 목록이 다릅니다({names}): 뷰 변경 중이거나 분리의 시작입니다',
+    ko: 'Primary 멤버들의 멤버 목록이 다릅니다({names}): 뷰 변경 중이거나 스플릿 브레인의 시작입니다',
   },
   GaleraNonPrimary: {
     en: 'no Primary component: {names} run but refuse queries. Do not restart them',
@@ -37,19 +37,19 @@ export const galeraMessages: Messages = {
   },
   GaleraNodeLost: {
     en: 'Galera has lost {host}: the other members no longer list it',
-    ko: 'Galera에서 {host}이(가) 이탈했습니다: 다른 구성원의 목록에 없습니다',
+    ko: 'Galera에서 {host}이(가) 이탈했습니다: 다른 멤버의 목록에 없습니다',
   },
   GaleraUnknownMember: {
     en: 'Galera lists {host} as a member, but no server runs there',
-    ko: 'Galera는 {host}을(를) 구성원으로 표시하지만 그곳에는 서버가 실행 중이 아닙니다',
+    ko: 'Galera는 {host}을(를) 멤버로 표시하지만 그곳에는 서버가 실행 중이 아닙니다',
   },
   GaleraForeignNode: {
     en: 'somebody else is in this Galera cluster: {names} (configured members: {wanted})',
-    ko: '설정에 없는 노드가 Galera 클러스터에 있습니다: {names} (설정된 구성원: {wanted})',
+    ko: '설정에 없는 노드가 Galera 클러스터에 있습니다: {names} (설정된 멤버: {wanted})',
   },
   GaleraSizeCritical: {
     en: 'Galera lives on with {size} of {wanted} members: nothing else may fail',
-    ko: 'Galera 구성원이 {wanted} 중 {size}뿐입니다: 더 이상 고장이 나면 안 됩니다',
+    ko: 'Galera 멤버가 {wanted} 중 {size}뿐입니다: 더 이상 고장이 나면 안 됩니다',
   },
   GaleraArbitratorMissing: {
     en: 'the arbitrator on {host} is not in the Galera cluster ({state})',
@@ -74,7 +74,7 @@ export const galeraMessages: Messages = {
   GaleraNotSynced: {en: '{host} is not synced: {state}', ko: '{host}이(가) 동기화되지 않았습니다: {state}'},
   GaleraInconsistent: {
     en: '{host} holds data that differ from the cluster ({state}): it must be rebuilt from another member',
-    ko: '{host}의 데이터가 클러스터와 다릅니다({state}): 다른 구성원에서 다시 받아야 합니다',
+    ko: '{host}의 데이터가 클러스터와 다릅니다({state}): 다른 멤버에서 다시 받아야 합니다',
   },
   GaleraNotReady: {
     en: '{host} refuses queries: {fields} is OFF',
@@ -86,7 +86,7 @@ export const galeraMessages: Messages = {
   },
   GaleraEvicted: {
     en: '{host} has evicted members: {list}. They must be restarted',
-    ko: '{host}이(가) 구성원을 축출했습니다: {list}. 해당 서버를 재시작해야 합니다',
+    ko: '{host}이(가) 다음 멤버를 제외했습니다: {list}. 제외된 멤버를 재시작해야 합니다',
   },
   GaleraQueue: {
     en: 'the {queue} queue of {host} is {length} long',
@@ -98,7 +98,7 @@ export const galeraMessages: Messages = {
   },
   GaleraPeerDelayed: {
     en: '{host} hears some members late: {delayed}',
-    ko: '{host}에서 일부 구성원의 응답이 지연됩니다: {delayed}',
+    ko: '{host}에서 일부 멤버의 응답이 지연됩니다: {delayed}',
   },
   GaleraDesynced: {
     en: '{host} is desynchronised ({count}) without a transfer: a backup may have left it so',
@@ -114,11 +114,11 @@ export const galeraMessages: Messages = {
   },
   GaleraLag: {
     en: 'members are {count} transactions apart',
-    ko: '구성원 간 트랜잭션 차이가 {count}개입니다',
+    ko: '멤버 간 트랜잭션 차이가 {count}개입니다',
   },
   GaleraAddressEmpty: {
     en: 'the files of {host} name no members ("{address}"): its next start would begin a second cluster',
-    ko: '{host}의 설정에 구성원 목록이 없습니다("{address}"): 다음 시작 시 두 번째 클러스터가 만들어집니다',
+    ko: '{host}의 설정에 멤버 목록이 없습니다("{address}"): 다음 시작 시 두 번째 클러스터가 만들어집니다',
   },
   GaleraAddressIncomplete: {
     en: 'wsrep_cluster_address of {host} lacks {names}',
@@ -130,7 +130,7 @@ export const galeraMessages: Messages = {
   },
   GaleraIgnoresQuorum: {
     en: '{option} is on at {host}: a partition would let both sides write',
-    ko: '{host}에 {option}이(가) 켜져 있습니다: 분리되면 양쪽 모두 쓰기를 허용합니다',
+    ko: '{host}에 {option}이(가) 켜져 있습니다. 네트워크가 단절되면 양쪽 모두 쓰기를 허용합니다',
   },
   GaleraFlushOff: {
     en: 'innodb_flush_log_at_trx_commit is 0 on {host}: a power cut of all controllers loses acknowledged commits',
@@ -147,7 +147,7 @@ export const galeraMessages: Messages = {
   },
   GaleraVersionsDiffer: {
     en: 'members run different versions: {versions}. Finish the upgrade',
-    ko: '구성원들의 버전이 서로 다릅니다: {versions}. 업그레이드를 마치십시오',
+    ko: '멤버들의 버전이 서로 다릅니다: {versions}. 업그레이드를 마치십시오',
   },
   GaleraSlowDetection: {
     en: 'evs.suspect_timeout is {suspect} on {host}: after the abrupt loss of a member all writes stand still for about {seconds} s. Phase 2 sets 1.5 s',
@@ -172,7 +172,7 @@ export const recoverGaleraMessages: Messages = {
   },
   GaleraBootstrapBusy: {
     en: 'The database on {host} is on its way ({state}). Wait until it has arrived or given up, then run this again; killing it in a state transfer makes its data worthless.',
-    ko: '{host}의 데이터베이스가 진행 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 상태 전송 중에 강제 종료하면 데이터를 쓸 수 없게 됩니다.',
+    ko: '{host}의 데이터베이스가 시작 또는 동기화 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 상태 전송 중에 강제 종료하면 데이터를 쓸 수 없게 됩니다.',
   },
   GaleraUnseen: {
     en: '{host} could not be looked at ({why}); it may be alive, or ahead of the others. Make it reachable. Only if you have seen with your own eyes that it is powered off: --override GaleraUnseen:{host}; commits that only {host} holds are then lost.',
@@ -180,11 +180,11 @@ export const recoverGaleraMessages: Messages = {
   },
   GaleraUnseenAlive: {
     en: '{host} cannot be reached from here ({why}), but its database port answers {names}: it is alive and may be serving. Repair the way to it; there is no override for this.',
-    ko: '여기서 {host}에 접속할 수 없지만({why}) 데이터베이스 포트가 {names}에 응답합니다. 살아서 서비스 중일 수 있습니다. 경로를 고치십시오. 무시할 수 없는 조건입니다.',
+    ko: '여기서 {host}에 접속할 수 없지만({why}) 데이터베이스 포트가 {names}에 응답합니다. 살아서 서비스 중일 수 있습니다. 경로를 고치십시오. 이 거부는 --override로도 넘어갈 수 없습니다.',
   },
   GaleraBelowMajority: {
     en: 'Only {count} of {total} database controllers can be seen: commits that a majority acknowledged may be held by {names} alone. Bring one of them back. If that is impossible: --override GaleraBelowMajority.',
-    ko: '데이터베이스 컨트롤러 {total}대 중 {count}대만 확인됩니다. 과반이 승인한 커밋이 {names}에만 있을 수 있습니다. 그중 하나를 복구하십시오. 불가능하면 --override GaleraBelowMajority를 쓰십시오.',
+    ko: '데이터베이스 컨트롤러 {total}대 중 {count}대만 확인됩니다. 과반에 반영된 커밋이 {names}에만 있을 수 있습니다. 그중 하나를 복구하십시오. 불가능하면 --override GaleraBelowMajority를 쓰십시오.',
   },
   GaleraNothingToLead: {
     en: 'No database node holds data that a cluster could start from. A first cluster is made by setup (start --phase 2), which sees that really everybody is empty.',
@@ -212,7 +212,7 @@ export const recoverGaleraMessages: Messages = {
   },
   GaleraComponentsApart: {
     en: 'The {count} servers that run are not alone in one component (sizes as they see them: {sides}): making one side Primary could be the split. Mend the network between them on port 4567, or reach the member that is not seen, then run this again.',
-    ko: '실행 중인 서버 {count}대가 하나의 컴포넌트를 이루지 않습니다(각자 보는 크기: {sides}). 한쪽을 Primary로 만들면 분리될 수 있습니다. 4567 포트의 네트워크를 고치거나 보이지 않는 구성원에 접속 가능하게 한 뒤 다시 실행하십시오.',
+    ko: '실행 중인 서버 {count}대가 하나의 컴포넌트를 이루지 않습니다(각자 보는 크기: {sides}). 한쪽을 Primary로 만들면 스플릿 브레인이 될 수 있습니다. 4567 포트의 네트워크를 고치거나 보이지 않는 멤버에 접속 가능하게 한 뒤 다시 실행하십시오.',
   },
   GaleraMemberDeaf: {
     en: '{host} gets no answer from the database of {peer}: the component would fall apart again. Mend the network between them, then run this again.',

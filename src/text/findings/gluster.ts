@@ -13,7 +13,7 @@ export const glusterMessages: Messages = {
   },
   GlusterPeerMissing: {
     en: '{host} and {peer} do not know each other as members of one pool',
-    ko: '{host}와(과) {peer}이(가) 서로를 같은 풀의 구성원으로 알지 못합니다',
+    ko: '{host}와(과) {peer}이(가) 서로를 같은 풀의 멤버로 알지 못합니다',
   },
   GlusterPeerAsymmetry: {
     en: '{host} and {peer} disagree on whether they are connected',

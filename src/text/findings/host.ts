@@ -29,7 +29,7 @@ export const hostMessages: Messages = {
   },
   NoTolerance: {
     en: 'no further controller may fail: {services} would stop',
-    ko: '더 이상 컨트롤러가 고장 나면 안 됩니다: {services} 서비스가 멈춥니다',
+    ko: '컨트롤러가 한 대라도 더 고장 나면 {services} 서비스가 멈춥니다',
   },
   VipOnUnhealthyNode: {
     en: 'the VIP {vip} is on {host}, which is not healthy: {faults}',
@@ -37,7 +37,7 @@ export const hostMessages: Messages = {
   },
   SlurmTakeoverImminent: {
     en: 'slurmctld in control on {host} cannot write its state: heartbeat {age} s old, a standby takes over at {limit} s',
-    ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다: 하트비트 {age}초 경과, {limit}초에 대기 컨트롤러가 인계합니다',
+    ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다: 하트비트 {age}초 경과, {limit}초에 대기 컨트롤러가 이어받습니다',
   },
   DiskFilling: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path} 사용률이 {percent} %입니다'},
   DiskFull: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path}이(가) 거의 찼습니다: {percent} %'},

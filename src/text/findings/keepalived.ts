@@ -69,7 +69,7 @@ export const keepalivedMessages: Messages = {
   },
   VipNeverMovesOnFailure: {
     en: 'A failing check on {host} only lowers its priority ({checks}), and with nopreempt no backup takes the address for that: it stays where the service is broken. Phase 5 writes checks that give the address away',
-    ko: '{host}의 점검이 실패해도 우선순위만 낮아집니다({checks}). nopreempt에서는 백업이 주소를 가져가지 않아 고장 난 곳에 그대로 남습니다. 5단계가 주소를 내주는 점검을 기록합니다',
+    ko: '{host}의 점검이 실패해도 우선순위만 낮아집니다({checks}). nopreempt에서는 BACKUP 상태의 컨트롤러가 VIP를 가져가지 않아 고장 난 곳에 그대로 남습니다. 5단계가 주소를 내주는 점검을 기록합니다',
   },
   VipUnchecked: {
     en: 'keepalived on {host} checks no service: the address stays there whatever fails but the machine itself. Phase 5 writes functional checks',

@@ -5,7 +5,7 @@ import type {Messages} from '../../core/message.ts';
 export const phaseMessages: Messages = {
   ControllerUnseen: {
     en: '{host} could not be looked at ({why}). Nothing is set up around a controller that may be alive: make it reachable, then run this again.',
-    ko: '{host}을(를) 확인할 수 없습니다({why}). 살아 있을 수 있는 컨트롤러를 두고 구성하지 않습니다. 접속 가능하게 한 뒤 다시 실행하십시오.',
+    ko: '{host}을(를) 확인할 수 없습니다({why}). 동작 중일지도 모르는 컨트롤러를 빼고 구성하지는 않습니다. 접속 가능하게 한 뒤 다시 실행하십시오.',
   },
   ComputeNodeSkipped: {
     en: 'Compute node {host} is left out of this run: {why}. Run the same command again when it is back.',
@@ -17,7 +17,7 @@ export const phaseMessages: Messages = {
   },
   DistributionLacks: {
     en: '{host}: {service} cannot be set up from {distribution}, which has {reason}. Use a newer release, or turn the service off for this controller.',
-    ko: '{host}: {distribution}에서는 {service}을(를) 구성할 수 없습니다. 제공되는 것은 {reason}. 더 새로운 배포판을 쓰거나 이 컨트롤러에서 서비스를 끄십시오.',
+    ko: '{host}: {distribution}에서는 {service}을(를) 구성할 수 없습니다({reason}). 더 새로운 배포판을 쓰거나 이 컨트롤러에서 서비스를 끄십시오.',
   },
   BelowMinimum: {
     en: '{host}: {what} {has}, below the recommended minimum of {wants} for a controller.',
@@ -25,7 +25,7 @@ export const phaseMessages: Messages = {
   },
   FewControllers: {
     en: 'With {count} controllers the loss of one leaves no majority; three are the least for high availability. Name more under nodes.controllers.',
-    ko: '컨트롤러가 {count}대이면 한 대를 잃을 때 과반이 남지 않습니다. 고가용성에는 최소 3대가 필요합니다. nodes.controllers에 더 적으십시오.',
+    ko: '컨트롤러가 {count}대이면 한 대를 잃을 때 과반이 남지 않습니다. 고가용성에는 최소 3대가 필요합니다. nodes.controllers에 컨트롤러를 추가하십시오.',
   },
   AddressMissing: {
     en: '{host} has no interface with its configured address {address} (it has {found}). Correct ip_address or the network of the machine.',
@@ -37,7 +37,7 @@ export const phaseMessages: Messages = {
   },
   HostNameDiffers: {
     en: '{host} calls itself {own}. Slurm finds a machine by its own name: set it with "hostnamectl set-hostname {host}".',
-    ko: '{host}의 실제 호스트 이름은 {own}입니다. Slurm은 자기 이름으로 노드를 찾습니다: "hostnamectl set-hostname {host}"로 맞추십시오.',
+    ko: '{host}의 실제 호스트 이름은 {own}입니다. Slurm은 서버의 호스트 이름으로 노드를 찾습니다: "hostnamectl set-hostname {host}"로 맞추십시오.',
   },
   FirewallForeign: {
     en: "{host} has other firewall tables ({tables}). They stay as they are and may still block the cluster's ports: let these ports pass there too, or remove what nobody needs (nft list ruleset).",
@@ -73,7 +73,7 @@ export const phaseMessages: Messages = {
   },
   GlusterBrickBlank: {
     en: '{volume} has a brick on {host}, and {path} is {brick} there: that copy is left out, because a start would take it for a full one. Mount its disk and run this again; if the disk is new, fill it afterwards: replace-brick --host {host}.',
-    ko: '{host}에 {volume}의 브릭이 있어야 하지만 {path}에 내용이 없습니다({brick}). 시작하면 온전한 사본으로 여겨지므로 제외합니다. 디스크를 마운트한 뒤 다시 실행하십시오. 새 디스크이면 이후 replace-brick --host {host}로 채우십시오.',
+    ko: '{host}에 {volume}의 브릭이 있어야 하지만 {path}에 내용이 없습니다({brick}). 시작하면 온전한 사본으로 여겨지므로 제외합니다. 디스크를 마운트한 뒤 다시 실행하십시오. 새 디스크이면 이후 replace-brick --host {host} 명령으로 채우십시오.',
   },
   GlusterControllerRebuilt: {
     en: '{host} holds a brick of {volume}, and its own glusterd knows nothing of it: the system was reinstalled. Give it its Gluster identity back before it joins (replacing a controller).',
@@ -101,7 +101,7 @@ export const phaseMessages: Messages = {
   },
   GaleraStartBusy: {
     en: 'The database on {host} is on its way ({state}). Wait until it has arrived, then run this again. While no database serves, it may wait for ever for a member that is off, and hear no stop: bootstrap-galera ends that.',
-    ko: '{host}의 데이터베이스가 진행 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 서비스 중인 데이터베이스가 없으면 꺼진 구성원을 끝없이 기다리며 중지 명령도 듣지 않을 수 있습니다. 그때는 bootstrap-galera가 끝냅니다.',
+    ko: '{host}의 데이터베이스가 시작 또는 동기화 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 서비스 중인 데이터베이스가 없으면 꺼진 멤버를 끝없이 기다리며 중지 명령도 듣지 않을 수 있습니다. 그때는 bootstrap-galera가 끝냅니다.',
   },
   GaleraStartNonPrimary: {
     en: 'The database on {host} runs outside of any Primary component ({state}). Restarting it would lose what only its memory knows; bootstrap-galera decides this case.',
@@ -166,7 +166,7 @@ export const phaseMessages: Messages = {
 export const phaseServiceMessages: Messages = {
   RedisMasterUndecided: {
     en: 'Redis on {host} ({address}) calls itself master, and it is not the only one. Let the sentinels settle it (look at status), then run this again.',
-    ko: '{host}({address})의 Redis가 마스터라고 하며 하나가 아닙니다. 센티널이 정리할 때까지 기다린 뒤(status로 확인) 다시 실행하십시오.',
+    ko: '{host}({address})의 Redis 외에도 자신을 마스터로 보고하는 노드가 있습니다. 센티널이 정리할 때까지 기다린 뒤(status로 확인) 다시 실행하십시오.',
   },
   RedisUnclear: {
     en: 'What Redis on {host} is could not be told ({why}). Look at it before anything is changed there.',
@@ -202,7 +202,7 @@ export const phaseServiceMessages: Messages = {
   },
   SlurmNoAccounting: {
     en: 'Accounting is enabled, but no controller has both Slurm and MariaDB: jobs run without being recorded. Enable mariadb on one of them, or set slurm.accounting: false.',
-    ko: '계정 관리가 켜져 있지만 Slurm과 MariaDB가 함께 있는 컨트롤러가 없습니다. 작업이 기록되지 않습니다. 그중 한 대에서 mariadb를 켜거나 slurm.accounting: false로 하십시오.',
+    ko: '어카운팅이 켜져 있지만 Slurm과 MariaDB가 함께 있는 컨트롤러가 없습니다. 작업이 기록되지 않습니다. 그중 한 대에서 mariadb를 켜거나 slurm.accounting: false로 하십시오.',
   },
   SlurmJobsNotConfined: {
     en: 'slurm.process_tracking asks for control groups, and this Slurm cannot use those of the machines (version 2 needs Slurm 22.05): jobs are followed by their processes and not confined to their cores and memory.',

@@ -97,7 +97,7 @@ export const redisMessages: Messages = {
   },
   RedisFailoverUnderWay: {
     en: 'A failover is under way: {to} has been promoted, the sentinels still name {from}',
-    ko: '장애 조치가 진행 중입니다: {to}이(가) 승격되었지만 센티널은 아직 {from}을(를) 지목합니다',
+    ko: '페일오버가 진행 중입니다: {to}이(가) 승격되었지만 센티널은 아직 {from}을(를) 지목합니다',
   },
   RedisMasterLost: {
     en: 'The Redis master {master} is gone and no replica has been promoted yet',
@@ -105,7 +105,7 @@ export const redisMessages: Messages = {
   },
   RedisMasterDownAgreed: {
     en: 'The sentinels agree that the master {master} is down (seen by {by})',
-    ko: '센티널들이 마스터 {master}의 다운에 합의했습니다 (확인: {by})',
+    ko: '센티널들이 마스터 {master}을(를) 다운으로 판정했습니다 (확인: {by})',
   },
   RedisMasterSuspected: {
     en: 'The master {master} does not answer the sentinel on {by}',
@@ -121,7 +121,7 @@ export const redisMessages: Messages = {
   },
   RedisNoQuorum: {
     en: 'The sentinel on {host} could not fail over now: {answer}',
-    ko: '{host}의 센티널이 지금 장애 조치를 할 수 없습니다: {answer}',
+    ko: '{host}의 센티널이 지금 페일오버를 할 수 없습니다: {answer}',
   },
   RedisSentinelsTooFew: {
     en: 'Only {running} of {all} sentinels run: if the Redis master fails, nothing replaces it',
@@ -181,7 +181,7 @@ export const redisMessages: Messages = {
   },
   RedisClusterColocatedMasters: {
     en: '{host} holds {count} of {masters} masters: if it dies next, nothing can fail over',
-    ko: '{host}이(가) 마스터 {masters}개 중 {count}개를 가지고 있습니다: 다음에 이 호스트가 죽으면 장애 조치를 할 수 없습니다',
+    ko: '{host}이(가) 마스터 {masters}개 중 {count}개를 가지고 있습니다: 다음에 이 호스트가 죽으면 페일오버를 할 수 없습니다',
   },
   RedisMasterWithoutReplica: {
     en: 'The master {node} has no replica on another controller',
@@ -197,6 +197,6 @@ export const redisMessages: Messages = {
   },
   RedisSentinelLayout: {
     en: '{sentinels} sentinels with a quorum of {quorum}: if the machine of the master dies, nobody can fail over, or one alone decides. Three with a quorum of 2 are the least',
-    ko: '센티널 {sentinels}개, 정족수 {quorum}: 마스터 머신이 죽으면 장애 조치가 되지 않거나 혼자 결정하게 됩니다. 최소 3개와 정족수 2가 필요합니다',
+    ko: '센티널 {sentinels}개, 쿼럼 {quorum}: 마스터 머신이 죽으면 페일오버가 되지 않거나 혼자 결정하게 됩니다. 최소 3개와 쿼럼 2가 필요합니다',
   },
 };

@@ -17,7 +17,7 @@ export const runMessages: Messages = {
   },
   UndoNothing: {
     en: 'Run {run} changed nothing that has a way back of its own: look at its steps, and converge what should be different.',
-    ko: '실행 {run}이(가) 바꾼 것 중 되돌리는 방법이 정해진 것이 없습니다. 단계를 확인하고 필요한 것을 수렴하세요.',
+    ko: '실행 {run}이(가) 바꾼 것 중 되돌리는 방법이 정해진 것이 없습니다. 단계를 확인하고 필요한 설정을 적용하십시오.',
   },
   OperationUnresolved: {
     en: 'Run {run} ({title}, by {operator}) ended {result} ({why}), and nobody has said that it was looked at. See what it left behind (runs show {run} where it was started; journal), then: acknowledge --run {run}. To go on without: --override OperationUnresolved.',
@@ -54,7 +54,7 @@ export const runMessages: Messages = {
 export const drillMessages: Messages = {
   TestNotEnabled: {
     en: 'The configuration enables no {test} (for slurm: names no compute node; for backup: enables no mariadb); that test was not run. Enable it for the controllers and set it up first, if it should be tested.',
-    ko: '설정에서 {test}을(를) 사용하지 않거나(slurm은 계산 노드가, backup은 mariadb가 없어서) 시험하지 않았습니다. 시험하려면 먼저 컨트롤러에서 켜고 구성하십시오.',
+    ko: '설정에서 {test}을(를) 사용하지 않아 시험하지 않았습니다(slurm은 계산 노드, backup은 mariadb 필요). 시험하려면 먼저 컨트롤러에서 켜고 구성하십시오.',
   },
   TestWebPartly: {
     en: 'The test {test} signs in as a user made for it. Without shared storage it has no place to work in: submitting a job, uploading and downloading, and signing in at an outside provider are not tried.',
@@ -66,7 +66,7 @@ export const drillMessages: Messages = {
   },
   TestWebTraces: {
     en: 'The test {test} works as the Unix account {account} and takes away what it made; what stays is history: its jobs in the accounting of Slurm, and lines in journals. Signing in at an outside provider is not tried.',
-    ko: '{test} 시험은 Unix 계정 {account}(으)로 동작하고 만든 것을 모두 지웁니다. Slurm 회계의 작업 기록과 저널의 기록만 이력으로 남습니다. 외부 인증 로그인은 시험하지 않습니다.',
+    ko: '{test} 시험은 Unix 계정 {account}(으)로 동작하고 만든 것을 모두 지웁니다. Slurm 어카운팅의 작업 기록과 저널의 기록만 이력으로 남습니다. 외부 인증 로그인은 시험하지 않습니다.',
   },
   DrillUnknown: {
     en: 'There is no drill {drill}. "hpcha-tui drill list" shows them all.',
@@ -90,7 +90,7 @@ export const drillMessages: Messages = {
   },
   DrillTooFew: {
     en: 'A drill needs at least three controllers, so that two are left to decide; the configuration has {count}. Name more under nodes.controllers and set them up first.',
-    ko: '훈련에는 컨트롤러가 3대 이상 필요합니다(2대가 남아 과반을 이룸). 설정에는 {count}대입니다. nodes.controllers에 더 적고 먼저 구성하십시오.',
+    ko: '훈련에는 컨트롤러가 3대 이상 필요합니다(2대가 남아 과반을 이룸). 설정에는 {count}대입니다. nodes.controllers에 컨트롤러를 추가하고 먼저 구성하십시오.',
   },
   DrillNotRecovered: {
     en: '{drill}: {service} did not come back while it was watched.',
@@ -106,11 +106,11 @@ export const drillMessages: Messages = {
   },
   DrillWritesLost: {
     en: '{drill}: {lost} of {acked} acknowledged writes of {service} are gone.',
-    ko: '{drill}: {service}에서 승인된 쓰기 {acked}건 중 {lost}건이 사라졌습니다.',
+    ko: '{drill}: {service}에서 완료 응답을 받은 쓰기 {acked}건 중 {lost}건이 사라졌습니다.',
   },
   DrillWritesUnread: {
     en: '{drill}: no node could be read at the end, so nobody knows whether the acknowledged writes of {service} are there.',
-    ko: '{drill}: 마지막에 어느 노드도 읽지 못해 {service}에서 승인된 쓰기가 남아 있는지 알 수 없습니다.',
+    ko: '{drill}: 마지막에 어느 노드도 읽지 못해 {service}에서 완료 응답을 받은 쓰기가 남아 있는지 알 수 없습니다.',
   },
   DrillUnexpectedWrites: {
     en: '{drill}: {service} holds {count} writes that nobody made.',

@@ -105,7 +105,7 @@ export const slurmMessages: Messages = {
   },
   SlurmAccountingQueue: {
     en: '{queue} accounting messages wait for slurmdbd, {percent} % of {limit}; beyond that they are thrown away',
-    ko: '회계 메시지 {queue}개가 slurmdbd를 기다립니다, 한도 {limit}의 {percent} %; 넘으면 버려집니다',
+    ko: '어카운팅 메시지 {queue}개가 slurmdbd를 기다립니다, 한도 {limit}의 {percent} %; 넘으면 버려집니다',
   },
   SlurmAccountingLocalhost: {
     en: 'AccountingStorageHost is localhost: after a takeover accounting goes to another slurmdbd, or to none',

@@ -5,7 +5,7 @@ import type {Messages} from '../../core/message.ts';
 export const switchServiceMessages: Messages = {
   RedisNoAgreedMaster: {
     en: 'Instances and sentinels do not agree on one Redis master (sentinels name {named}). Wait for the failover to end, then run this again.',
-    ko: 'Redis 인스턴스와 센티널이 하나의 마스터에 동의하지 않습니다(센티널: {named}). 장애 조치가 끝난 뒤 다시 실행하십시오.',
+    ko: 'Redis 인스턴스와 센티널이 하나의 마스터에 동의하지 않습니다(센티널: {named}). 페일오버가 끝난 뒤 다시 실행하십시오.',
   },
   RedisCannotPause: {
     en: 'Redis {version} on {host} cannot let writes wait while the master moves: that takes 6.2. Install 6.2 or later; or let the sentinels move it, which may lose the writes of the last moment (redis-cli --askpass -p 26379 SENTINEL FAILOVER {name}), and run this again.',
@@ -141,11 +141,11 @@ export const switchServiceMessages: Messages = {
   },
   PartDatabase: {
     en: 'Galera would be left with {left} of {size} members, no majority: the database would stop. Bring the others back first.',
-    ko: 'Galera 구성원이 {size} 중 {left}만 남아 과반이 되지 않습니다. 데이터베이스가 멈춥니다. 다른 노드를 먼저 복구하십시오.',
+    ko: 'Galera 멤버가 {size}대 중 {left}대만 남아 과반이 되지 않습니다. 이 컨트롤러를 빼면 데이터베이스가 멈추게 됩니다. 다른 노드를 먼저 복구하십시오.',
   },
   PartVolume: {
     en: 'The volume would be left with {left} of {count} bricks, below its quorum of {quorum}: writes would stop. Bring the others back first.',
-    ko: '볼륨의 브릭이 {count} 중 {left}만 남아 정족수 {quorum}에 못 미칩니다. 쓰기가 멈춥니다. 다른 브릭을 먼저 복구하십시오.',
+    ko: '볼륨의 브릭이 {count}개 중 {left}개만 남아 쿼럼 {quorum}에 못 미칩니다. 이 컨트롤러를 빼면 쓰기가 멈추게 됩니다. 다른 브릭을 먼저 복구하십시오.',
   },
   PartHealing: {
     en: '{count} entries are still to be healed: whoever leaves now may take the only good copy along. Wait for the heal (heal-gluster).',
@@ -153,7 +153,7 @@ export const switchServiceMessages: Messages = {
   },
   PartRedis: {
     en: 'Redis would be left with {left} of {count} sentinels or without a replica in step: a failure could not be answered. Bring the others back first.',
-    ko: 'Redis 센티널이 {count} 중 {left}만 남거나 따라잡은 복제본이 없게 됩니다. 다른 노드를 먼저 복구하십시오.',
+    ko: 'Redis 센티널이 {count}개 중 {left}개만 남거나 최신 복제본이 없게 되어, 장애가 나도 페일오버할 수 없습니다. 다른 노드를 먼저 복구하십시오.',
   },
   PartRedisWrites: {
     en: 'The Redis master would be left with {left} replicas that follow it and needs {wanted} (min-replicas-to-write): it would refuse every write. Bring the missing ones back first: start --phase 3.',
@@ -165,11 +165,11 @@ export const switchServiceMessages: Messages = {
   },
   PartRedisVotes: {
     en: 'Only {left} of {total} Redis masters would be left, and {majority} must agree on any promotion: Redis would stop. Spread the masters first: switch-redis.',
-    ko: 'Redis 마스터가 {total}개 중 {left}개만 남는데 승격에는 {majority}개의 동의가 필요합니다. Redis가 멈춥니다. 먼저 마스터를 나누십시오: switch-redis.',
+    ko: 'Redis 마스터가 {total}개 중 {left}개만 남는데 승격에는 {majority}개의 동의가 필요합니다. 이 컨트롤러를 빼면 Redis가 멈추게 됩니다. 먼저 마스터를 나누십시오: switch-redis.',
   },
   PartRedisAlone: {
     en: 'The slots {slots} have no replica in step on another controller: their keys would go away with {host}. Bring a replica back first: start --phase 3.',
-    ko: '슬롯 {slots}의 따라잡은 복제본이 다른 컨트롤러에 없습니다. {host}와(과) 함께 키를 잃습니다. 먼저 복제본을 복구하십시오: start --phase 3.',
+    ko: '슬롯 {slots}은(는) 다른 컨트롤러에 최신 복제본이 없어, {host}을(를) 멈추면 그 키를 쓸 수 없습니다. 먼저 복제본을 복구하십시오: start --phase 3.',
   },
   PartMovesRedisSlots: {
     en: 'The Redis slots of {host} move to their replicas on {to}.',

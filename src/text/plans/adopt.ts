@@ -9,7 +9,7 @@ export const adoptTexts: PlanTexts = {
   'switch off package lists whose folder is gone': '폴더가 사라진 패키지 목록 비활성화',
   'end the takeover': '인수 완료',
   'MariaDB: make a restart safe': 'MariaDB: 안전한 재시작 준비',
-  'name all members of the cluster': '클러스터 구성원 전체 지정',
+  'name all members of the cluster': '클러스터 멤버 전체 지정',
   'let root log in by socket too': 'root의 소켓 로그인 허용',
   'MariaDB: remove accounts that are replaced': 'MariaDB: 대체된 계정 삭제',
   'remove the account {user}@{host}': '계정 {user}@{host} 삭제',

@@ -29,7 +29,7 @@ export const cellTexts: PlanTexts = {
   history: '이력',
   serves: '서비스',
   position: '위치',
-  'members it sees': '보이는 구성원',
+  'members it sees': '보이는 멤버',
 
   when: '시각',
   operation: '작업',
@@ -77,7 +77,7 @@ export const conditionTexts: PlanTexts = {
   'state transfer': '상태 전송 중',
   'a state transfer is running': '상태 전송 중',
   'not Synced': 'Synced 아님',
-  'its component has {count} of {size} members': '컴포넌트의 구성원 {count}/{size}',
+  'its component has {count} of {size} members': '컴포넌트의 멤버 {count}/{size}',
   'desynchronised, as a backup does it': '백업할 때처럼 동기화에서 빠져 있음',
   'Redis is not deployed there': '그곳에 Redis가 배포되지 않음',
   'Slurm is not deployed there': '그곳에 Slurm이 배포되지 않음',
@@ -105,15 +105,16 @@ export const conditionTexts: PlanTexts = {
   'they were not seen on any other controller: phase 6 sets them up': '다른 컨트롤러에서 확인되지 않음: 6단계가 구성함',
   '{host} is the one that it is about': '대상은 {host}',
   'MariaDB {version}, and 10.5 with Galera 4 is the least (separate monitoring rights, safe bootstrap)':
-    'MariaDB {version}. Galera 4가 있는 10.5 이상이 필요함(분리된 감시 권한, 안전한 부트스트랩)',
-  'Redis {version}, and 6.0 is the least (access control lists)': 'Redis {version}. 6.0 이상이 필요함(접근 제어 목록)',
+    'MariaDB {version}만 제공, Galera 4가 있는 10.5 이상이 필요함(분리된 감시 권한, 안전한 부트스트랩)',
+  'Redis {version}, and 6.0 is the least (access control lists)':
+    'Redis {version}만 제공, 6.0 이상이 필요함(접근 제어 목록)',
   'Slurm {version}, and 20.11 is the least; an installation of your own under slurm.prefix is accepted':
-    'Slurm {version}. 20.11 이상이 필요함. slurm.prefix 아래의 직접 설치한 Slurm은 쓸 수 있음',
+    'Slurm {version}만 제공, 20.11 이상이 필요함. slurm.prefix 아래의 직접 설치한 Slurm은 쓸 수 있음',
   'MariaDB 10.3 with Galera 3, and 10.6 with Galera 4 is the least (separate monitoring rights, safe bootstrap)':
-    'MariaDB 10.3과 Galera 3. 10.6과 Galera 4 이상이 필요함(분리된 감시 권한, 안전한 부트스트랩)',
-  'Redis 5, and 6.0 is the least (access control lists)': 'Redis 5. 6.0 이상이 필요함(접근 제어 목록)',
+    'MariaDB 10.3과 Galera 3만 제공, 10.6과 Galera 4 이상이 필요함(분리된 감시 권한, 안전한 부트스트랩)',
+  'Redis 5, and 6.0 is the least (access control lists)': 'Redis 5만 제공, 6.0 이상이 필요함(접근 제어 목록)',
   'Slurm 19.05, and 21.08 is the least; an installation of your own under slurm.prefix is accepted':
-    'Slurm 19.05. 21.08 이상이 필요하며, slurm.prefix의 자체 설치도 가능함',
+    'Slurm 19.05만 제공, 21.08 이상이 필요하며, slurm.prefix의 자체 설치도 가능함',
 };
 
 /** Why a place was not seen, in the words of the transport: the commonest of them. */

@@ -33,6 +33,8 @@ const kinds: PlanTexts = {
   'a host name or an address': '호스트 이름 또는 주소',
   'letters, digits, blanks and . _ -': '영문자, 숫자, 공백과 . _ -',
   'the name of a unit': '유닛 이름',
+  'a setting of slurm.conf that does not follow from other keys': '다른 키로 정해지지 않는 slurm.conf 설정',
+  'one line without " and \\': '"와 \\ 없는 한 줄',
 };
 
 /** The whole sentence is the key: the kinds by themselves are words that stand elsewhere too. */
@@ -99,7 +101,7 @@ const hosts: PlanTexts = {
     '그 네트워크의 빈 주소를 고르거나 network.vip_prefix를 설정하십시오',
   '{hosts} both have priority {priority}': '{hosts}의 priority가 {priority}(으)로 같음',
   'give them different ones, for example {priorities}': '서로 다른 값을 주십시오. 예: {priorities}',
-  '{count} controllers cannot lose one and keep a quorum': '컨트롤러 {count}대로는 하나를 잃으면 정족수를 지킬 수 없음',
+  '{count} controllers cannot lose one and keep a quorum': '컨트롤러 {count}대로는 하나를 잃으면 쿼럼을 지킬 수 없음',
   'three or five controllers tolerate one or two failures': '컨트롤러 3대는 장애 1대, 5대는 장애 2대를 견딥니다',
 };
 
@@ -144,10 +146,9 @@ const services: PlanTexts = {
   'cluster mode needs three controllers with redis, but there are {count}':
     'cluster 모드에는 redis 컨트롤러 3대가 필요한데 {count}대뿐임',
   'use mode: sentinel, or add controllers': 'mode: sentinel로 쓰거나 컨트롤러를 추가하십시오',
-  'a quorum of {quorum} can never be reached by {count} sentinels':
-    '센티널 {count}개로는 정족수 {quorum}에 이를 수 없음',
+  'a quorum of {quorum} can never be reached by {count} sentinels': '센티널 {count}개로는 쿼럼 {quorum}에 이를 수 없음',
   'set it to {count}': '{count}(으)로 쓰십시오',
-  '{count} sentinels cannot fail over when one of them dies': '센티널 {count}개로는 하나가 죽으면 장애 조치를 못 함',
+  '{count} sentinels cannot fail over when one of them dies': '센티널 {count}개로는 하나가 죽으면 페일오버를 못 함',
   'three sentinels are the least that can': '최소 3개가 필요합니다',
 };
 

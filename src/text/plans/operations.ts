@@ -28,7 +28,7 @@ const galera: PlanTexts = {
   'bootstrap the cluster from here': '여기서 클러스터 부트스트랩',
   'stop mariadb and mask it': 'mariadb 중지 후 mask',
   'remove what an aborted bootstrap left': '중단된 부트스트랩의 잔재 제거',
-  'name all members in the settings': '설정에 모든 구성원 기록',
+  'name all members in the settings': '설정에 모든 멤버 기록',
   'copy grastate.dat and gvwstate.dat aside': 'grastate.dat와 gvwstate.dat 사본 보관',
   'set safe_to_bootstrap in grastate.dat': 'grastate.dat에 safe_to_bootstrap 설정',
   'forget the old history in grastate.dat': 'grastate.dat에서 옛 이력 지우기',
@@ -183,7 +183,7 @@ const maintenance: PlanTexts = {
   'bring it back into GlusterFS': 'GlusterFS로 되돌리기',
   'bring it back into Galera': 'Galera로 되돌리기',
   'bring it back into Redis': 'Redis로 되돌리기',
-  'bring its accounting back': '회계 데몬 되돌리기',
+  'bring its accounting back': '어카운팅 데몬 되돌리기',
   'bring it back into Slurm': 'Slurm으로 되돌리기',
   'see the volume healed': '볼륨이 모두 복구됐는지 확인',
   'unmask mariadb': 'mariadb mask 해제',
@@ -231,9 +231,9 @@ export const backupTexts: PlanTexts = {
   'bring back every database as of {name}': '모든 데이터베이스를 {name} 시점으로 복원',
   'the copy is complete and undamaged': '백업이 온전한지 확인',
   'copy what is there now': '현재 내용 백업',
-  'accounting pauses': '회계 일시 중지',
+  'accounting pauses': '어카운팅 일시 중지',
   'bring the databases back': '데이터베이스 복원',
-  'accounting goes on': '회계 재개',
+  'accounting goes on': '어카운팅 재개',
   'look at the copy {name}': '백업 {name} 확인',
   'bring back every database': '모든 데이터베이스 복원',
   'bring back {database}': '{database} 복원',
@@ -275,14 +275,14 @@ export const lossTexts: PlanTexts = {
   'Commits after {seqno} that only {hosts} may hold.':
     '{seqno} 이후의 커밋 중 {hosts}에만 있을 수 있는 것을 잃을 수 있습니다.',
   '{hosts} wait for members of their last component that do not come':
-    '{hosts}이(가) 마지막 컴포넌트의 구성원을 기다리지만 오지 않습니다',
+    '{hosts}이(가) 마지막 컴포넌트의 멤버를 기다리지만 오지 않습니다',
   '{ahead} came further than {hosts}': '{ahead}이(가) {hosts}보다 더 앞서 있습니다',
   'Commits after {seqno} that only {hosts} may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.':
     '{seqno} 이후의 커밋 중 {hosts}에만 있을 수 있는 것을 잃을 수 있습니다. 클러스터가 새 이력을 시작합니다. 다른 모든 노드는 전체 사본을 받고, 나중에 돌아오는 노드도 전체 사본을 받거나 스플릿 브레인으로 표시됩니다.',
   'how far {hosts} came is not known, and only the data themselves can tell':
     '{hosts}의 위치를 알 수 없으며, 데이터 자체에서만 알아낼 수 있습니다',
   'Galera may re-form by itself when its members have found each other ({hosts})':
-    '구성원({hosts})이 서로를 찾으면 Galera가 스스로 다시 구성될 수 있습니다',
+    '멤버({hosts})이 서로를 찾으면 Galera가 스스로 다시 구성될 수 있습니다',
 
   'Nothing now: {action} may be run again on what that run left behind.':
     '지금은 없음: 그 실행이 남긴 상태 위에서 {action}을(를) 다시 실행할 수 있게 됩니다.',
@@ -300,15 +300,15 @@ export const lossTexts: PlanTexts = {
   'Nothing: each master holds its writes back until its replica has all of them, and a majority agrees.':
     '없음: 각 마스터는 복제본이 쓰기를 모두 받고 과반이 동의할 때까지 쓰기를 멈춰 둡니다.',
   'Nothing stored: commands of Slurm wait or fail for a few seconds; jobs run on.':
-    '저장된 것은 없음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
+    '저장된 데이터는 잃지 않음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
   'Nothing stored: connections through {vip} break once, for about {ms} ms.':
-    '저장된 것은 없음: {vip}을(를) 통한 연결이 약 {ms} ms 동안 한 번 끊깁니다.',
+    '저장된 데이터는 잃지 않음: {vip}을(를) 통한 연결이 약 {ms} ms 동안 한 번 끊깁니다.',
   'Nothing stored: connections through {vip} to nobody break.':
-    '저장된 것은 없음: {vip}을(를) 통한 연결 중 끊기는 것이 없습니다.',
+    '저장된 데이터는 잃지 않음: {vip}을(를) 통한 연결 중 끊기는 것이 없습니다.',
   'Nothing stored: connections through {vip} to {hosts} break.':
-    '저장된 것은 없음: {vip}을(를) 통한 {hosts}의 연결이 끊깁니다.',
+    '저장된 데이터는 잃지 않음: {vip}을(를) 통한 {hosts}의 연결이 끊깁니다.',
   'Nothing stored: connections to the node that restarts break, the others serve on.':
-    '저장된 것은 없음: 재시작하는 노드의 연결만 끊기고 나머지는 계속 서비스합니다.',
+    '저장된 데이터는 잃지 않음: 재시작하는 노드의 연결만 끊기고 나머지는 계속 서비스합니다.',
 
   'Nothing: {host} leaves every service in order; until it is back, one controller less may fail.':
     '없음: {host}이(가) 모든 서비스에서 순서대로 빠집니다. 돌아올 때까지 견딜 수 있는 고장이 한 대 줄어듭니다.',
@@ -332,7 +332,7 @@ export const lossTexts: PlanTexts = {
   'No stored data: every service is away until the next start, and jobs run on without a controller to record them.':
     '저장된 데이터는 잃지 않음: 다음 시작까지 모든 서비스가 멈추고, 작업은 기록할 컨트롤러 없이 계속 돕니다.',
   'No stored data: databases are away until the next start, and accounting waits in slurmctld meanwhile.':
-    '저장된 데이터는 잃지 않음: 다음 시작까지 데이터베이스가 멈추고, 그동안 회계 기록은 slurmctld에서 기다립니다.',
+    '저장된 데이터는 잃지 않음: 다음 시작까지 데이터베이스가 멈추고, 그동안 어카운팅 기록은 slurmctld에서 기다립니다.',
   'No stored data: jobs run on, and none can be submitted until the next start.':
     '저장된 데이터는 잃지 않음: 작업은 계속 돌지만, 다음 시작까지 새 작업을 제출할 수 없습니다.',
   'No stored data: nobody can sign in, submit or watch in a browser until the next start; jobs and files stay.':
@@ -343,11 +343,11 @@ export const lossTexts: PlanTexts = {
     '저장된 데이터는 잃지 않음: 다음 시작까지 {service}이(가) 멈춥니다.',
 
   'Nothing that is stored: a service may answer late for seconds.':
-    '저장된 것은 없음: 서비스가 몇 초 동안 늦게 응답할 수 있습니다.',
+    '저장된 데이터는 잃지 않음: 서비스가 몇 초 동안 늦게 응답할 수 있습니다.',
   'Nothing that Galera or Gluster acknowledged; Redis and Slurm within their windows (a second or two of writes). A brief outage is expected.':
     'Galera와 Gluster가 응답한 것은 잃지 않음. Redis와 Slurm은 예상 범위(쓰기 1~2초 분) 안에서 잃을 수 있습니다. 짧은 중단이 예상됩니다.',
   'Possibly everything of this lab: faults of this class can destroy data where a service is not as safe as believed.':
-    '이 실험실의 모든 것을 잃을 수 있음: 이 등급의 장애는 서비스가 생각만큼 안전하지 않으면 데이터를 파괴할 수 있습니다.',
+    '이 시험 환경의 모든 것을 잃을 수 있음: 이 등급의 장애는 서비스가 생각만큼 안전하지 않으면 데이터를 파괴할 수 있습니다.',
 
   'What {user} is doing in a browser: all sessions of this user end, and the old password opens nothing any more.':
     '{user}의 브라우저 작업: 이 사용자의 세션이 모두 끝나고 이전 비밀번호는 더 이상 쓸 수 없습니다.',

@@ -9,7 +9,7 @@ export const memberRules: Messages = {
   },
   GlusterPeerMissing: {
     en: 'One of the two does not have the other in its pool: critical.',
-    ko: '둘 중 하나라도 상대를 풀의 구성원으로 갖고 있지 않으면 위험.',
+    ko: '둘 중 하나라도 상대를 풀의 멤버로 갖고 있지 않으면 위험.',
   },
   GlusterPeerAsymmetry: {
     en: 'One sees the other connected and not the other way round: warning, critical in the second sample.',
@@ -65,7 +65,7 @@ export const memberRules: Messages = {
   },
   SlurmStateDirUnknown: {
     en: 'Neither slurm.conf nor the mount table told where the state lies: unknown.',
-    ko: 'slurm.conf와 마운트 테이블에서 상태의 위치를 알 수 없으면 알 수 없음.',
+    ko: 'slurm.conf와 마운트 테이블에서 상태 디렉터리 위치를 읽지 못함 → 알 수 없음.',
   },
   SlurmClusterUnread: {
     en: 'Nodes and jobs could not be asked for although somebody is in control: unknown.',
@@ -128,7 +128,7 @@ export const postureRules: Messages = {
   },
   GaleraVersionsDiffer: {
     en: 'Members tell different versions of MariaDB or of Galera (wsrep_provider_version): warning.',
-    ko: '구성원의 MariaDB 또는 Galera(wsrep_provider_version) 버전이 서로 다르면 경고.',
+    ko: '멤버의 MariaDB 또는 Galera(wsrep_provider_version) 버전이 서로 다르면 경고.',
   },
   GaleraSlowDetection: {
     en: 'evs.suspect_timeout is PT5S or more: information.',
@@ -140,7 +140,7 @@ export const postureRules: Messages = {
   },
   GlusterOption: {
     en: 'Client quorum is not auto, server quorum is not server, self-heal is off, or entries are settled by age or size: warning.',
-    ko: '클라이언트 정족수가 auto가 아님, 서버 정족수가 server가 아님, 자가 복구 꺼짐, 시각이나 크기로 자동 해결 중 하나면 경고.',
+    ko: '클라이언트 쿼럼이 auto가 아님, 서버 쿼럼이 server가 아님, 자가 복구 꺼짐, 시각이나 크기로 자동 해결 중 하나면 경고.',
   },
   GlusterMountNotInFstab: {
     en: 'The volume is mounted and fstab has no line for the mount point: information.',
@@ -164,7 +164,7 @@ export const postureRules: Messages = {
   },
   RedisSentinelLayout: {
     en: 'A sentinel knows fewer than three sentinels in all, or its quorum is below 2: warning.',
-    ko: '센티널이 아는 센티널이 모두 세 개 미만이거나 정족수가 2 미만이면 경고.',
+    ko: '센티널이 아는 센티널이 모두 세 개 미만이거나 쿼럼이 2 미만이면 경고.',
   },
   SlurmWithoutNodes: {
     en: 'Slurm is enabled and no compute node is named: phase 4 refuses.',

@@ -13,7 +13,7 @@ export const controlRules: Messages = {
   },
   SlurmTakeoverUnderWay: {
     en: 'The heartbeat is still fresh and its writer is gone: critical until a standby has taken over.',
-    ko: '하트비트는 아직 유효하나 쓴 컨트롤러가 사라짐. 예비가 인계할 때까지 위험.',
+    ko: '하트비트는 아직 유효하나 쓴 컨트롤러가 사라짐. 예비가 이어받을 때까지 위험.',
   },
   SlurmHeartbeatLate: {
     en: 'The heartbeat is older than two beats and a second: warning.',
@@ -25,7 +25,7 @@ export const controlRules: Messages = {
   },
   SlurmDualControl: {
     en: 'The writer of the heartbeat changed and changed back sooner than a takeover can, read by one controller: critical.',
-    ko: '하트비트를 쓴 컨트롤러가 인계 시간보다 빨리 바뀌었다 돌아온 것을 한 컨트롤러가 읽으면 위험.',
+    ko: '하트비트를 쓴 컨트롤러가 승계 시간보다 빨리 바뀌었다 돌아온 것을 한 컨트롤러가 읽으면 위험.',
   },
   SlurmControlDisputed: {
     en: 'slurmdbd knows another controller in control than the heartbeat: warning, critical if the writer does not answer.',
@@ -85,7 +85,7 @@ export const controlRules: Messages = {
 
   VipAbsent: {
     en: 'No kernel holds the address: warning during a takeover (three adverts and 2 s), then critical; at once if nobody is able to take it.',
-    ko: '주소를 가진 커널이 없음. 인계 시간(광고 3회+2초)까지 경고, 이후 위험. 인계할 곳이 없으면 바로 위험.',
+    ko: '주소를 가진 커널이 없음. 승계 시간(광고 3회+2초)까지 경고, 이후 위험. 이어받을 곳이 없으면 바로 위험.',
   },
   VipSlowAdverts: {
     en: 'A controller has or will get a keepalived before 2.2.8 that was built with link-time optimisation, as Ubuntu builds it: phase 5 then writes VRRP 2 with adverts of one second for all.',
@@ -105,7 +105,7 @@ export const controlRules: Messages = {
   },
   VipMasterWithoutAddress: {
     en: 'MASTER for longer than a takeover and the kernel has no address: critical.',
-    ko: '인계 시간이 지났는데 MASTER인 곳의 커널에 주소가 없으면 위험.',
+    ko: '승계 시간이 지났는데 MASTER인 곳의 커널에 주소가 없으면 위험.',
   },
   VipForeignMac: {
     en: 'A neighbour table has a MAC for the address that no controller has: critical.',

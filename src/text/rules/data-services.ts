@@ -5,7 +5,7 @@ import type {Messages} from '../../core/message.ts';
 export const galeraRules: Messages = {
   GaleraSplitBrain: {
     en: 'Members of a Primary component have different histories, or two disjoint Primary views were seen in two samples in a row: critical.',
-    ko: 'Primary 구성원의 이력이 서로 다르거나, 겹치지 않는 Primary 뷰 둘이 연속 두 번 보이면 위험.',
+    ko: 'Primary 멤버의 이력이 서로 다르거나, 겹치지 않는 Primary 뷰 둘이 연속 두 번 보이면 위험.',
   },
   GaleraViewsDiffer: {
     en: 'Two disjoint views were seen once; a change of view looks so for a moment. The second sample decides.',
@@ -33,15 +33,15 @@ export const galeraRules: Messages = {
   },
   GaleraNodeLost: {
     en: 'The controller cannot be reached and the Primary component does not list it: warning.',
-    ko: '컨트롤러에 접속할 수 없고 Primary 구성원 목록에도 없으면 경고.',
+    ko: '컨트롤러에 접속할 수 없고 Primary 멤버 목록에도 없으면 경고.',
   },
   GaleraUnknownMember: {
     en: 'The component lists a server whose controller was seen without a server process in two samples: warning.',
-    ko: '프로세스가 없는 것으로 두 번 확인된 서버가 구성원 목록에 있으면 경고.',
+    ko: '프로세스가 없는 것으로 두 번 확인된 서버가 멤버 목록에 있으면 경고.',
   },
   GaleraForeignNode: {
     en: 'The component lists an address that is no controller, or more members than are configured: critical.',
-    ko: '구성원 목록에 컨트롤러가 아닌 주소가 있거나 설정보다 많으면 위험.',
+    ko: '멤버 목록에 컨트롤러가 아닌 주소가 있거나 설정보다 많으면 위험.',
   },
   GaleraSizeCritical: {
     en: 'Alone among three or more, or fewer than half of the wanted size: critical.',
@@ -49,7 +49,7 @@ export const galeraRules: Messages = {
   },
   GaleraArbitratorMissing: {
     en: 'An arbitrator is configured and no member without an address is in the component: warning.',
-    ko: '중재자가 설정됐는데 주소 없는 구성원이 컴포넌트에 없으면 경고.',
+    ko: '중재자가 설정됐는데 주소 없는 멤버가 컴포넌트에 없으면 경고.',
   },
   GaleraJoining: {
     en: 'wsrep_local_state is 1 or 3, or a state transfer runs: warning.',
@@ -57,15 +57,15 @@ export const galeraRules: Messages = {
   },
   GaleraDonor: {
     en: 'wsrep_local_state is 2 (Donor/Desynced): warning; it still counts.',
-    ko: 'wsrep_local_state가 2(Donor/Desynced)이면 경고. 구성원으로는 계속 계산.',
+    ko: 'wsrep_local_state가 2(Donor/Desynced)이면 경고. 멤버로는 계속 계산.',
   },
   GaleraSqlSilent: {
     en: 'The process runs and SQL does not answer: unknown if the group lists the server, critical if it does not.',
-    ko: '프로세스는 있으나 SQL 무응답. 그룹이 구성원으로 알면 알 수 없음, 아니면 위험.',
+    ko: '프로세스는 있으나 SQL 무응답. 그룹이 멤버로 알면 알 수 없음, 아니면 위험.',
   },
   GaleraNotSynced: {
     en: 'A Primary member in a local state other than 1 to 4: critical.',
-    ko: 'Primary 구성원의 로컬 상태가 1~4가 아니면 위험.',
+    ko: 'Primary 멤버의 로컬 상태가 1~4가 아니면 위험.',
   },
   GaleraInconsistent: {
     en: 'wsrep_local_state_comment begins with Inconsistent: critical.',
@@ -150,7 +150,7 @@ export const glusterRules: Messages = {
   },
   GlusterQuorumLost: {
     en: 'Client quorum of a replica set is lost even if every unseen brick is counted as up: critical.',
-    ko: '확인하지 못한 브릭을 모두 정상으로 세어도 복제 집합의 정족수가 부족하면 위험.',
+    ko: '확인하지 못한 브릭을 모두 정상으로 세어도 복제 집합의 쿼럼이 부족하면 위험.',
   },
   GlusterSplitBrainFiles: {en: 'Any entry in split brain: critical.', ko: '스플릿 브레인 항목이 하나라도 있으면 위험.'},
   GlusterHealUnknown: {
@@ -247,11 +247,11 @@ export const redisRules: Messages = {
   },
   RedisSentinelsTooFew: {
     en: 'No sentinel tells of a quorum, and fewer units run than a failover takes: critical. Not while a controller that may run one was not seen.',
-    ko: '정족수를 답하는 센티널이 없고 실행 중인 유닛이 장애 조치에 필요한 수보다 적으면 위험. 센티널이 실행 중일 수 있는 컨트롤러를 확인하지 못한 동안은 제외.',
+    ko: '쿼럼을 답하는 센티널이 없고 실행 중인 유닛이 페일오버에 필요한 수보다 적으면 위험. 센티널이 실행 중일 수 있는 컨트롤러를 확인하지 못한 동안은 제외.',
   },
   RedisMasterDownAgreed: {
     en: 'A sentinel flags the master o_down: a quorum agrees. Critical.',
-    ko: '센티널이 마스터를 o_down으로 표시(정족수 합의)하면 위험.',
+    ko: '센티널이 마스터를 o_down으로 표시(쿼럼 합의)하면 위험.',
   },
   RedisMasterSuspected: {
     en: 'A sentinel flags the master s_down, alone: warning.',

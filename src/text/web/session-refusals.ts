@@ -101,7 +101,7 @@ export const sessionRefusals = {
     what: {en: 'the service failed; request {id}', ko: '서비스 오류입니다(요청 {id})'},
     hint: {
       en: 'journalctl -u hpcha-web@{service} on {node} has the reason under that request',
-      ko: '{node}에서 journalctl -u hpcha-web@{service}로 해당 요청의 원인을 확인하십시오',
+      ko: '{node}에서 journalctl -u hpcha-web@{service} 명령으로 해당 요청의 원인을 확인하십시오',
     },
   },
 } as const satisfies RefusalTable;

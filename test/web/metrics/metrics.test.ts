@@ -57,7 +57,19 @@ describe('metrics', () => {
   });
 
   it('never make a label of a text that a cluster can choose', () => {
-    const allowed = ['service', 'controller', 'probe', 'fact', 'code', 'where', 'level', 'kind', 'path', 'state'];
+    const allowed = [
+      'service',
+      'controller',
+      'probe',
+      'fact',
+      'code',
+      'where',
+      'level',
+      'kind',
+      'path',
+      'state',
+      'ordered',
+    ];
     expect(metrics.flatMap(({labels}) => labels).filter((label) => !allowed.includes(label))).toEqual([]);
   });
 

@@ -8,7 +8,7 @@ export const findingPageTexts = {
   'finding.evidence': {en: 'What was asked, and what came back', ko: '물은 것과 받은 응답'},
   'finding.no-evidence': {
     en: 'No raw output was kept for this finding.',
-    ko: '이 발견 사항에는 보관된 출력이 없습니다.',
+    ko: '이 진단 결과에는 보관된 출력이 없습니다.',
   },
   'finding.rule': {en: 'Rule', ko: '규칙'},
   'finding.code': {en: 'Code', ko: '코드'},

@@ -16,10 +16,10 @@ export const monitoringTexts = {
   'services.of-cluster': {en: 'Of the cluster', ko: '클러스터 전체'},
   'services.none': {en: 'There is no service {name}.', ko: '{name} 서비스가 없습니다.'},
   'services.lost-value': {en: 'lost, this was last', ko: '끊김, 마지막 값'},
-  'findings.title': {en: 'Findings', ko: '발견 사항'},
+  'findings.title': {en: 'Findings', ko: '진단 결과'},
   'findings.lead': {
     en: 'Worst first. Each opens to its rule and its proof.',
-    ko: '심각한 것부터. 열면 규칙과 증거가 보입니다.',
+    ko: '심각한 것부터. 열면 규칙과 근거가 보입니다.',
   },
   'findings.level': {en: 'Level', ko: '수준'},
   'findings.filter': {en: 'Filter by word, code or place', ko: '단어, 코드, 위치로 거르기'},

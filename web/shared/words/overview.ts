@@ -21,7 +21,7 @@ export const glanceTexts = {
     en: 'Nothing has been told since this page was opened.',
     ko: '이 페이지를 연 뒤로 알림이 없습니다.',
   },
-  'glance.findings': {en: 'What is wrong', ko: '발견 사항'},
+  'glance.findings': {en: 'What is wrong', ko: '진단 결과'},
   'glance.monitoring': {en: 'Details in Monitoring', ko: '모니터링에서 자세히'},
   'glance.confirmed-lost': {en: 'lost, confirmed by its peers', ko: '손실됨, 다른 컨트롤러가 확인'},
   'glance.no-answer': {en: 'does not answer', ko: '응답 없음'},
