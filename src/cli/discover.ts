@@ -9,7 +9,7 @@ import {resolveConfig} from '../config/resolve.ts';
 import type {SshConfig} from '../config/schema.ts';
 import {clusterSchema} from '../config/schema.ts';
 import {configText} from '../config/yaml-source.ts';
-import {HpchaError, toHpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {slurmEntities, slurmValue} from '../core/slurm-conf.ts';
@@ -141,6 +141,13 @@ function visitor(io: CliIo, ssh: Partial<SshConfig>, acceptNew: boolean): Visit 
     );
     try {
       return await use(transport.connection(hostname).reader);
+    } catch (thrown) {
+      if (!isHpchaError(thrown) || thrown.hint === undefined) throw thrown;
+      // There is no file yet in which these could be set.
+      const hint = thrown.hint
+        .replace('set host_key: accept-new', 'give --accept-new')
+        .replace(/(ssh\.)?identity_file/, '--identity');
+      throw new HpchaError({code: thrown.code, where: thrown.where, what: thrown.what, hint, cause: thrown});
     } finally {
       await transport.close();
     }

@@ -159,7 +159,10 @@ export class IncidentTracker {
       ];
       const isSame = currentStage(old.incident) === 'holds' && scopes.length === old.scopes.length;
       const keepsCause =
-        old.incident.confirmed && (cause.kind === 'service' || finding.code === 'ControllerUnreachable');
+        old.incident.confirmed &&
+        (cause.kind === 'service' ||
+          finding.code === 'ControllerUnreachable' ||
+          (cause.kind === 'controller' && finding.code === old.incident.cause.code));
       const incident = {...old.incident, kind: cause.kind, cause: keepsCause ? old.incident.cause : finding};
       return {...cause, scopes, incident, heldAt: at, turnedAt: isSame ? old.turnedAt : at};
     }

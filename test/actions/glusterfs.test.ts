@@ -297,7 +297,7 @@ describe('other shapes that are possible', () => {
 
 describe('options of a volume that serves', () => {
   it('are set without the one that GlusterFS refuses to set there, which would take all others along', () => {
-    const steps = volumeSteps('volume', 'server1', configOf(), {exists: true, blank: false, granular: false});
+    const steps = volumeSteps('volume', 'server1', configOf(), {exists: true, blank: false, granular: 'on'});
     const argvOf = (title: string): readonly string[] => {
       const operation = steps.find((step) => step.title === title)?.operation;
       return operation?.kind === 'exec' ? operation.argv : [];

@@ -37,7 +37,16 @@ const runLevels: Readonly<Record<string, FindingLevel>> = {
 export function eventText(event: EventBody, language: Language, say: Say): string {
   switch (event.kind) {
     case 'alert': {
-      const what = spokenFinding(language, {...event, level: 'info', service: null, evidence: '', remedy: null});
+      const what = spokenFinding(language, {
+        ...event,
+        level: 'info',
+        service: null,
+        evidence: '',
+        remedy: null,
+        heads: null,
+        follows: null,
+        story: null,
+      });
       // Of what is over only the code is told.
       return event.level === null ? say('events.over', {what: what === '' ? event.code : what}) : what;
     }
