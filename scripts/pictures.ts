@@ -82,7 +82,11 @@ await withConsole(['--watch', '--config', lab.config], async (ui) => {
   await lab.poweroff(owner);
   try {
     // Until the others have taken over everything: that is the picture worth having.
-    await settled(ui, (screen) => /2 of 3 answer/.test(screen) && /▲ warning/.test(screen.split('\n')[0] ?? ''));
+    await settled(
+      ui,
+      (screen) =>
+        /2 of 3 answer/.test(screen) && /services go on/i.test(screen) && /▲ warning/.test(screen.split('\n')[0] ?? ''),
+    );
     take(ui, 'controller-off', 'The holder of the VIP has lost its power; the others have taken over');
   } finally {
     await lab.poweron(owner);

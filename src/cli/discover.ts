@@ -55,7 +55,10 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
       hint: discoverText(language, 'nothingHint'),
     });
   const members = await explore(first, ({name, address}) => read({hostname: name, address}));
-  const nodes = await visit(entry, (reader) => computeNodes(reader, members, io.signal));
+  // By its own address, as the file will name it: it may have been reached by the virtual one, under which its key is known.
+  const nodes = await visit(members.find(({machine}) => machine === first) ?? entry, (reader) =>
+    computeNodes(reader, members, io.signal),
+  );
   const database = await databasePassword(io, members, visit, language);
   const made = (): string => randomBytes(18).toString('base64url');
   const found = (name: keyof Machine['passwords']): string =>

@@ -9,6 +9,8 @@ import {isOn, type LabContext, type Progress, placesOf} from './context.ts';
 import {removeTree} from './disk.ts';
 import {fileExists, isMissing} from './files.ts';
 import {assertRoomFor} from './host-check.ts';
+import {switchNamespace} from './naming.ts';
+import {namespaceNames} from './network.ts';
 import {powerOffAll, shutDown} from './power-off.ts';
 
 const COPY_MS = 600_000;
@@ -91,6 +93,14 @@ export async function restoreLab(context: LabContext, tag: string, progress: Pro
     });
   }
   await assertSameBase(context, source);
+  const {name: lab, index} = context.store.get();
+  if (!(await namespaceNames()).includes(switchNamespace(index)))
+    throw new HpchaError({
+      code: 'refused',
+      where: `lab ${lab}`,
+      what: 'is down',
+      hint: `first: hpcha-tui lab up --name ${lab}`,
+    });
   const names = context.store.get().machines.map((machine) => machine.name);
   await powerOffAll(context, names);
   for (const machine of context.store.get().machines) await putBack(context, machine.name, source);

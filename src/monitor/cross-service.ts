@@ -48,7 +48,9 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
 /** It answers us and none of its peers. They notice within seconds; glusterd takes half a minute. */
 function isRedisCutOff(input: JudgeInput, host: HostName): boolean {
   const votes = redisVotes(input, host).filter(({by}) => by !== host);
-  const answers = seenValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info != null;
+  // One that has just started is still gone for them.
+  const answers =
+    Number(seenValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info?.['uptime_in_seconds']) > 30;
   return answers && votes.length > 0 && votes.every(({says}) => says === 'gone');
 }
 
@@ -63,7 +65,10 @@ function partitionFindings(input: JudgeInput): readonly Finding[] {
       : view.speakers.filter((speaker) => !view.primaries.includes(speaker)).map((speaker) => speaker.host),
   );
   return matrix.voices
-    .filter((host) => galeraMinority.has(host))
+    .filter(
+      (host) =>
+        galeraMinority.has(host) && seenValue(readingOf(input.snapshot, 'mariadb', host))?.unit.active === 'active',
+    )
     .filter((host) => {
       const others = members.filter((member) => member.hostname !== host);
       return (

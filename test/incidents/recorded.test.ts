@@ -22,7 +22,10 @@ it.each(readdirSync(folder).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? 
   const story = stories[name];
   if (story === undefined) throw new Error(`write its story into stories.json`);
   const result = await judged(name);
-  const moments = result.moments.map(({today}) => today);
+  // From the first picture on in which everybody had answered.
+  const moments = result.moments
+    .slice(result.moments.findIndex(({today}) => today.level === 'ok'))
+    .map(({today}) => today);
   const critical = moments.flatMap(({findings}) =>
     findings.filter(({level}) => level === 'critical').map(({code}) => code),
   );

@@ -35,7 +35,7 @@ describe('the recorded failover', () => {
       screen.press('>');
       await screen.see((lines) => lines.join('\n') !== before);
     }
-    await screen.see(/✖ critical[\s\S]*2 of 3 answer[\s\S]*lost/);
+    await screen.see(/▲ warning[\s\S]*2 of 3 answer[\s\S]*lost/);
     for (let step = 0; step < 30; step += 1) screen.press('[');
     await screen.see(/3 controllers[\s\S]*REPLAY paused/);
     // One by one: so many characters at once are taken for pasted text, which is never a key.
