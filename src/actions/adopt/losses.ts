@@ -162,9 +162,9 @@ function unsupported(takeover: Takeover): readonly string[] {
     ]),
     ...hostsWith(takeover, 'mariadb').flatMap((host) => {
       const {otherDatadir: path, variables} = seenValue(readingOf(snapshot, 'mariadb', host)) ?? {};
-// Our provider options replace theirs: a node without TLS could not join those with it.
-const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
-return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
+      // Our provider options replace theirs: a node without TLS could not join those with it.
+      const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
+      return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
     }),
   ];
 }
