@@ -53,7 +53,7 @@ function expectWorks(program: string, example: string, searched: readonly string
   say('config', 'init');
   expect(statSync(path.join(cwd, 'my_multihead_cluster.yaml')).mode & 0o777).toBe(0o600);
   expect(say('config', 'check')).toContain('good');
-  expect(say('replay', example)).toMatch(/VIP server1/);
+  expect(say('replay', example)).toMatch(/VIP server\d → server\d/);
 }
 
 function theOnly(ending: string): string {
