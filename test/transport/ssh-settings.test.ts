@@ -95,6 +95,11 @@ describe('ssh settings', () => {
     expect(settingsFor(node(), file, around)).toMatchObject({user: 'fallback', port: 2222});
   });
 
+  it('Include is followed in a file that was saved with CRLF', () => {
+    writeFileSync(join(home, '.ssh/conf.d/a.conf'), 'Host server1\r\n  Port 2200\r\n');
+    expect(settingsFor(node(), configFile('Include conf.d/*.conf\r\n'), around)).toMatchObject({port: 2200});
+  });
+
   it('an Include that never ends is an error with the file', () => {
     writeFileSync(join(home, '.ssh/conf.d/a.conf'), 'Include conf.d/a.conf\n');
     expect(() => configFile('Include conf.d/a.conf\n')).toThrow(/16 levels/);
