@@ -5,7 +5,7 @@ import {type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
-import type {Action, ActionContext, Phase, PhasePart} from './action.ts';
+import type {ActionContext, Phase, PhasePart} from './action.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {preparePhase} from './host/deploy.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';
@@ -150,5 +150,3 @@ function dangerOf(steps: readonly Step[], overrides: readonly string[]): Danger 
 function servesUsers(unit: string): boolean {
   return !unit.startsWith('hpcha-') && unit !== 'chrony.service';
 }
-
-export const setupAction: Action<PhaseRange> = {id: 'setup', needs: setupNeeds, plan: planPhases};

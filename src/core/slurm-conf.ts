@@ -37,7 +37,7 @@ export function slurmSetting(key: string, value: string): string {
 }
 
 /** Whether the line describes nodes or a partition, and not the whole cluster. */
-export function isEntity(line: SlurmLine): boolean {
+function isEntity(line: SlurmLine): boolean {
   return /^(NodeName|PartitionName|NodeSet|DownNodes|FrontendName)$/i.test(line[0]?.[0] ?? '');
 }
 

@@ -1,7 +1,6 @@
 // Adopt: setup's own plan, with what it takes in between to bring a running cluster that others built under it.
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {controllersOf} from '../../config/order.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
 import {takeoverFolder} from '../../core/facts/inventory.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -18,7 +17,7 @@ import {planPhases, setupNeeds} from '../setup.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {againstTakeover, takeoverNotes} from './losses.ts';
 import {insertionsOf, missingBricks} from './services.ts';
-import {hasFile, type Insertion, type Takeover} from './takeover.ts';
+import {hasFile, hostsWith, type Insertion, type Takeover} from './takeover.ts';
 
 export const adoptNeeds: readonly ProbeId[] = [...setupNeeds, 'inventory'];
 
@@ -61,7 +60,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
 function isDue(takeover: Takeover, host: HostName): boolean {
   if (hasFile(takeover, host, `${takeoverFolder}/begun`)) return !hasFile(takeover, host, `${takeoverFolder}/ended`);
   const {redis, slurm} = takeover.inventories.get(host) ?? {};
-  const isController = controllersOf(takeover.config, 'slurm').some(({hostname}) => hostname === host);
+  const isController = hostsWith(takeover, 'slurm').includes(host);
   return (
     (redis?.path ?? firstInstance.file) !== firstInstance.file ||
     (isController &&

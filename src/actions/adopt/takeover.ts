@@ -51,7 +51,7 @@ export function hasFile({inventories}: Takeover, host: HostName, path: string): 
 }
 
 /** Units of the replaced scripts' web site, and its parts of nginx. */
-export const oldWebUnits = [
+const oldWebUnits = [
   'auth_backend',
   'dashboard_backend',
   'websocket_service',
