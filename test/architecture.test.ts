@@ -86,8 +86,13 @@ const rooms: Readonly<Record<string, Room>> = {
     noNode: io,
   },
   discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
-  operate: {rooms: ['core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
-  runner: {rooms: ['core', 'text', 'transport'], types: ['config'], packages: ['execa', 'diff', 'zod', 'env-paths']},
+  bundle: {rooms: ['core'], packages: ['execa', 'zod']},
+  operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
+  runner: {
+    rooms: ['bundle', 'core', 'text', 'transport'],
+    types: ['config'],
+    packages: ['execa', 'diff', 'zod', 'env-paths'],
+  },
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
@@ -96,9 +101,10 @@ const rooms: Readonly<Record<string, Room>> = {
     noNode: ['*'],
     banned: [clock, timers, {pattern: /\bawait\b/, why: 'await'}, {pattern: /\bprocess\./, why: 'process'}],
   },
-  lab: {rooms: ['core', 'text', 'config'], packages: ['execa', 'yaml', 'zod']},
+  lab: {rooms: ['bundle', 'core', 'text', 'config'], packages: ['execa', 'yaml', 'zod']},
   cli: {
     rooms: [
+      'bundle',
       'core',
       'text',
       'config',

@@ -2,13 +2,13 @@
 
 import {isController} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
+import {type Capability, can, tooOld} from '../core/capabilities.ts';
+import {type Distribution, distributionOf, supportedTitles} from '../core/distribution.ts';
 import type {SurveyFacts} from '../core/facts.ts';
 import type {Finding} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
-import {type Capability, can, tooOld} from './capabilities.ts';
-import {type Distribution, distributionOf, supportedTitles} from './distribution.ts';
 
 /** What was found on a host; undefined where it could not be looked at. */
 export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | undefined {

@@ -10,6 +10,7 @@ import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {preparePhase} from './host/deploy.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';
 import {mariadbPhase} from './mariadb/deploy.ts';
+import {fromBundle} from './offline.ts';
 import {platformNotes, platformRefusals} from './platform.ts';
 import {redisPhase} from './redis/deploy.ts';
 import {slurmPhase} from './slurm/deploy.ts';
@@ -65,7 +66,7 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
     .flatMap(({part}) => (part.kind === 'refusal' ? part.findings : []))
     .filter((finding) => !isOverridden(finding, overrides));
   if (against.length > 0) return {kind: 'refusal', findings: sortFindings(against)};
-  return {kind: 'plan', plan: compose(context, parts, platformNotes(snapshot, config))};
+  return fromBundle(compose(context, parts, platformNotes(snapshot, config)), snapshot, config);
 }
 
 /** The same, but never on a cluster that others built: its keepalived and Slurm would be changed in an order that they do not survive. */

@@ -1,7 +1,11 @@
 // Makes steps and checks: fills in what most of them share, and gives each an id that two plans of one state agree on.
 
+import {programText} from '../assets.ts';
+import type {Argv} from '../core/argv.ts';
+import {script} from '../core/argv.ts';
 import type {Check, ExecOperation, Operation} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
+import type {Text} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 
 /** Milliseconds; generous, because a step that is given up too early ends as `unknown`. */
@@ -16,6 +20,9 @@ export const timeouts = {
   transfer: 900_000,
 } as const;
 
+/** Of a step that starts a database node which may receive a full copy. */
+export const awaitsTransfer = {timeoutMs: timeouts.transfer, receives: '/var/lib/mysql'} as const;
+
 /** The `unless` of a command that every run needs: nothing that is there already does instead. */
 export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
 
@@ -29,6 +36,7 @@ export type StepSpec = {
   readonly undo?: Operation;
   readonly undoAfter?: readonly Check[];
   readonly timeoutMs?: number;
+  readonly receives?: string;
 };
 
 /** A step. Its id is stage, host and title: titles are unique within a stage and host (held by a test over whole plans). */
@@ -44,6 +52,7 @@ export function step(spec: StepSpec): Step {
     ...(spec.undo === undefined ? {} : {undo: spec.undo}),
     ...(spec.undoAfter === undefined ? {} : {undoAfter: spec.undoAfter}),
     timeoutMs: spec.timeoutMs ?? defaultTimeout(spec.operation),
+    ...(spec.receives === undefined ? {} : {receives: spec.receives}),
   };
 }
 
@@ -100,5 +109,32 @@ export function mergePackageSteps(steps: readonly Step[]): readonly Step[] {
     if (placed.has(given.on)) return [];
     placed.add(given.on);
     return [packageStep(given.stage, given.on, namesByHost.get(given.on) ?? [])];
+  });
+}
+
+/** `programs/NAME.sh` with its arguments. */
+export function shellProgram(name: string, ...args: readonly string[]): Argv {
+  return script(`hpcha-${name.replace('/', '-')}`, programText(`${name}.sh`), ...args);
+}
+
+/** The `unless` of a command that is not needed where this one ends with 0. */
+export function succeeds(argv: Argv): ExecOperation['unless'] {
+  return {argv, expect: {kind: 'exit', codes: [0]}};
+}
+
+/** Writes a file of root's that everybody may read. */
+export function writeStep(
+  stage: string,
+  on: HostName,
+  path: string,
+  content: Text,
+  marks: readonly string[] = [],
+  mode = '0644',
+): Step {
+  return step({
+    stage,
+    on,
+    title: `write ${path}`,
+    operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
   });
 }

@@ -5,6 +5,16 @@ import {type Bind, languageOf, oneConfig} from './options.ts';
 
 export function addConfigCommands(program: Command, bind: Bind): void {
   addDiscover(program, bind);
+  bind(
+    program
+      .command('bundle')
+      .description('collect packages and this program in a folder, for machines without the Internet')
+      .requiredOption('--release <name>', "the machines' system, such as 22.04, jammy, debian-12")
+      .option('--output <dir>', 'the folder; what it has already is kept (default: hpcha-bundle-SYSTEM)')
+      .option('--mirror <url>', "instead of the distribution's archive")
+      .option('--add <package...>', 'further packages'),
+    async (io, options) => (await import('./bundle.ts')).runBundle(io, options),
+  );
   const config = program.command('config').description('the YAML file: init, check, get, import, schema, path');
   bind(
     config.command('init [file]').description('write a commented example with mode 0600; never overwrites'),

@@ -38,7 +38,7 @@ const english: Words = {
     cgroup: 'cgroup limits',
     containers: 'container images',
     gpu: 'GPUs',
-    offline: 'offline packages',
+
     'public-address': 'public address',
     'single-sign-on': 'SAML and groups',
     'slurm-options': 'Slurm options',
@@ -68,7 +68,7 @@ const korean: Words = {
     cgroup: 'cgroup 제한',
     containers: '컨테이너 이미지',
     gpu: 'GPU',
-    offline: '오프라인 패키지',
+
     'public-address': '공인 주소',
     'single-sign-on': 'SAML과 그룹',
     'slurm-options': 'Slurm 옵션',

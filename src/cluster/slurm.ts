@@ -97,3 +97,8 @@ export function writersOf({hosts, order, timeout}: SlurmView): readonly HostName
     .toSorted((a, b) => b.writtenAt - a.writtenAt || a.ageSeconds - b.ageSeconds);
   return [...new Set(fresh.flatMap(({index}) => hostNamed(hosts, order[index])?.host ?? order[index] ?? []))];
 }
+
+/** Whether its messages can be signed: munge runs, or is not what signs them. */
+export function canAuthenticate({conf, munge}: SlurmFacts): boolean {
+  return conf?.withoutMunge === true || isRunning(munge);
+}

@@ -2,6 +2,7 @@
 
 import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
+import {dirname, resolve} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import {acceptForms} from './accepted-forms.ts';
@@ -75,7 +76,15 @@ export async function reviewFile(path: string, env: Variables, all = false): Pro
       hint: `correct the file, then: hpcha-tui config check --config ${path}`,
     });
   }
-  return {...review, messages, config, source};
+  return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
+}
+
+/** Paths on this machine count from the file, wherever the command is typed. */
+function withLocalPaths(config: ClusterConfig, folder: string): ClusterConfig {
+  const offline = config.packages?.offline;
+  return offline === undefined
+    ? config
+    : {...config, packages: {...config.packages, offline: resolve(folder, offline)}};
 }
 
 /** Every command would repeat them; `config check` shows each. */

@@ -292,6 +292,10 @@ export const clusterSchema = z.strictObject({
     .strictObject({
       password: secret.optional(),
       mode: z.enum(['sentinel', 'cluster']).default('sentinel'),
+      program: z
+        .enum(['redis', 'valkey'])
+        .optional()
+        .describe('Default: the one that is installed; else Redis, or Valkey where the sources have no Redis.'),
       cluster: z
         .strictObject({slots: z.literal(16384).default(16384), node_timeout: z.int().min(1000).default(5000)})
         .prefault({}),
@@ -317,6 +321,21 @@ export const clusterSchema = z.strictObject({
   storage: z.strictObject({gluster: glusterSchema.prefault({})}).prefault({}),
   slurm: slurmSchema.prefault({}),
   backup: backupSchema.prefault({}),
+  packages: z
+    .strictObject({
+      offline: z
+        .string()
+        .min(1)
+        .optional()
+        .describe(
+          'A folder made by hpcha-tui bundle, from this file on: machines install from it and ask no other source.',
+        ),
+      offline_optional: z
+        .boolean()
+        .optional()
+        .describe("true: where that folder holds no bundle, the machines' own sources are used."),
+    })
+    .optional(),
   ssh: sshSchema.prefault({}),
   thresholds: thresholdsSchema.prefault({}),
   units: z

@@ -45,3 +45,8 @@ export type Exchange = {
   /** Characters of the answer that are not kept. */
   readonly cut: number;
 };
+
+/** A fixed POSIX shell script with arguments; `name` is its `$0`, for logs and for whoever reads `ps`. */
+export function script(name: string, body: string, ...args: readonly string[]): Argv {
+  return ['sh', '-c', body, name, ...args];
+}

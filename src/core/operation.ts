@@ -80,7 +80,12 @@ export type UserOperation = {
 };
 
 /** Installed without letting the packages' own scripts start any service: units are started by `unit` operations only. */
-export type PackageOperation = {readonly kind: 'package'; readonly names: readonly string[]};
+export type PackageOperation = {
+  readonly kind: 'package';
+  readonly names: readonly string[];
+  /** A folder on the Runner's machine that is the only source. */
+  readonly bundle?: string;
+};
 
 export type UnitOperation = {
   readonly kind: 'unit';

@@ -5,10 +5,11 @@
  * went back to (Debian's way of writing it). Null where no number stands there.
  */
 export function programVersion(packageVersion: string): readonly number[] | null {
-  const withoutEpoch = packageVersion.replace(/^\d+:/, '');
-  const [, real = withoutEpoch] = /\+really(.+)$/.exec(withoutEpoch) ?? [];
-  const digits = /^\d+(?:\.\d+)*/.exec(real)?.[0];
-  return digits === undefined ? null : digits.split('.').map(Number);
+  return digitsOf(packageVersion)?.split('.').map(Number) ?? null;
+}
+
+function digitsOf(packageVersion: string): string | undefined {
+  return /^\d+(?:\.\d+)*/.exec(packageVersion.replace(/^\d+:/, '').replace(/^.*\+really/, ''))?.[0];
 }
 
 /** Whether a program is that version or a later one: 10 is later than 9, and 6.2 the same as 6.2.0. One that cannot be read is not. */
@@ -24,5 +25,5 @@ export function isAtLeast(packageVersion: string, least: string): boolean {
 
 /** `1:2.2.4-0.2build1` → `2.2.4`; what is no version stays as it is. */
 export function shownVersion(packageVersion: string): string {
-  return programVersion(packageVersion)?.join('.') ?? packageVersion;
+  return digitsOf(packageVersion) ?? packageVersion;
 }

@@ -51,6 +51,11 @@ export type Step = {
   readonly undoAfter?: readonly Check[];
   /** For the operation and its `after` checks together. */
   readonly timeoutMs: number;
+  /**
+   * The folder that a state transfer fills. The unit prolongs its own start while it receives, so systemd alone ends the operation, and
+   * `timeoutMs` counts from there.
+   */
+  readonly receives?: string;
 };
 
 /** What was seen, as a table: one row a candidate or a node. Shown before anything is asked; no part of the plan's hash. */

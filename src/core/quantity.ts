@@ -75,3 +75,9 @@ export function formatCount(value: number): string {
 function twoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }
+
+/** `[#####-----] 50% 12 MiB / 24 MiB` */
+export function byteProgress(done: number, total: number): string {
+  const share = total === 0 ? 1 : done / total;
+  return `[${'#'.repeat(Math.floor(share * 20)).padEnd(20, '-')}] ${Math.floor(share * 100)}% ${formatBytes(done)} / ${formatBytes(total)}`;
+}

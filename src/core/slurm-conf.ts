@@ -93,3 +93,8 @@ export function slurmEntities(
   }
   return found;
 }
+
+/** A slurm.conf that names only the controller of that address; phase 4 writes them where `scontrol ping` waits for all. */
+export function pingConfPath(address: string): string {
+  return `/usr/local/lib/hpcha/slurm-ping-${address}.conf`;
+}

@@ -95,16 +95,11 @@ export function baseName(kind: Kind, arch: string): string {
 /** `bullseye-ubuntu-0123456789ab`: what it is for, then the digest of what it was made from. */
 export function sharedName({release, traits}: Kind, madeFrom: string): string {
   const digest = createHash('sha256').update(madeFrom).digest('hex').slice(0, 12);
-  return [release, ...(traits.length === 0 ? [] : [traitsTitle(traits)]), digest].join('-');
+  return [release, traitsTitle(traits), digest].filter(Boolean).join('-');
 }
 
 /** Whether both are for the same machines, so that one of them replaces the other. */
 export function sameKind(one: string, other: string): boolean {
   const title = (name: string): string => name.replace(/-[0-9a-f]{12}$/, '');
   return title(one) === title(other);
-}
-
-/** Debian's name of this machine's architecture. */
-export function debianArch(nodeArch: string): string {
-  return nodeArch === 'x64' ? 'amd64' : nodeArch;
 }

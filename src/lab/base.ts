@@ -2,8 +2,10 @@
 
 import {chmod, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import type {Mirrors} from './apt-sources.ts';
-import {baseName, baseRecipe, debianArch, type Kind, OPERATORS, type Recipe} from './base-recipe.ts';
+import type {Mirrors} from '../bundle/apt-sources.ts';
+import {archiveKeyring} from '../bundle/apt-sources.ts';
+import {debianArch} from '../core/distribution.ts';
+import {baseName, baseRecipe, type Kind, OPERATORS, type Recipe} from './base-recipe.ts';
 import {CONFINED, run} from './command-line.ts';
 import type {Progress} from './context.ts';
 import {removeTree} from './disk.ts';
@@ -18,7 +20,7 @@ export type BuildContext = {
   readonly signal?: AbortSignal | undefined;
 };
 
-export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
+export const KEYRING = archiveKeyring('debian');
 /** A minute on an idle machine; a busy one must not lose what it has done so far. */
 const DEBOOTSTRAP_MS = 60 * 60_000;
 

@@ -15,7 +15,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   debootstrap: 'debootstrap',
   'systemd-nspawn': 'systemd-container',
   ip: 'iproute2',
-  'dpkg-scanpackages': 'dpkg-dev',
+
   'apt-get': 'apt',
   losetup: 'mount',
   mount: 'mount',

@@ -2,7 +2,7 @@
 
 import {randomBytes} from 'node:crypto';
 import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
-import {join} from 'node:path';
+import {dirname, join} from 'node:path';
 import {BASE_HOSTS, OPERATORS} from './base-recipe.ts';
 import {run} from './command-line.ts';
 import {fileExists} from './files.ts';
@@ -39,11 +39,23 @@ export async function makeIdentity(
   await writeFile(join(partial, 'etc/hostname'), `${spec.name}\n`);
   await writeFile(join(partial, 'etc/hosts'), `${BASE_HOSTS}${spec.address} ${spec.name}\n`);
   if (traits.includes('networkd')) await addressByNetplan(partial, spec);
+  if (traits.includes('no-sources')) await addFile(partial, 'etc/apt/sources.list', '');
+  if (traits.includes('ufw-on')) await addFile(partial, 'etc/systemd/system/ssh.service.d/lab-ufw.conf', enableUfw);
   await run(['ssh-keygen', '-A', '-f', partial]);
   const publicKey = await readFile(`${paths.key}.pub`, 'utf8');
   await authorize(join(partial, 'root'), 0o700, publicKey);
   for (const user of OPERATORS) await authorize(join(partial, 'home', user), 0o755, publicKey);
   await rename(partial, places.identity);
+}
+
+/** Before the first login, and never again. */
+const enableUfw = `[Service]
+ExecStartPre=/bin/sh -c '[ -e /etc/ufw/lab ] || { ufw logging off; ufw allow 22/tcp; ufw --force enable; touch /etc/ufw/lab; }'
+`;
+
+async function addFile(root: string, path: string, content: string): Promise<void> {
+  await run(['install', '-d', '-m', '0755', dirname(join(root, path))]);
+  await writeFile(join(root, path), content, {mode: 0o644});
 }
 
 /** A static address as Ubuntu's installer writes it. */

@@ -87,11 +87,16 @@ export const TRAITS = {
   },
   ufw: {...nothing, summary: 'ufw is installed, and not active', packages: ['ufw']},
   user: {...nothing, summary: 'its configuration logs in as an ordinary user with sudo'},
+  'ufw-on': {...nothing, summary: 'ufw lets only ssh in (not part of ubuntu)'},
+  'no-sources': {...nothing, summary: 'apt has no package source (not part of ubuntu)'},
 } as const satisfies Readonly<Record<string, TraitRecipe>>;
 
 export type Trait = keyof typeof TRAITS;
 
 const names = Object.keys(TRAITS).filter((name): name is Trait => name in TRAITS);
+
+/** As it is installed. The others are a site's doing: files of each machine (identity.ts), not of the base. */
+const ubuntu: readonly Trait[] = names.filter((name) => name !== 'ufw-on' && name !== 'no-sources');
 
 export function isTrait(name: string): name is Trait {
   return names.some((one) => one === name);
@@ -106,10 +111,11 @@ export function parseTraits(text: string): readonly Trait[] {
       code: 'usage',
       where: '--traits',
       what: `"${wrong}" is no trait of a machine`,
-      hint: `ubuntu (all of them), or some of: ${names.join(', ')}`,
+      hint: `ubuntu, or some of: ${names.join(', ')}`,
     });
   }
-  return words.includes('ubuntu') ? names : names.filter((name) => words.includes(name));
+  const meant = [...words, ...(words.includes('ubuntu') ? ubuntu : []), ...(words.includes('ufw-on') ? ['ufw'] : [])];
+  return names.filter((name) => meant.includes(name));
 }
 
 /** The recipe of several traits together. */
@@ -130,5 +136,6 @@ export function loginOf(traits: readonly Trait[]): string {
 
 /** How the base of machines with these traits is called: nothing, `ubuntu`, or the traits themselves. */
 export function traitsTitle(traits: readonly Trait[]): string {
-  return traits.length === names.length ? 'ubuntu' : traits.join('+');
+  const inBase = traits.filter((trait) => ubuntu.includes(trait));
+  return inBase.length === ubuntu.length ? 'ubuntu' : inBase.join('+');
 }

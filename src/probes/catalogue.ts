@@ -3,7 +3,14 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv, Look} from '../core/argv.ts';
 import {glusterLooks} from './glusterfs/commands.ts';
-import {auditTailLook, hostFailedUnitsLook, hostLooks, hostQueuesLook, operationLockLook} from './host/commands.ts';
+import {
+  auditTailLook,
+  hostFailedUnitsLook,
+  hostFirewallLook,
+  hostLooks,
+  hostQueuesLook,
+  operationLockLook,
+} from './host/commands.ts';
 import * as keepalived from './keepalived/read.ts';
 import {galeraLooks, galeraRecoveryLooks, galeraStateLook} from './mariadb/commands.ts';
 import {defineLook} from './read-kit.ts';
@@ -26,6 +33,7 @@ export function patterns(config: ClusterConfig): readonly Look[] {
     ...galeraRecoveryLooks(config),
     hostFailedUnitsLook(),
     hostQueuesLook(),
+    hostFirewallLook,
     operationLockLook,
     auditTailLook,
     redisUnitsLook(config),
@@ -47,6 +55,9 @@ function slurmLooks(config: ClusterConfig): readonly Look[] {
     slurm.slurmConfDigestLook(place),
     slurm.mungeKeyDigestLook,
     slurm.slurmPingLook(place),
+    ...config.nodes.controllers.map(({ip_address}) => slurm.slurmOwnPingLook(place, ip_address)),
+    slurm.slurmctldLogLook,
+    slurm.slurmKeyDigestLook(place),
     slurm.slurmVersionLook(place),
     slurm.slurmMountsLook,
     slurm.slurmHeartbeatLook(`${config.storage.gluster.mount_point}/slurm/state`),

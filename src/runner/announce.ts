@@ -1,11 +1,12 @@
 // Tells a controller which of its services the run is about to change.
 
+import {script} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
 import type {Permit} from '../core/operation.ts';
 import {orderOf, ordersFolder} from '../core/order.ts';
 import type {Plan, Step} from '../core/plan.ts';
 import type {HostConnection} from '../transport/host.ts';
-import {commandFailed, script} from './operations/contract.ts';
+import {commandFailed} from './operations/contract.ts';
 
 const announceScript = 'mkdir -p "$1" && : >"$1/$2.$3" && find "$1" -name "$2.*" ! -name "$2.$3" -delete';
 

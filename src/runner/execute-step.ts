@@ -13,7 +13,7 @@ import type {Clock} from './clock.ts';
 import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
 import {applyOperation, inspectOperation} from './operations/registry.ts';
 import {clearMark, leaveMarks} from './operations/units.ts';
-import type {ProgramSource} from './program-file.ts';
+import type {ProgramSource} from './send-file.ts';
 
 // Asks checks, once or until they hold or the time is over; what was seen last goes into the journal.
 
@@ -145,6 +145,8 @@ const returnTimeoutMs = 30_000;
 /** A state that follows its command a little later (a peer that connects) is waited for this long. */
 const settleTimeoutMs = 20_000;
 
+const longestTransferMs = 24 * 3_600_000;
+
 type Progress = (line: string) => void;
 
 /** Never throws: whatever happens is an outcome that says what was seen. */
@@ -167,7 +169,7 @@ class StepRun {
   private readonly deps: StepDeps;
   private readonly progress: Progress;
   private readonly signal: AbortSignal;
-  private readonly deadline: number;
+  private deadline: number;
 
   constructor(step: Step, deps: StepDeps, progress: Progress, signal: AbortSignal) {
     this.step = step;
@@ -198,13 +200,31 @@ class StepRun {
     await leaveMarks(inspection.marks ?? marksOf(this.step), context, this.signal);
     let applied: Applied;
     try {
-      applied = await applyOperation(this.step.operation, context, this.signal);
+      applied = await this.apply(context);
     } catch (thrown) {
       const error = toHpchaError(thrown, this.step.on);
       return {...(await this.afterBreak(error)), ...shown};
     }
     const result = leavesAsItWas(this.step) ? 'unchanged' : 'changed';
     return {...(await this.settled(result, applied)), ...shown};
+  }
+
+  private async apply(context: ApplyContext): Promise<Applied> {
+    const {operation, receives, timeoutMs} = this.step;
+    if (receives === undefined) return applyOperation(operation, context, this.signal);
+    const tell = (): void => {
+      context.inspector.inspect(['du', '-sh', receives], {timeoutMs: askTimeoutMs}, this.signal).then(
+        ({stdout}) => this.progress(`${stdout.split('\t')[0]} received so far`),
+        (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).message),
+      );
+    };
+    const timer = setInterval(tell, 30_000);
+    try {
+      return await applyOperation(operation, {...context, timeoutMs: longestTransferMs}, this.signal);
+    } finally {
+      clearInterval(timer);
+      this.deadline = this.deps.clock.now() + timeoutMs;
+    }
   }
 
   /** A refused or failed command is a failure. A broken connection says nothing: look again before saying anything. */

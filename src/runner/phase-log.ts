@@ -1,11 +1,11 @@
 // The log that an administrator finds on every controller: /var/log/multihead_cluster/phaseN_<name>.log, plain text.
 
+import {script} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Permit} from '../core/operation.ts';
 import type {Plan} from '../core/plan.ts';
 import type {RunEvent, RunEventOf} from '../core/run-event.ts';
 import type {HostConnection} from '../transport/host.ts';
-import {script} from './operations/contract.ts';
 
 const directory = '/var/log/multihead_cluster';
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'] as const;

@@ -8,8 +8,8 @@ import type {HostInspector} from '../transport/host.ts';
 import {generatedNames, makeSecret, onceSecrets, seeGenerated} from './generated-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
-import type {ProgramSource} from './program-file.ts';
 import {redactor} from './redact.ts';
+import type {ProgramSource} from './send-file.ts';
 
 /** `later`: an earlier step has to be done before this one's need can be seen; it is counted as a change. */
 export type Would = 'change' | 'later' | 'nothing' | 'fail';

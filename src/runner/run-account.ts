@@ -33,10 +33,12 @@ export async function seePending(inspectors: readonly HostInspector[], signal: A
 /** A few lines for a person: each is a sentence about the cluster, not about this program. */
 export function accountOf(plan: Plan, execution: Execution, pending: Pending): string {
   const {counts, bad, results, stoppedBy} = execution;
-  const lines = bad.map(({step, result, saw}) => {
+  // One cause once, with all its machines.
+  const causes = Map.groupBy(bad, ({step, result, saw}) => {
     const how = result === 'unknown' ? 'it is not known how it ended' : 'failed';
-    return `${step.on}: ${step.title}: ${how}: ${saw}`;
+    return `${step.title}: ${how}: ${saw.startsWith(`${step.on}: `) ? saw.slice(step.on.length + 2) : saw}`;
   });
+  const lines = [...causes].map(([cause, steps]) => `${steps.map(({step}) => step.on).join(', ')}: ${cause}`);
   if (stoppedBy !== null) lines.push(`stopped before the next step: ${stoppedBy}`);
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),

@@ -10,7 +10,7 @@ import type {Transport} from '../transport/host.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
 import type {OpRecord} from './lock/see-locks.ts';
-import type {ProgramSource} from './program-file.ts';
+import type {ProgramSource} from './send-file.ts';
 
 // Who asks for a run: the local user, whoever is behind sudo, and this machine's name.
 

@@ -8,6 +8,7 @@ import {configurationFileTexts, configurationTexts} from './plans/configuration.
 import {loginTexts} from './plans/login.ts';
 import {oldLineTexts} from './plans/old-lines.ts';
 import {backupTexts, lossTexts, operationTexts} from './plans/operations.ts';
+import {packageTexts} from './plans/packages.ts';
 import {groundTexts, serviceTitleTexts} from './plans/phases.ts';
 import {drillTexts, recordTexts, runTexts} from './plans/runs.ts';
 
@@ -28,6 +29,7 @@ export const planTexts: PlanTexts = {
   ...oldLineTexts,
   ...loginTexts,
   ...adoptTexts,
+  ...packageTexts,
 };
 
 /** A text of a plan (title, loss, reason, cell) in that language; what no catalogue knows stays as it was written. */

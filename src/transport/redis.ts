@@ -73,7 +73,7 @@ export class RedisClient {
       await redis.connect();
       if (this.#password !== undefined) await redis.call('AUTH', this.#password.reveal());
     } catch (error) {
-      if (/without any password configured/i.test(messageOf(error))) return;
+      if (/without any password configured|but no password is set/i.test(messageOf(error))) return;
       throw this.#failure(error);
     }
   }
@@ -82,7 +82,7 @@ export class RedisClient {
     const where = this.#link.host;
     if (isHpchaError(error)) return error;
     const said = messageOf(error);
-    if (/^(NOAUTH|WRONGPASS|NOPERM)/.test(said)) {
+    if (/^(NOAUTH|WRONGPASS|NOPERM|ERR invalid password)/.test(said)) {
       return new HpchaError({
         code: 'auth',
         where,

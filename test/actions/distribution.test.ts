@@ -1,9 +1,9 @@
 // What a machine gets: by what its package sources offer, else by what is known of its distribution's archive.
 
 import {describe, expect, it} from 'vitest';
-import {can} from '../../src/actions/capabilities.ts';
-import {distributionOf, supportedTitles} from '../../src/actions/distribution.ts';
 import {planPhases} from '../../src/actions/setup.ts';
+import {can} from '../../src/core/capabilities.ts';
+import {distributionOf, supportedTitles} from '../../src/core/distribution.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from './support/cluster.ts';
 
 const ubuntu = (version: string) => ({id: 'ubuntu', version, codename: ''});

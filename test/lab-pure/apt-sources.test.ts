@@ -1,7 +1,7 @@
 // Which mirror the lab asks: the host's own, read from either format of apt's sources.
 
 import {describe, expect, it} from 'vitest';
-import {mirrorsOf, parseDeb822, parseOneLine} from '../../src/lab/apt-sources.ts';
+import {mirrorsOf, parseDeb822, parseOneLine} from '../../src/bundle/apt-sources.ts';
 
 const fallback = {main: 'http://deb.debian.org/debian', security: 'http://deb.debian.org/debian-security'};
 

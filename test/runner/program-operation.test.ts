@@ -10,7 +10,7 @@ import type {Argv} from '../../src/core/argv.ts';
 import type {ApplyContext} from '../../src/runner/operations/contract.ts';
 import {programKind} from '../../src/runner/operations/packages.ts';
 import {makePermit} from '../../src/runner/permit.ts';
-import {nextPieceBytes, type ProgramSource} from '../../src/runner/program-file.ts';
+import {nextPieceBytes, type ProgramSource} from '../../src/runner/send-file.ts';
 import type {HostInspector, HostWriter, Output} from '../../src/transport/host.ts';
 
 const folders: string[] = [];

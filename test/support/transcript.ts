@@ -145,6 +145,9 @@ const newer: ReadonlySet<string> = new Set([
   'galera-options',
   'resolve-name',
   'slurmctld-files',
+  'slurmctld-log',
+  'host-firewall',
+  'slurm-conf',
 ]);
 
 /** A host that answered nothing else answers nothing to these either. */

@@ -1,6 +1,5 @@
 // What the parts of a takeover share: the machines as they were found, and steps that are done once.
 
-import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
@@ -11,7 +10,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName, ServiceId} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {StepSpec} from '../step.ts';
-import {step} from '../step.ts';
+import {shellProgram, step} from '../step.ts';
 
 export type Takeover = {
   readonly snapshot: Snapshot;
@@ -29,7 +28,7 @@ export function insertion(before: string, stage: Stage, work: readonly Work[]): 
 }
 
 export function program(name: string, ...words: readonly string[]): Argv {
-  return ['sh', '-c', programText(`adopt/${name}.sh`), `hpcha-${name}`, ...words];
+  return shellProgram(`adopt/${name}`, ...words);
 }
 
 export function unlessWell(argv: Argv, look: Argv): ExecOperation {

@@ -2,6 +2,7 @@
 
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {addressPatterns} from '../../core/address-blocks.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
@@ -203,7 +204,8 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ['performance.flush-behind', 'off'],
     ['performance.open-behind', 'off'],
     ...silentPeerOptions(ping_timeout),
-    ['auth.allow', ['127.0.0.1', ...allowed].join(',')],
+    // A value of 4081 bytes overruns a buffer of every glusterd (glusterd-store.c), and CIDR is compared wrongly (issue 4108).
+    ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100)].join(',')],
   ];
 }
 

@@ -3,14 +3,14 @@
 import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
+import {can} from '../../core/capabilities.ts';
+import type {Distribution} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {can} from '../capabilities.ts';
-import type {Distribution} from '../distribution.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';

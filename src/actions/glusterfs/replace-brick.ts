@@ -3,10 +3,11 @@
 
 import {brickControllers} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {PlanResult, Stage} from '../../core/plan.ts';
+import {script} from '../../core/argv.ts';
+import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
-import {check, checkOn, step} from '../step.ts';
+import {check, checkOn, step, succeeds} from '../step.ts';
 import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
 /** The controller whose disk was replaced. */
@@ -87,6 +88,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
         timeoutMs: 120_000,
       }),
+      ...keepAllowed('brick-commit', helper, volume),
       step({
         stage: 'brick-fill',
         on: helper,
@@ -101,4 +103,25 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
     evidence: tableOf(volume),
     decidedBy: {brick: name},
   };
+}
+
+/** GlusterFS 9.2 may garble the list when bricks change (issues 2524, 2625). */
+function keepAllowed(stage: string, on: HostName, {name, options}: Volume): readonly Step[] {
+  const allowed = options['auth.allow'];
+  if (allowed === undefined) return [];
+  const unless = succeeds(
+    script('hpcha-allowed', 'gluster volume info "$1" | grep -qxF "auth.allow: $2"', name, allowed),
+  );
+  return [
+    step({
+      stage,
+      on,
+      title: 'keep the list of allowed clients',
+      operation: {
+        kind: 'exec',
+        argv: ['gluster', '--mode=script', 'volume', 'set', name, 'auth.allow', allowed],
+        unless,
+      },
+    }),
+  ];
 }

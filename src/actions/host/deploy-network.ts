@@ -1,11 +1,13 @@
 // Steps for a host's network: the firewall's table for the services' ports, and every machine's name in /etc/hosts.
 
-import {hostsOf} from '../../config/order.ts';
+import {controllersOf, hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {addressBlocks} from '../../core/address-blocks.ts';
+import type {SurveyFacts} from '../../core/facts/host.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';
-import {check, step} from '../step.ts';
+import {check, shellProgram, step, succeeds, writeStep} from '../step.ts';
 import {peerPort} from '../web/paths.ts';
 
 const unit = 'hpcha-firewall.service';
@@ -72,6 +74,7 @@ export function firewallSteps(
         ...owned,
       },
     }),
+    writeStep(stage, on, '/etc/systemd/system/nftables.service.d/hpcha.conf', render('prepare/nftables-unit.conf', {})),
     step({
       stage,
       on,
@@ -87,6 +90,46 @@ export function firewallSteps(
       after: [check('firewall-loaded')],
     }),
   ];
+}
+
+type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
+
+/** Everything from the cluster's machines, so VRRP too; browsers on controllers. */
+function openings(on: HostName, config: ClusterConfig): readonly string[] {
+  const servesWeb = controllersOf(config, 'web').some(({hostname}) => hostname === on);
+  return [
+    ...addressBlocks([...hostsOf(config).map(({ip_address}) => ip_address), config.network.vip]),
+    ...(servesWeb ? ['80/tcp', '443/tcp'] : []),
+  ];
+}
+
+/** A packet has to pass every table: ours cannot undo what the site's firewall drops. */
+export function siteFirewallSteps(
+  stage: string,
+  on: HostName,
+  config: ClusterConfig,
+  tool: SiteFirewall | undefined,
+): readonly Step[] {
+  if (tool === undefined || config.network.firewall === 'off') return [];
+  const rules = (mode: string) => shellProgram('host/firewall-rules', mode, tool, ...openings(on, config));
+  return [
+    step({
+      stage,
+      on,
+      title: `let the cluster pass ${tool}`,
+      operation: {kind: 'exec', argv: rules('add'), unless: succeeds(rules('check'))},
+    }),
+  ];
+}
+
+/** The same as a line to type, for whoever keeps the firewall in their own hands. */
+export function siteFirewallCommands(on: HostName, config: ClusterConfig, tool: SiteFirewall): string {
+  const lines = openings(on, config).map((each) => {
+    const isPort = each.endsWith('/tcp');
+    if (tool === 'ufw') return `ufw allow ${isPort ? '' : 'from '}${each}`;
+    return `firewall-cmd --permanent ${isPort ? '--add-port' : '--zone=trusted --add-source'}=${each}`;
+  });
+  return [...lines, ...(tool === 'ufw' ? [] : ['firewall-cmd --reload'])].join('; ');
 }
 
 /** Somebody flushed the ruleset while our unit believes to have loaded it. */

@@ -11,7 +11,7 @@ import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';
 import {accountStep, chosenAccounts, mungeHosts} from '../slurm/deploy-accounts.ts';
 import {packageStep, step} from '../step.ts';
-import {firewallSteps, nameSteps} from './deploy-network.ts';
+import {firewallSteps, nameSteps, siteFirewallCommands, siteFirewallSteps} from './deploy-network.ts';
 import {timeSteps, timezoneSteps} from './deploy-time.ts';
 
 // Findings about the reference README's minimums: told, never a reason to refuse (labs and small sites are smaller).
@@ -65,7 +65,7 @@ export function placeFindings(snapshot: Snapshot, config: ClusterConfig): readon
   return plannedHosts(snapshot, config).flatMap((host) => [
     ...addressMissing(snapshot, host, config),
     ...otherName(snapshot, host),
-    ...foreignFirewall(snapshot, host),
+    ...foreignFirewall(snapshot, host, config),
   ]);
 }
 
@@ -96,7 +96,13 @@ function short(name: string): string {
 }
 
 /** Ours accepts what others may still drop: a packet has to pass every table. */
-function foreignFirewall(snapshot: Snapshot, {hostname}: Host): readonly Finding[] {
+function foreignFirewall(snapshot: Snapshot, {hostname}: Host, config: ClusterConfig): readonly Finding[] {
+  const tool = surveyOf(snapshot, hostname)?.firewall;
+  if (tool !== undefined) {
+    if (config.network.firewall === 'managed') return [];
+    const params = {tool, commands: siteFirewallCommands(hostname, config, tool)};
+    return [{code: 'FirewallRulesByHand', level: 'warning', where: hostname, service: 'host', params}];
+  }
   const tables = surveyOf(snapshot, hostname)?.firewallForeignTables ?? [];
   if (tables.length === 0) return [];
   const params = {tables: tables.join(', ')};
@@ -257,6 +263,7 @@ function stepsOn(host: HostName, snapshot: Snapshot, config: ClusterConfig): rea
   return [
     ...directorySteps(stage.id, host, controller),
     ...nameSteps(stage.id, host, config),
+    ...siteFirewallSteps(stage.id, host, config, surveyOf(snapshot, host)?.firewall),
     packageStep(stage.id, host, controller ? base : computeBase),
     ...timeSteps(stage.id, host, config, {controller, container, unit: distribution.units.chrony}),
     ...timezoneSteps(stage.id, host, config),

@@ -225,8 +225,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
   const on = controller.hostname;
   const device = interfaceOf(snapshot, config, controller) ?? '';
   return [
-    // ping: the address must be free before it is used for the first time.
-    packageStep(stage, on, ['iputils-ping', ...(distributionOn(snapshot, on)?.packages.keepalived ?? [])]),
+    packageStep(stage, on, distributionOn(snapshot, on)?.packages.keepalived ?? []),
     ...keepalivedFiles(stage, snapshot, config, controller, device),
     step({
       stage,
@@ -267,6 +266,8 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
     on,
     title: 'reload keepalived if its configuration has changed',
     operation: {kind: 'restart', unit, mark: 'keepalived', how: 'reload'},
+    // It would skip what it does not understand, and run without it.
+    before: [check('command-succeeds', {argv: ['keepalived', '--config-test']})],
     after: [ownedOnce(config), check('vrrp-takes-part')],
     timeoutMs: 60_000,
   });

@@ -155,7 +155,9 @@ function startStep(on: HostName): Step {
 
 /** After two held it, the one that stays has sent no new announcement (keepalived #166): clients are told again. */
 function tellStep({host, facts}: VipCandidate, vip: string): Step {
-  const script = 'arping -q -U -c 3 -I "$2" "$1"; arping -q -A -c 3 -I "$2" "$1"; true';
+  // Clusters of others may lack the program, or have the other one of that name: the repair stands without it, and says so.
+  const script =
+    'arping -q -U -c 3 -I "$2" "$1" && arping -q -A -c 3 -I "$2" "$1" || echo "not announced: install iputils-arping"';
   return step({
     stage: 'vip-tell',
     on: host,

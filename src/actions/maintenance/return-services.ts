@@ -11,7 +11,7 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {infoOf, masterOf, type RedisNode, redisNodes} from '../redis/masters.ts';
 import {priorityStep, usualPriority} from '../redis/switch-redis.ts';
 import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
-import {check, checkOn, step} from '../step.ts';
+import {awaitsTransfer, check, checkOn, step} from '../step.ts';
 import {back} from '../unit-steps.ts';
 
 /** Whom its database would join; `nobody`: others have one, and none was seen in a Primary component. */
@@ -32,7 +32,7 @@ export function returnDatabase(on: HostName, peer: Peer): Step {
     return step({stage: 'return-mariadb', on, title: 'unmask mariadb', operation});
   }
   const same = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
-  return back('return-mariadb', on, unit, [check('galera-synced'), ...same], 900_000);
+  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...awaitsTransfer};
 }
 
 export function returnRedis(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[] {

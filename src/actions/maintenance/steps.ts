@@ -3,6 +3,7 @@
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -157,7 +158,8 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       title: 'mount the volume',
       operation: {
         kind: 'exec',
-        argv: ['mount', path],
+        // By its unit: a client that belongs to our login would end with it, before slurmctld has written its state.
+        argv: script('hpcha-mount', 'systemctl start "$(systemd-escape --path --suffix=mount "$1")"', path),
         unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [0]}},
       },
       before: [check('gluster-volume-started', {volume})],

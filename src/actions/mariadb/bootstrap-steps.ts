@@ -11,7 +11,7 @@ import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {check, checkOn, step, timeouts} from '../step.ts';
+import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
 
 // Steps on grastate.dat before a bootstrap: its copy, the flag of the candidate, and the end of a history that somebody left out knows.
@@ -241,9 +241,10 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
       },
     }),
   );
-  const script = 'rm -f /run/mariadb-wsrep-new-cluster; systemctl unset-environment _WSREP_NEW_CLUSTER';
+  const script =
+    'rm -f /run/mariadb-wsrep-new-cluster /run/mysqld/wsrep-new-cluster; systemctl unset-environment _WSREP_NEW_CLUSTER';
   const look =
-    '[ ! -e /run/mariadb-wsrep-new-cluster ] && ! systemctl show-environment | grep -q "^_WSREP_NEW_CLUSTER=."';
+    '[ ! -e /run/mariadb-wsrep-new-cluster ] && ! grep -qs new-cluster /run/mysqld/wsrep-new-cluster && ! systemctl show-environment | grep -q "^_WSREP_NEW_CLUSTER=."';
   const leftovers = step({
     stage: stages.clear.id,
     on,
@@ -287,7 +288,7 @@ export function joinStep(on: HostName, first: HostName, stage: string = stages.j
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', masked: false, enabled: true, clears: ['mariadb']},
       before: [checkOn(first, 'galera-synced')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
-      timeoutMs: timeouts.transfer,
+      ...awaitsTransfer,
     }),
   ];
 }

@@ -87,7 +87,9 @@ function databaseStep(stage: string, on: HostName, databases: readonly string[])
         ],
         expect: [wanted.join('\n')],
       },
-      statements: wanted.map((name) => [`CREATE DATABASE IF NOT EXISTS ${name}`]),
+      statements: wanted.map((name) => [
+        `CREATE DATABASE IF NOT EXISTS ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci`,
+      ]),
     },
   });
 }

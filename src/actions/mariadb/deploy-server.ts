@@ -8,7 +8,7 @@ import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {distributionOn, surveyOf} from '../platform.ts';
+import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
 
@@ -175,6 +175,7 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     node: controller.hostname,
     nodeAddress: controller.ip_address,
     flush: config.database.flush_at_commit,
+    snapshotIsolation: allCan(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPool(snapshot, controller.hostname, config),
     providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions].join('; '),
   };

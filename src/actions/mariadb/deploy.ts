@@ -11,7 +11,7 @@ import {isReservedDatabaseUser} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {check, checkOn, step, timeouts} from '../step.ts';
+import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
@@ -135,7 +135,7 @@ export function joinSteps(
       },
       before: running ? [] : [checkOn(first, 'galera-synced'), check('galera-no-foreign-data')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
-      timeoutMs: timeouts.transfer,
+      ...awaitsTransfer,
     });
     const prepared = isFirstBootstrap ? [useFirstTransfer(stage, on)] : [];
     return [...prepared, join, endFirstTransfer(stage, on)];
@@ -161,7 +161,7 @@ export function restartSteps(stage: string, up: readonly HostName[], config: Clu
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
         before: complete,
         after: [check('galera-synced'), check('galera-size', {size})],
-        timeoutMs: timeouts.transfer,
+        ...awaitsTransfer,
       }),
     );
 }

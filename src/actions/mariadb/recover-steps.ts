@@ -4,7 +4,7 @@ import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {check, checkOn, step, timeouts} from '../step.ts';
+import {check, checkOn, shellProgram, step, timeouts} from '../step.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
 
@@ -136,7 +136,7 @@ export function pcBootstrapSteps(
       title: 'set pc.bootstrap',
       operation: {
         kind: 'exec',
-        argv: ['mariadb', '-e', "SET GLOBAL wsrep_provider_options='pc.bootstrap=YES'"],
+        argv: shellProgram('mariadb/pc-bootstrap'),
         unless: {
           argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
           expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},

@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
-import {check, checkOn, step, timeouts} from '../step.ts';
+import {awaitsTransfer, check, checkOn, step} from '../step.ts';
 import {mariadbUnit} from './deploy-server.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
@@ -108,7 +108,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
       title: 'start mariadb again',
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', clears: ['mariadb']},
       after: [check('galera-synced'), check('galera-same-cluster', {as: other}), check('galera-size', {size})],
-      timeoutMs: timeouts.transfer,
+      ...awaitsTransfer,
     }),
   ];
 }

@@ -9,8 +9,8 @@ import {isUnusableInRedis, isUnusableInSentinel} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {allCan, distributionOn} from '../platform.ts';
-import {check, packageStep, step} from '../step.ts';
+import {allCan} from '../platform.ts';
+import {check, step} from '../step.ts';
 import {planClusterMode} from './deploy-cluster.ts';
 import {
   convergeInstance,
@@ -22,6 +22,7 @@ import {
   sentinelMark,
   sentinelUnit,
 } from './deploy-files.ts';
+import {programRefusals, programSteps} from './deploy-program.ts';
 import {chooseMaster, redisRefusals} from './masters.ts';
 
 // Redis in sentinel mode: one master, the other controllers follow it, a sentinel beside each (docs/services.md#redis-sentinels).
@@ -125,12 +126,13 @@ export const redisPhase: Phase = {
 function planRedis(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersOf(config, 'redis');
   if (controllers.length === 0) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const against = [...redisRefusals(snapshot, config), ...unquotablePassword(config)];
+  const against = [
+    ...redisRefusals(snapshot, config),
+    ...programRefusals(snapshot, config),
+    ...unquotablePassword(config),
+  ];
   if (against.length > 0) return {kind: 'refusal', findings: against};
-  const packages = controllers.flatMap(({hostname}): readonly Step[] => {
-    const names = distributionOn(snapshot, hostname)?.packages.redis ?? [];
-    return [packageStep('redis-files', hostname, names)];
-  });
+  const packages = controllers.flatMap(({hostname}) => programSteps('redis-files', hostname, snapshot, config));
   if (config.redis.mode === 'cluster') return planClusterMode(snapshot, config, packages);
   const choice = chooseMaster(snapshot, config);
   if (choice.kind === 'refusal') return choice;

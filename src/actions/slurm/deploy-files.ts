@@ -5,11 +5,11 @@ import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import {pingConfPath, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
-import {step} from '../step.ts';
+import {step, writeStep} from '../step.ts';
 import {accountingHosts, type SlurmPlaces, slurmClusterName, slurmPlaces} from './paths.ts';
 
 // What keeps two slurmctld from being in control at once: a gate before the first one starts, and a watch that ends one that hangs.
@@ -36,9 +36,12 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
 }
 
 /** Before the drop-in that calls for them. */
-export function guardSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   if (!isGuarded(config)) return [];
-  const index = controllersOf(config, 'slurm').findIndex(({hostname}) => hostname === on);
+  const controllers = controllersOf(config, 'slurm');
+  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPlaces(config).bin}scontrol` : '';
+  const askedAlone = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
+  const index = controllers.findIndex(({hostname}) => hostname === on);
   const {state} = slurmPlaces(config);
   const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
     step({
@@ -52,10 +55,20 @@ export function guardSteps(stage: string, on: HostName, config: ClusterConfig): 
     });
   // The gate is read anew at each start; the watch is restarted together with slurmctld.
   return [
+    ...askedAlone.map(({hostname: name, ip_address: address}) =>
+      write(pingConfPath(address), 'slurm/ping.conf', '0644', [], {
+        name,
+        address,
+        clusterName: slurmClusterName(config),
+      }),
+    ),
     ...(gateCommand(on, config).length === 0
       ? []
-      : [write(`${scripts}/slurmctld-gate`, 'slurm/slurmctld-gate', '0755', [], {})]),
-    write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {}),
+      : [write(`${scripts}/slurmctld-gate`, 'slurm/slurmctld-gate', '0755', [], {scontrol, conf: pingConfPath('$1')})]),
+    write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {
+      scontrol,
+      conf: pingConfPath(controllers[index]?.ip_address ?? ''),
+    }),
     write(`/etc/systemd/system/${watchUnit}`, 'slurm/slurmctld-watch.service', '0644', ['slurmctld'], {state, index}),
   ];
 }
@@ -89,7 +102,7 @@ export function configurationSteps(
   texts: {readonly slurm: Text; readonly cgroup: boolean},
   daemons: readonly Daemon[],
 ): readonly Step[] {
-  const write = (name: string, content: Text) => fileStep(stage, on, `${places.etc}/${name}`, content, daemons);
+  const write = (name: string, content: Text) => writeStep(stage, on, `${places.etc}/${name}`, content, daemons);
   return [
     write('slurm.conf', texts.slurm),
     ...(texts.cgroup ? [write('cgroup.conf', render('slurm/cgroup.conf', {}))] : []),
@@ -97,10 +110,11 @@ export function configurationSteps(
 }
 
 /** slurmdbd.conf: readable by its own account alone, or slurmdbd refuses to start. */
-export function accountingFile(stage: string, on: HostName, config: ClusterConfig): Step {
+export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): Step {
   const places = slurmPlaces(config);
   const content = render('slurm/slurmdbd.conf', {
     hosts: accountingHosts(config).map(({hostname}) => hostname),
+    run: places.prefix === null && allCan(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
     logs: places.logs,
     password: slurmDatabasePassword(config),
   });
@@ -142,14 +156,20 @@ export function unmaskSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 /** The daemon's drop-in and, for an installation of the site's own, its unit. */
-export function unitSteps(stage: string, on: HostName, config: ClusterConfig, daemon: Daemon): readonly Step[] {
+export function unitSteps(
+  stage: string,
+  on: HostName,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  daemon: Daemon,
+): readonly Step[] {
   const places = slurmPlaces(config);
   const system = '/etc/systemd/system';
   const own = places.prefix === null ? [] : ownUnitSteps(stage, on, places, daemon);
   const retry =
     daemon === 'slurmctld'
       ? [
-          fileStep(
+          writeStep(
             stage,
             on,
             `${system}/hpcha-slurmctld-retry.service`,
@@ -159,8 +179,8 @@ export function unitSteps(stage: string, on: HostName, config: ClusterConfig, da
         ]
       : [];
   const path = `${system}/${daemon}.service.d/hpcha.conf`;
-  const dropIn = fileStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
-  return [...own, ...retry, ...(daemon === 'slurmctld' ? guardSteps(stage, on, config) : []), dropIn];
+  const dropIn = writeStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
+  return [...own, ...retry, ...(daemon === 'slurmctld' ? guardSteps(stage, on, snapshot, config) : []), dropIn];
 }
 
 /**
@@ -172,7 +192,7 @@ function ownUnitSteps(stage: string, on: HostName, places: SlurmPlaces, daemon: 
   const hiding = `/etc/systemd/system/${name}`;
   const aside = 'mv -f "$1" "$1.replaced" && systemctl daemon-reload';
   return [
-    fileStep(stage, on, `/usr/local/lib/systemd/system/${name}`, prefixUnit(places, daemon), [daemon]),
+    writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, prefixUnit(places, daemon), [daemon]),
     step({
       stage,
       on,
@@ -207,15 +227,6 @@ function prefixUnit(places: SlurmPlaces, daemon: Daemon): Text {
     daemon,
     condition: `${places.etc}/${file}`,
     command: [`${places.sbin}${daemon}`, '-D', ...named],
-  });
-}
-
-function fileStep(stage: string, on: HostName, path: string, content: Text, marks: readonly string[]): Step {
-  return step({
-    stage,
-    on,
-    title: `write ${path}`,
-    operation: {kind: 'file', path, content, mode: '0644', owner: 'root', group: 'root', marks},
   });
 }
 

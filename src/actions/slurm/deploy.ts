@@ -2,6 +2,7 @@
 
 import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInSlurm} from '../../core/quoting.ts';
@@ -10,7 +11,6 @@ import type {HostName} from '../../core/service.ts';
 import {sameKey} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import type {PackageSet} from '../distribution.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {packageStep, step} from '../step.ts';
@@ -223,7 +223,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   ];
   const daemons = (host: string, names: readonly Daemon[]) => [
     ...configurationSteps(stage, host, places, texts, names),
-    ...names.flatMap((name) => unitSteps(stage, host, config, name)),
+    ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
   ];
   return [
     ...controllers.flatMap((controller) => {
@@ -236,7 +236,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
         ...ground(host, both),
         ...daemons(host, both ? ['slurmctld', 'slurmd'] : ['slurmctld']),
         ...(both ? unmaskSteps(stage, host) : []),
-        ...(dbds.includes(controller) ? accountingFiles(stage, host, config) : []),
+        ...(dbds.includes(controller) ? accountingFiles(stage, host, snapshot, config) : []),
         ...accountingWatchSteps(stage, snapshot, host, config),
       ];
     }),
@@ -251,8 +251,8 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   ];
 }
 
-function accountingFiles(stage: string, host: string, config: ClusterConfig): readonly Step[] {
-  return [accountingFile(stage, host, config), ...unitSteps(stage, host, config, 'slurmdbd')];
+function accountingFiles(stage: string, host: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  return [accountingFile(stage, host, snapshot, config), ...unitSteps(stage, host, snapshot, config, 'slurmdbd')];
 }
 
 function notes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {

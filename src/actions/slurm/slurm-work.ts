@@ -8,7 +8,7 @@ import type {Danger, PlanResult} from '../../core/plan.ts';
 import {jobToOrder, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
-import {step} from '../step.ts';
+import {shellProgram, step, succeeds} from '../step.ts';
 import {slurmControl} from './control.ts';
 import {slurmPlaces} from './paths.ts';
 
@@ -160,21 +160,7 @@ export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeIn
   return {
     kind: 'exec',
     argv: [`${bin}scontrol`, 'update', `NodeName=${nodes}`, state, ...(drain ? [`Reason=${why}`] : [])],
-    unless: {
-      // Every node of the list: a line with another state means that something is left to do.
-      argv: [
-        'sh',
-        '-c',
-        '"$1" --noheader --Node --nodes="$2" --format=%T | sort -u | tr "\\n" " "',
-        'hpcha-nodes',
-        `${bin}sinfo`,
-        nodes,
-      ],
-      expect: {
-        kind: 'stdout-matches',
-        pattern: drain ? '^((drained|draining)[*]? )+$' : '^((idle|mixed|allocated|completing|planned)[*]? )+$',
-      },
-    },
+    unless: succeeds(shellProgram('slurm/nodes-are', `${bin}scontrol`, nodes, mode)),
   };
 }
 

@@ -1,14 +1,15 @@
 // takeover-slurm: gives control of Slurm to a standby on purpose, and proves that it has it and kept the jobs (docs/services.md#slurm-takeover).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, hostOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
-import {check, checkOn, step} from '../step.ts';
+import {check, checkOn, shellProgram, step} from '../step.ts';
 import {deafControllers, type SlurmControl, silentWriter, slurmControl, standbyAgainst} from './control.ts';
 import {slurmPlaces} from './paths.ts';
 
@@ -51,7 +52,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     }),
     ...deafControllers(control)
       .filter((host) => host !== control.inControl && host !== to)
-      .map(endStep),
+      .map((host) => endStep(host, config)),
     ...yields.map((each) => yieldStep(each, to, config)),
     ...(to === control.inControl ? [] : [to === first ? takeBackStep(to, config) : takeStep(to, index, config)]),
     ...yields.filter((host) => host === silentWriter(control)).map(endMaskedStep),
@@ -93,7 +94,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
 const unit = 'slurmctld.service';
 
 /** It does not hear a request to end: killed, it is started again below and stands by. */
-function endStep(on: HostName): Step {
+function endStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-end',
     on,
@@ -102,7 +103,11 @@ function endStep(on: HostName): Step {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
       unless: {
-        argv: ['sh', '-c', listens, 'hpcha-slurmctld-listens'],
+        argv: shellProgram(
+          'slurm/answers',
+          `${slurmPlaces(config).bin}scontrol`,
+          pingConfPath(hostOf(config, on)?.ip_address ?? ''),
+        ),
         expect: {kind: 'exit', codes: [0]},
       },
     },
@@ -207,9 +212,6 @@ function takeBackStep(on: HostName, config: ClusterConfig): Step {
 
 /** 16 bytes, big-endian: time and index (Slurm's heartbeat.c). 0: that index wrote it. */
 const heartbeatLook = '[ "$(od -An -v -tu1 -j15 -N1 "$1" | tr -d " ")" = "$2" ]';
-
-/** Port 6817 in the kernel's own table: whoever has it open hears. */
-const listens = "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -q ':1AA1 0*:0000 0A '";
 
 /** Without a host: the next in the order of succession that could. */
 export type TakeoverInput = {readonly to?: HostName};

@@ -19,13 +19,14 @@ const distributionSite = '/etc/nginx/sites-enabled/default';
 export function proxyFiles(
   config: ClusterConfig,
   controller: ControllerConfig,
-  withGrafana: boolean,
+  {withGrafana, http2Directive}: {readonly withGrafana: boolean; readonly http2Directive: boolean},
 ): readonly RootFile[] {
   const on = controller.hostname;
   const peers = controllersOf(config, 'web').filter(({hostname}) => hostname !== on);
   const site = render('web/nginx.conf', {
     host: on,
     tls,
+    http2Directive,
     services: webServices,
     bodyBytes: bodyBytesByName(),
     peers: peers.map(({ip_address}) => ip_address),

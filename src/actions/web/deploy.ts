@@ -8,7 +8,7 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {type WebServiceName, webServices} from '../../core/web/services.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {distributionOn} from '../platform.ts';
+import {allCan, distributionOn} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
 import {fileStep, filesStep, groundFiles, groundSteps, type RootFile, servicesMark} from './deploy-files.ts';
@@ -234,7 +234,7 @@ function fileSteps(
       ...groundFiles(config, controller),
       ...unitFiles(config, controller),
       ...certificateFiles(config),
-      ...proxyFiles(config, controller, withGrafana),
+      ...proxyFiles(config, controller, {withGrafana, http2Directive: allCan(snapshot, [on], 'http2Directive')}),
       ...historyFiles(on, config),
     ]),
     ...certificateSteps(stage, on, config),

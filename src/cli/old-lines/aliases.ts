@@ -292,8 +292,8 @@ export const oldScripts: readonly OldScript[] = [
       'verify_offline_deployment.sh',
     ],
     means: {
-      answer: 'packages come from the apt sources of each machine: without the Internet, name a mirror there',
-      type: 'hpcha-tui setup',
+      answer: 'packages are collected in a folder, which the file names as packages.offline',
+      type: 'hpcha-tui bundle --release 22.04 --output offline_packages; hpcha-tui setup',
     },
   },
   {

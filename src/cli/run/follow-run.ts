@@ -91,7 +91,8 @@ function stepLines(
   const took = result === 'skipped' ? words.notBegun : `${(tookMs / 1000).toFixed(1)} s`;
   const title = padTo(planWords(step.title, language), 44);
   const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${words.step[result]} ${took}`}`;
-  const bad = result === 'failed' || result === 'unknown';
+  // An installation fails alike on all machines: the account at the end says why, once.
+  const bad = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
   return [
     line,
     ...(options.verbose && diff !== undefined ? indented(diff, 'en') : []),

@@ -13,7 +13,6 @@ export type Feature =
   | 'cgroup'
   | 'containers'
   | 'gpu'
-  | 'offline'
   | 'public-address'
   | 'single-sign-on'
   | 'slurm-options'
@@ -175,7 +174,12 @@ export const rules: readonly Rule[] = [
   ...none('site', 'container_support.{docker,singularity}.**'),
   ...later('containers', 'container_support.**', 'installation.install_apptainer'),
   ...later('gpu', 'gpu_computing.{nvidia,amd}.{enabled,nodes}'),
-  ...later('offline', 'installation.{offline_mode,offline_package_dir,package_cache_path}'),
+  // The scripts used the folder where it was there, and the Internet where not.
+  translate('installation.offline_package_dir', {
+    'packages.offline': to.whereOffline,
+    'packages.offline_optional': (value, context) => to.whereOffline(value, context) && true,
+  }),
+  translate('installation.offline_mode', {}),
   ...later('software', 'installation.install_mpi', 'mpi_support.**'),
   ...none('unread', 'installation.**', 'clustering.**', 'high_availability.{auto_recovery,keepalived}.**'),
 

@@ -281,3 +281,6 @@ const sameValue: ReadonlySet<Convert> = new Set([
   oneOwner,
   replicas,
 ]);
+
+export const whereOffline: Convert = (value, {old}) =>
+  truth(old.at('installation', 'offline_mode')) === false ? undefined : filled(value);

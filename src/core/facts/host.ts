@@ -56,6 +56,8 @@ export type HostFacts = {
   readonly orders?: readonly Order[];
   /** Names of the copies of its databases (UTC, 20261218T023000Z); absent from what older versions recorded. */
   readonly backups?: readonly string[];
+  /** Our firewall's unit is active, and its table is not loaded. */
+  readonly firewallFlushed?: true;
 };
 
 /** What is on a host before and between phases; read on demand, for planning only, never polled. */
@@ -103,9 +105,13 @@ export type SurveyFacts = {
   /** Redis data present, and the roles that its files and answers tell. */
   readonly redisData: boolean;
   readonly redisClusterEnabled: boolean;
-  /** What the lock on this host says (op.json), for orphaned runs. */
+  /** Control groups of version 2, with the controllers that Slurm needs. */
   readonly cgroupControllersDelegated: boolean;
   readonly firewallForeignTables: readonly string[];
+  /** The site's own firewall, where one is switched on. */
+  readonly firewall?: 'ufw' | 'firewalld';
+  /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */
+  readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: string};
   /** null: it was not asked, because the configuration wants no Grafana there. */
   readonly grafana: GrafanaStanding | null;
 };

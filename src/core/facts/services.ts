@@ -270,6 +270,8 @@ export type SlurmConfFacts = {
   /** MaxDBDMsgs and MaxJobCount where the file says them: how many accounting messages slurmctld keeps. */
   readonly maxDbdMessages: number | null;
   readonly maxJobCount: number | null;
+  /** `AuthType=auth/slurm`: `mungeKeyDigest` is then that of Slurm's own key. */
+  readonly withoutMunge?: true;
 };
 
 /** One controller's own view of Slurm. Each part has been asked for on its own: null says that this part did not answer. */
@@ -277,6 +279,8 @@ export type SlurmFacts = {
   readonly slurmctld: UnitFacts;
   readonly slurmdbd: UnitFacts;
   readonly munge: UnitFacts;
+  /** Why a slurmctld that has failed gave up, in its own words. */
+  readonly fatal?: string;
   readonly version: string | null;
   /** sha256 of munge.key and slurm.conf; digests only. */
   readonly mungeKeyDigest: string | null;

@@ -62,6 +62,11 @@ export const hostChecks: CheckGroup = {
   },
 
   /** path */
+  'command-succeeds': async (context, args, signal) => {
+    const [program = 'false', ...words] = listArg(args, 'argv');
+    const output = await context.inspector(context.host).inspect([program, ...words], {timeoutMs: 12_000}, signal);
+    return holds(output.exitCode === 0, `${output.stdout}${output.stderr}`.trim().slice(-600));
+  },
   'path-exists': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const output = await lookAt(context, ['test', '-e', path], signal);

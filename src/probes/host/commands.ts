@@ -133,6 +133,13 @@ export function hostTablesLook(): Look {
   return defineLook('host-tables', ['nft', 'list', 'tables'], {privileged: true});
 }
 
+/** Only asked where our table is not loaded. */
+export const hostFirewallLook: Look = defineLook(
+  'host-firewall',
+  ['systemctl', 'is-active', 'hpcha-firewall.service'],
+  {answers: [0, 3, 4]},
+);
+
 export function hostQueuesLook(): Look {
   return defineLook('host-queues', ['tc', 'qdisc', 'show']);
 }

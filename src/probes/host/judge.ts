@@ -26,6 +26,7 @@ export function unitFindings(host: HostName, facts: HostFacts): readonly Finding
       .map((unit) =>
         found('UnitMasked', 'warning', host, {unit: unit.unit, state: unit.enabled}, `systemctl unmask ${unit.unit}`),
       ),
+    ...(facts.firewallFlushed ? [found('FirewallFlushed', 'warning', host, {}, 'start')] : []),
     ...facts.pendingRestarts.map((name) => found('RestartPending', 'warning', host, {unit: name}, 'start')),
     ...facts.leftovers
       .filter((what) => !what.includes('/maintenance'))

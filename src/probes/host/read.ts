@@ -6,6 +6,7 @@ import type {Order} from '../../core/order.ts';
 import {ordersFolder, parseOrder} from '../../core/order.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesLook} from '../keepalived/read.ts';
+import {wholeText} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, managerLook, mayLack, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
@@ -221,6 +222,7 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
       locked: marks.locked,
       ...(marks.orders.length === 0 ? {} : {orders: marks.orders}),
       backups: marks.backups,
+      ...((await isFirewallFlushed(answers, reader, signal)) ? {firewallFlushed: true as const} : {}),
       leftovers: [...marks.flags, ...(await leftovers(answers, reader, signal))],
     };
   },
@@ -263,4 +265,10 @@ async function leftovers(answers: Answers, reader: HostReader, signal: AbortSign
 async function askQueues(reader: HostReader, signal: AbortSignal): Promise<Output | null> {
   const answers = answersOf(await reader.lookAll([catalogue.hostQueuesLook()], signal));
   return mayLack(answers, catalogue.hostQueuesLook(), reader.host);
+}
+
+async function isFirewallFlushed(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<boolean> {
+  const tables = mayLack(answers, catalogue.hostTablesLook(), reader.host);
+  if (tables === null || parseTables(tables.stdout).includes('inet hpcha')) return false;
+  return wholeText((await reader.lookAll([catalogue.hostFirewallLook], signal))[0])?.trim() === 'active';
 }

@@ -125,7 +125,8 @@ export function parseAddresses(
   wanted: {readonly vip: string; readonly own: string},
   where: string,
 ): Pick<KeepalivedFacts, 'vipOn' | 'mac'> {
-  const links = parseJson(text, linksSchema, 'ip -j addr', where);
+  // A load balancer's real servers carry the address on lo or a dummy link, and own it no more than any other machine.
+  const links = parseJson(text, linksSchema, 'ip -j addr', where).filter(({ifname}) => !/^(lo|dummy\d*)$/.test(ifname));
   const holder = (address: string): (typeof links)[number] | undefined =>
     links.find((link) => link.addr_info.some((info) => info.family === 'inet' && info.local === address));
   const vip = holder(wanted.vip);

@@ -1,6 +1,7 @@
 // Judges how Galera is set up: settings that make a restart or a power cut dangerous (L03, L13, L14, docs/services.md#posture-lints).
 
 import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
+import {mayReplicate} from '../../core/capabilities.ts';
 import type {GaleraFacts} from '../../core/facts.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {option, periodSeconds} from '../../core/galera.ts';
@@ -97,6 +98,8 @@ function groupFindings(view: GaleraView): readonly Finding[] {
   const names = distinct(
     view.members.flatMap(({reading}) => (reading.kind === 'seen' ? (reading.value.configuredName ?? []) : [])),
   );
+  const servers = view.speakers.flatMap(({facts}) => facts.variables?.['version'] ?? []);
+  const areNeighbours = servers.every((one) => servers.every((other) => mayReplicate(one, other)));
   const versions = [
     ...apart(
       'MariaDB',
@@ -109,7 +112,9 @@ function groupFindings(view: GaleraView): readonly Finding[] {
   ];
   return [
     ...(names.length > 1 ? [groupFinding('GaleraNamesDiffer', 'critical', {names: names.join(', ')})] : []),
-    ...(versions.length > 0 ? [groupFinding('GaleraVersionsDiffer', 'warning', {versions: versions.join(', ')})] : []),
+    ...(versions.length > 0
+      ? [groupFinding('GaleraVersionsDiffer', areNeighbours ? 'warning' : 'critical', {versions: versions.join(', ')})]
+      : []),
   ];
 }
 

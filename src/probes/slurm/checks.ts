@@ -1,7 +1,9 @@
 // Checks of Slurm and munge that plans may name.
 
 import type {Argv} from '../../core/argv.ts';
+import {script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import type {Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
@@ -60,7 +62,15 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
 /** This controller answers a ping, whether it is in control or stands by. */
 async function slurmctldAnswers(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const host = textArg(args, 'host');
-  const output = await inspect(context, [`${textArg(args, 'bin')}scontrol`, 'ping'], signal);
+  // Alone where that is possible: another one that is mute would use up the time.
+  const alone = '[ ! -f "$2" ] || export SLURM_CONF="$2"; exec "$1" ping';
+  const argv = script(
+    'hpcha-ping',
+    alone,
+    `${textArg(args, 'bin')}scontrol`,
+    pingConfPath(context.reader(host).address),
+  );
+  const output = await inspect(context, argv, signal);
   const ping = parsePing(output.stdout, context.host).find((each) => each.host === host);
   if (ping === undefined) return no(`scontrol ping does not name ${host}`);
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);

@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
 import {defineLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
 
@@ -65,6 +66,35 @@ export const mungeKeyDigestLook: Look = defineLook('munge-key-digest', ['sha256s
 export function slurmPingLook(slurm: SlurmPlace): Look {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
   return defineLook('slurm-ping', argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 4000});
+}
+
+/** One controller alone. Where phase 4 wrote no such file, it says nothing. */
+export function slurmOwnPingLook(slurm: SlurmPlace, address: string): Look {
+  const argv = [
+    'timeout',
+    '2.5',
+    'env',
+    `SLURM_CONF=${pingConfPath(address)}`,
+    slurmProgram(slurm, 'scontrol'),
+    'ping',
+  ] as const;
+  return defineLook(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 2700});
+}
+
+/** Only asked of a slurmctld that has failed: its last words. */
+export const slurmctldLogLook: Look = defineLook(
+  'slurmctld-log',
+  ['journalctl', '-q', '-b', '-u', 'slurmctld.service', '-o', 'cat', '-n', '30'],
+  {privileged: true},
+);
+
+/** Debian's packages up to 19.05. */
+export const olderSlurmConfPath = '/etc/slurm-llnl/slurm.conf';
+
+/** Of `auth/slurm`, which needs no munge: slurm.jwks where there is one, else slurm.key. */
+export function slurmKeyDigestLook(slurm: SlurmPlace): Look {
+  const files = ['jwks', 'key'].map((ending) => slurmConfPath(slurm).replace(/conf$/, ending));
+  return defineLook('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
 }
 
 /** Exit code of timeout(1). */

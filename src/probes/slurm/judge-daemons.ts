@@ -1,9 +1,17 @@
 // Judges Slurm's daemons on each controller, their common key and configuration, and accounting.
 
-import {hasStandbys, hostNamed, pingedUp, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
+import {
+  canAuthenticate,
+  hasStandbys,
+  hostNamed,
+  pingedUp,
+  type SlurmHost,
+  type SlurmView,
+} from '../../cluster/slurm.ts';
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
 import type {Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
@@ -23,7 +31,7 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
     const params = {state: facts.slurmctld.active};
     if (!isSpare) found.push({...base, code: 'SlurmctldDown', level: 'warning', params, evidence, remedy: 'start'});
   } else if (pingedUp(view, host) !== true && !provesItself(view, host)) found.push(notAnswering(view, host));
-  if (!isRunning(facts.munge)) {
+  if (!canAuthenticate(facts)) {
     const level = view.inControl?.host === host.host || !hasStandbys(view) ? 'critical' : 'warning';
     const evidence = unitEvidence(facts.munge);
     found.push({
@@ -35,11 +43,25 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
       remedy: 'start',
     });
   }
+  if (facts.fatal !== undefined) found.push(givesUp(host.host, facts));
   if (facts.conf === null) {
     const evidence = {command: 'grep slurm.conf', raw: facts.problems.join('\n')};
     found.push({...base, code: 'SlurmConfUnread', level: 'unknown', params: {}, evidence});
   }
   return found;
+}
+
+function givesUp(where: HostName, {fatal = '', conf}: SlurmFacts): Finding {
+  const base = {
+    level: 'warning',
+    where,
+    service: 'slurm',
+    params: {line: fatal, state: conf?.stateSaveLocation ?? 'StateSaveLocation'},
+  } as const;
+  if (/CLUSTER ID MISMATCH/.test(fatal)) return {...base, code: 'SlurmClusterIdMismatch'};
+  return /to recover|incompatible version|'-i'/.test(fatal)
+    ? {...base, code: 'SlurmStateUnreadable'}
+    : {...base, code: 'SlurmctldGivesUp'};
 }
 
 /** A heartbeat that goes on being written is better proof than a ping, which may have waited for another controller in vain. */

@@ -1,6 +1,13 @@
 // Judges Slurm from all controllers' readings and the cluster's summary: findings, cells, tolerance.
 
-import {hasStandbys, pingedUp, type SlurmHost, type SlurmView, slurmView} from '../../cluster/slurm.ts';
+import {
+  canAuthenticate,
+  hasStandbys,
+  pingedUp,
+  type SlurmHost,
+  type SlurmView,
+  slurmView,
+} from '../../cluster/slurm.ts';
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
@@ -185,7 +192,7 @@ function isReady(view: SlurmView, host: SlurmHost): boolean {
     facts !== null &&
     host.host !== view.inControl?.host &&
     isRunning(facts.slurmctld) &&
-    isRunning(facts.munge) &&
+    canAuthenticate(facts) &&
     pingedUp(view, host) === true &&
     facts.stateLocation?.fstype === 'fuse.glusterfs' &&
     facts.heartbeat !== null &&

@@ -1,23 +1,31 @@
 // Asks one controller about Slurm: its daemons, its files, whom it can ping, and the heartbeat on the shared state directory.
 
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
+import {can} from '../../core/capabilities.ts';
 import {HpchaError} from '../../core/error.ts';
+import type {UnitFacts} from '../../core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
+import {wholeText} from '../option-files.ts';
 import {type PerHostProbeDefinition, pause} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
 import {
   mungeKeyDigestLook,
+  olderSlurmConfPath,
   slurmClockLook,
   slurmConfDigestLook,
   slurmConfLook,
   slurmConfPath,
   slurmctldFilesLook,
+  slurmctldLogLook,
   slurmHeartbeatLook,
+  slurmKeyDigestLook,
   slurmMountsLook,
+  slurmOwnPingLook,
   slurmPingCutOff,
   slurmPingLook,
   slurmUnits,
@@ -106,7 +114,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   id: 'slurm',
   service: 'slurm',
   intervalMs: 3000,
-  timeoutMs: 6000,
+  timeoutMs: 7000,
   async read(reader, {config}, signal) {
     const {slurm} = config;
     const looks = {
@@ -124,11 +132,8 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const answers = await answersOf(reader, Object.values(looks), signal);
     const units = unitsOf(reader, answers);
     if (Object.values(units).every((unit) => unit.active === 'not-found')) return 'not-deployed';
-    const first = answers.part(looks.conf, (output) => confText(output, reader.host));
-    const text =
-      first === null
-        ? null
-        : await wholeSlurmConf(reader, slurmConfPath(slurm), first, (targets) => slurmConfLook(slurm, targets), signal);
+    const version = answers.part(looks.version, (output) => parseVersion(output.stdout));
+    const text = await readConf(reader, slurm, answers, signal);
     const written = text === null ? null : parseSlurmConf(text);
     const known = await withAliases(reader, config, written === null ? [] : hostsIn(written), signal);
     const nameOf = (name: string): HostName => canonical(known, name, 'hostname');
@@ -137,22 +142,30 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const fstype = answers.part(looks.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
     const waits = answers.part(looks.files, (output) => parseWaits(output.stdout));
     const [heartbeat, pinged] = await Promise.all([readHeartbeat(reader, state, signal), pinging]);
+    const isCutOff =
+      can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
+      pinged.part(slurmPingLook(slurm), ({exitCode}) => exitCode === slurmPingCutOff);
+    const pings = isCutOff
+      ? await ownPing(reader, slurm, conf, signal)
+      : pinged.part(slurmPingLook(slurm), (output) => pingOf(output, conf, reader.host));
     return {
       ...units,
-      version: answers.part(looks.version, (output) => parseVersion(output.stdout)),
-      mungeKeyDigest: answers.part(looks.mungeDigest, (output) => digestOf(output, reader.host)),
+      version,
+      ...(await lastFatal(reader, units.slurmctld, signal)),
+      mungeKeyDigest: conf?.withoutMunge
+        ? parseDigest(await textOf(reader, slurmKeyDigestLook(slurm), signal))
+        : answers.part(looks.mungeDigest, (output) => digestOf(output, reader.host)),
       configDigest: answers.part(looks.confDigest, (output) => digestOf(output, reader.host)),
       conf,
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),
       ...heartbeat,
-      ping: pinged.part(slurmPingLook(slurm), (output) =>
-        pingOf(output, conf, reader.host).flatMap((ping) => {
+      ping:
+        pings?.flatMap((ping) => {
           if (!ping.host.includes(',')) return [{...ping, host: nameOf(ping.host)}];
           // Of a slurmctld that is moved between hosts only the one on which it runs knows where it is.
           return isRunning(units.slurmctld) ? [{...ping, host: reader.host}] : [];
-        }),
-      ),
+        }) ?? null,
       problems: [...answers.problems, ...pinged.problems],
     };
   },
@@ -208,6 +221,44 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
     throw new HpchaError({code: 'parse', where: reader.host, what: 'systemctl show left out a unit of Slurm'});
   }
   return {slurmctld, slurmdbd, munge};
+}
+
+/** Of a look that only adds to the picture; empty where it failed. */
+async function textOf(reader: HostReader, look: Look, signal: AbortSignal): Promise<string> {
+  return wholeText((await reader.lookAll([look], signal))[0]) ?? '';
+}
+
+async function readConf(
+  reader: HostReader,
+  slurm: ClusterConfig['slurm'],
+  answers: Answers,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const look = (targets: readonly string[]): Look => slurmConfLook(slurm, targets);
+  const usual = answers.part(slurmConfLook(slurm), (output) => confText(output, reader.host));
+  if (usual !== null) return wholeSlurmConf(reader, slurmConfPath(slurm), usual, look, signal);
+  const older = await textOf(reader, look([olderSlurmConfPath]), signal);
+  return older === '' ? null : wholeSlurmConf(reader, olderSlurmConfPath, older, look, signal);
+}
+
+/** A ping of all that was cut off does not tell who is mute: each controller then speaks for itself alone. */
+async function ownPing(
+  reader: HostReader,
+  slurm: ClusterConfig['slurm'],
+  conf: SlurmConfFacts | null,
+  signal: AbortSignal,
+): Promise<SlurmFacts['ping']> {
+  const word = / is (UP|DOWN)/.exec(await textOf(reader, slurmOwnPingLook(slurm, reader.address), signal))?.[1];
+  const index = conf?.controllers.indexOf(reader.host) ?? 0;
+  return word === undefined
+    ? null
+    : [{role: index < 1 ? 'primary' : `backup${index}`, host: reader.host, up: word === 'UP'}];
+}
+
+async function lastFatal(reader: HostReader, unit: UnitFacts, signal: AbortSignal): Promise<Pick<SlurmFacts, 'fatal'>> {
+  if (unit.active !== 'failed' && !unit.sub.startsWith('auto-restart')) return {};
+  const fatal = [...(await textOf(reader, slurmctldLogLook, signal)).matchAll(/fatal: (.*)/g)].at(-1)?.[1];
+  return fatal === undefined ? {} : {fatal: fatal.slice(0, 300)};
 }
 
 /** grep's exit code 2 is a file that is not there or cannot be read: no configuration, rather than an empty one. */

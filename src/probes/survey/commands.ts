@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
+import {packageGroups} from '../../core/distribution.ts';
 import {defineLook, usualTimeoutMs} from '../read-kit.ts';
 
 /** Packages that phases install or that stand in their way. Patterns as dpkg-query takes them. */
@@ -57,13 +58,17 @@ export function surveyVirtualisationLook(): Look {
 
 export function surveyPackagesLook(): Look {
   const format = '${Package} ${Version} ${db:Status-Status}\\n';
-  return defineLook('survey-packages', ['dpkg-query', '-W', '-f', format, ...knownPackages], {answers: [0, 1]});
+  return defineLook(
+    'survey-packages',
+    ['dpkg-query', '-W', '-f', format, ...new Set([...knownPackages, ...packageGroups.flat()])],
+    {answers: [0, 1]},
+  );
 }
 
 /** Packages whose version or very name differs between releases. */
 const decidingPackages = [
   ...['glusterfs-cli', 'glusterfs-server', 'keepalived', 'mariadb-server', 'redis-server'],
-  ...['slurm-wlm-mysql-plugin', 'slurmctld'],
+  ...['slurm-wlm-mysql-plugin', 'slurmctld', 'mariadb-server-galera', 'nginx', 'valkey-server'],
 ];
 
 export function surveyOfferedLook(): Look {
@@ -147,6 +152,17 @@ export function surveyTablesLook(): Look {
   return defineLook('survey-tables', ['nft', 'list', 'tables'], {privileged: true, timeoutMs: usualTimeoutMs});
 }
 
+/** Whether it is installed says nothing: it is on every Ubuntu. Its own file, because `ufw status` is translated and slow. */
+export const surveyUfwLook: Look = defineLook('survey-ufw', ['grep', '-sE', '^ENABLED="?yes', '/etc/ufw/ufw.conf'], {
+  answers: [0, 1, 2],
+});
+
+export const surveyFirewalldLook: Look = defineLook(
+  'survey-firewalld',
+  ['systemctl', 'is-active', 'firewalld.service'],
+  {answers: [0, 3, 4]},
+);
+
 export const grafanaUnit = 'grafana-server.service';
 /** What phase 6 adds to its unit; whoever has it was deployed by us. */
 export const grafanaDropIn = `/etc/systemd/system/${grafanaUnit}.d/hpcha.conf`;
@@ -191,6 +207,8 @@ export function surveyLocalLooks(config: ClusterConfig): readonly Look[] {
     surveyRedisFilesLook(),
     surveyRedisConfigLook(),
     surveyTablesLook(),
+    surveyUfwLook,
+    surveyFirewalldLook,
     ...(config.slurm.prefix === undefined ? [] : [surveySlurmPrefixLook(config.slurm.prefix)]),
     ...(wantsGrafana(config) ? [surveyGrafanaLook(), surveyGrafanaDropInLook(), surveyGrafanaUnitLook()] : []),
   ];

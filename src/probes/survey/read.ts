@@ -25,7 +25,8 @@ export const surveyProbe: PerHostProbeDefinition<'survey'> = {
       ...machineFacts(answers, reader),
       ...dataFacts(answers, reader, config),
       grafana: grafanaStanding(answers, reader, config),
-      slurmClusterName: [...linesByFile(slurmState.stdout).values()][0]?.[0]?.trim() ?? null,
+      // From 24.11 on the file holds `name|id`.
+      slurmClusterName: [...linesByFile(slurmState.stdout).values()][0]?.[0]?.split('|')[0]?.trim() ?? null,
     };
   },
 };
@@ -46,6 +47,7 @@ type MachineFacts = Pick<
   | 'interfaces'
   | 'cgroupControllersDelegated'
   | 'firewallForeignTables'
+  | 'firewall'
 >;
 
 function machineFacts(answers: Answers, reader: HostReader): MachineFacts {
@@ -58,6 +60,10 @@ function machineFacts(answers: Answers, reader: HostReader): MachineFacts {
   const files = linesByFile(text(catalogue.surveyFilesLook()));
   const {id, version, codename} = parseOsRelease(files.get('/etc/os-release') ?? []);
   const controllers = (files.get('/sys/fs/cgroup/cgroup.controllers')?.[0] ?? '').split(' ');
+  // RHEL-like systems have no dpkg.
+  const packages = parse.parsePackages(mayLack(answers, catalogue.surveyPackagesLook(), reader.host)?.stdout ?? '');
+  const ufw = packages['ufw'] !== undefined && may(catalogue.surveyUfwLook).trim() !== '';
+  const firewalld = may(catalogue.surveyFirewalldLook).trim() === 'active';
   const tables = mayLack(answers, catalogue.surveyTablesLook(), reader.host);
   return {
     hostname: files.get('/proc/sys/kernel/hostname')?.[0] ?? null,
@@ -67,7 +73,8 @@ function machineFacts(answers: Answers, reader: HostReader): MachineFacts {
     memoryBytes: parseMemory(files.get('/proc/meminfo') ?? [], reader.host).totalBytes,
     rootDiskBytes: Number(text(catalogue.surveyDiskLook()).trim().split(/\s+/).at(-1)) || 0,
     virtualisation: text(catalogue.surveyVirtualisationLook()).trim(),
-    packages: parse.parsePackages(text(catalogue.surveyPackagesLook())),
+    packages,
+    ...(ufw ? {firewall: 'ufw'} : firewalld ? {firewall: 'firewalld'} : {}),
     offered: parse.parseOffered(may(catalogue.surveyOfferedLook())),
     groupWritable: may(catalogue.surveyWritableLook())
       .split('\n')

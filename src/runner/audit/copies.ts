@@ -3,11 +3,11 @@
 import {randomBytes} from 'node:crypto';
 import {appendFile, mkdir, readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
+import {script} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/operation.ts';
 import type {PastOperation} from '../../core/run-event.ts';
 import type {HostConnection} from '../../transport/host.ts';
-import {script} from '../operations/contract.ts';
 import {type AuditBody, type AuditCopy, type AuditLine, auditLine, mergeAudit} from './chain.ts';
 
 export const auditFile = '/var/log/hpcha/audit.jsonl';

@@ -1,11 +1,12 @@
 // Makes the places that canaries write to, reads them back at the end on every node, and takes them away.
 
 import {randomBytes} from 'node:crypto';
+import {script} from '../../core/argv.ts';
 import type {CanaryService, DrillSpec} from '../../core/drill/drill.ts';
 import type {Attempt, FinalReads} from '../../core/drill/measure.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
-import {commandFailed, script} from '../operations/contract.ts';
+import {commandFailed} from '../operations/contract.ts';
 import {
   accountSql,
   canaryDatabase,

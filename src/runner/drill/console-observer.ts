@@ -1,9 +1,10 @@
 // The canaries of this machine: through the connections that it has to the controllers anyway.
 
+import {script} from '../../core/argv.ts';
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
-import {commandFailed, script} from '../operations/contract.ts';
+import {commandFailed} from '../operations/contract.ts';
 import {fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {runKnocks, runVisits} from './overlapping-streams.ts';

@@ -1,9 +1,9 @@
 // The second vantage: starts the watcher on a controller, and brings its times to this process's clock.
 
+import {script} from '../../core/argv.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
-import {script} from '../operations/contract.ts';
-import {digestOf, sendProgram} from '../program-file.ts';
+import {digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {parseLine, type VantageLine, type VantageOrder, vantageVersion} from './observer-protocol.ts';

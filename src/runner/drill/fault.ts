@@ -1,9 +1,10 @@
 // The fault itself: armed before it is done, done on one or all of its hosts, taken back by the script that was armed.
 
+import {script} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
-import {commandFailed, script} from '../operations/contract.ts';
+import {commandFailed} from '../operations/contract.ts';
 import type {DrillDeps, Power} from './drill-deps.ts';
 import {pause} from './stream.ts';
 

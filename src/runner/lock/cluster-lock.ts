@@ -1,11 +1,12 @@
 // The cluster-wide lock: held by units on the controllers for the operation's life, refreshed and released by the Runner.
 
+import {script} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/operation.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {Clock} from '../clock.ts';
-import {commandFailed, script} from '../operations/contract.ts';
+import {commandFailed} from '../operations/contract.ts';
 import type {StopReasons} from '../stop-reasons.ts';
 import {
   acquireScript,

@@ -1,12 +1,13 @@
 // Releases an orphaned lock, on purpose and by a person: never by time alone, never while its Runner gives a sign.
 
 import {createHash} from 'node:crypto';
+import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {mergeAudit} from '../audit/chain.ts';
 import {readAuditEnds, writeAudit} from '../audit/copies.ts';
-import {commandFailed, script} from '../operations/contract.ts';
+import {commandFailed} from '../operations/contract.ts';
 import {makePermit} from '../permit.ts';
 import {actorText, currentActor} from '../run-request.ts';
 import {clearScript, type Holder, holderText, releaseScript, span} from './see-locks.ts';

@@ -1,10 +1,10 @@
 // Who holds the lock, on which controllers, since when, and whether anybody is still behind it.
 
 import * as z from 'zod';
+import {script} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {script} from '../operations/contract.ts';
 
 // What a held lock says about itself: /run/hpcha/op.json on every controller that holds it.
 

@@ -6,7 +6,7 @@ import {HpchaError} from '../../core/error.ts';
 import type {MarkName, Operation, Permit} from '../../core/operation.ts';
 import type {SecretValues} from '../../core/secret.ts';
 import type {HostInspector, HostWriter, Output} from '../../transport/host.ts';
-import type {ProgramSource} from '../program-file.ts';
+import type {ProgramSource} from '../send-file.ts';
 
 /** Enough to look: a dry run holds this and nothing more. */
 export type InspectContext = {
@@ -51,11 +51,6 @@ export type OperationKind<O extends Operation> = {
 
 /** A look of an operation is a few milliseconds of work; a host that hangs must not hold a run for long. */
 export const inspectTimeoutMs = 30_000;
-
-/** A fixed POSIX shell script with arguments; `name` is its `$0`, for logs and for whoever reads `ps`. */
-export function script(name: string, body: string, ...args: readonly string[]): Argv {
-  return ['sh', '-c', body, name, ...args];
-}
 
 /** Runs as root and demands exit code 0; otherwise rejects with what the command said last. */
 export async function mustRun(

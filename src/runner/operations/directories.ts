@@ -1,10 +1,11 @@
 // The `directory` operation: a directory with its mode and owner, and unwritable while nothing is mounted on it.
 
+import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {DirectoryOperation, MountOperation} from '../../core/operation.ts';
 import {quote, readFstabField} from '../../core/quoting.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind, script} from './contract.ts';
+import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 import {octal, plainDiff} from './files.ts';
 
 /** Prints `none`, `other`, `mounted`, or mode|owner|group|immutable|some of what lies in it. findmnt reads a table, it does not touch the mount. */

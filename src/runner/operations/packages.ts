@@ -1,10 +1,14 @@
 // The `package` operation: what is missing gets installed, and nothing that a package ships is started by that.
 
 import {randomBytes} from 'node:crypto';
+import {aptFailure} from '../../core/apt-failure.ts';
+import {script} from '../../core/argv.ts';
+import {isPackageName} from '../../core/distribution.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {digestOf, sendProgram} from '../program-file.ts';
+import {digestOf, sendProgram} from '../send-file.ts';
+import {bringPackages, bundlePlace} from './bundle.ts';
 import {
   type ApplyContext,
   commandFailed,
@@ -13,7 +17,6 @@ import {
   lastLines,
   mustRun,
   type OperationKind,
-  script,
 } from './contract.ts';
 
 // The shell script that installs Debian packages without letting any of them start a service.
@@ -60,7 +63,7 @@ exit $code
  */
 const inner = `
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
-wait='-o DPkg::Lock::Timeout=300'
+wait="-o DPkg::Lock::Timeout=300 $source"
 keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
 install() { apt-get $wait $keep install -y -q --no-install-recommends "$@" 2>&1; }
 update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
@@ -90,9 +93,10 @@ exit $code
 `;
 
 /** Names must already be known to be package names: they go into a script. */
-export function installScript(names: readonly string[]): string {
+export function installScript(names: readonly string[], fromBundle = false): string {
   return `mkdir -p /run/hpcha
 cat > /run/hpcha/install.sh <<'END_OF_INSTALL'
+source='${fromBundle ? `-c ${bundlePlace}/apt.conf` : ''}'
 ${inner}
 END_OF_INSTALL
 ${outer(names)}`;
@@ -123,7 +127,7 @@ while [ ! -e "$1/$2.rc" ] && [ "$(date +%s)" -lt "$end" ]; do
     sleep 0.2; [ -e "$1/$2.rc" ] || { echo gone; tail -n 3 "$1/$2.out" 2>/dev/null; exit 0; }
   fi
 done
-if [ -e "$1/$2.rc" ]; then cat "$1/$2.rc"; tail -c 4000 "$1/$2.out"; else echo running; tail -n 1 "$1/$2.out"; fi`;
+if [ -e "$1/$2.rc" ]; then cat "$1/$2.rc"; tail -c 16000 "$1/$2.out"; else echo running; tail -n 1 "$1/$2.out"; fi`;
 
 const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
 
@@ -172,7 +176,7 @@ async function lookAtJob(id: string, context: ApplyContext, deadline: number, si
     const output = await mustRun(context, argv, signal, {timeoutMs: 15_000});
     const [first = '', ...rest] = output.stdout.split('\n');
     if (first === 'running' || first === 'gone') return {kind: first, tail: lastLines(rest.join('\n'), 3)};
-    return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 25)};
+    return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 200)};
   } catch (thrown) {
     // The job goes on without us: a lost connection is a reason to connect again, not a verdict.
     const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
@@ -204,10 +208,13 @@ export const packageKind: OperationKind<PackageOperation> = {
   async apply(wanted, context, signal) {
     const missing = await missingOf(wanted.names, context.inspector, signal);
     if (missing.length === 0) return {};
-    const result = await runJob(installScript(missing), context, signal);
-    if (result.exitCode === 0) return {};
-    const what = `apt-get install of ${missing.join(' ')} ended with exit code ${result.exitCode}:\n${result.tail}`;
-    throw new HpchaError({code: 'command', where: context.writer.host, what, hint: hintFor(result.tail)});
+    const {bundle} = wanted;
+    if (bundle !== undefined) await bringPackages(bundle, missing, context, signal);
+    const result = await runJob(installScript(missing, bundle !== undefined), context, signal);
+    if (result.exitCode !== 0)
+      throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(result.tail)});
+    if (bundle !== undefined) await mustRun(context, ['rm', '-rf', bundlePlace], signal);
+    return {};
   },
 };
 
@@ -232,19 +239,8 @@ async function missingOf(
 }
 
 function refuseOddName(name: string, host: string): void {
-  if (/^[a-z0-9][a-z0-9+.-]+$/.test(name)) return;
+  if (isPackageName(name)) return;
   throw new HpchaError({code: 'bug', where: host, what: `"${name}" is not a package name`});
-}
-
-function hintFor(tail: string): string {
-  if (/No space left|not enough free space/i.test(tail))
-    return 'make room (df -h /, apt-get clean), then run the same again';
-  if (/Could not get lock|Unable to acquire the dpkg/i.test(tail))
-    return 'another package manager is at work; wait for it, then run the same again';
-  if (/Unable to locate|no installation candidate|Failed to fetch|Could not resolve|Unable to fetch/i.test(tail)) {
-    return 'check the package sources (/etc/apt/sources.list.d) and the network of this machine';
-  }
-  return 'see /var/log/apt/term.log on this machine';
 }
 
 // The `program` operation: the single executable of this build at its place on a controller; compared by sha256, sent once.

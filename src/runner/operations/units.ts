@@ -1,5 +1,6 @@
 // The `unit` operation: a systemd unit started or stopped, enabled or not, masked or not; only what differs is touched.
 
+import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {MarkName, RestartOperation, UnitOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
@@ -10,7 +11,6 @@ import {
   lastLines,
   mustRun,
   type OperationKind,
-  script,
 } from './contract.ts';
 
 // What systemd says about one unit, as far as an operation needs it.

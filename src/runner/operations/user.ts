@@ -1,10 +1,11 @@
 // The `user` operation: an account and its group. An account that exists with another uid is reported, never renumbered.
 
+import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UserOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import type {OperationKind} from './contract.ts';
-import {commandFailed, inspectTimeoutMs, mustRun, script} from './contract.ts';
+import {commandFailed, inspectTimeoutMs, mustRun} from './contract.ts';
 
 const look = 'getent passwd "$1"; getent group "$2"; true';
 

@@ -101,4 +101,8 @@ export const hostMessages: Messages = {
   ControllerReturning: {en: '{host} is on its way back', ko: '{host}이(가) 복귀 중입니다'},
   ServiceReturning: {en: '{service} on {host} is on its way back', ko: '{host}의 {service}이(가) 복귀 중입니다'},
   OrderedChange: {en: 'as ordered: {action} on {hosts}', ko: '계획된 작업: {hosts}에서 {action}'},
+  FirewallFlushed: {
+    en: 'the firewall table of {host} was flushed: databases and storage are open to the whole network',
+    ko: '{host}의 방화벽 테이블이 지워졌습니다. 데이터베이스와 스토리지가 네트워크 전체에 열려 있습니다',
+  },
 };

@@ -12,8 +12,8 @@ export const phaseMessages: Messages = {
     ko: '계산 노드 {host}은(는) 이번 실행에서 제외됩니다: {why}. 복구되면 같은 명령을 다시 실행하십시오.',
   },
   DistributionUnsupported: {
-    en: '{host} runs {found}. Supported are {supported}.',
-    ko: '{host}의 운영체제는 {found}입니다. 지원 대상은 {supported}입니다.',
+    en: '{host} runs {found}. Supported are {supported}. Another Debian or Ubuntu is taken by its versions: run apt-get update there first.',
+    ko: '{host}의 운영체제는 {found}입니다. 지원 대상은 {supported}입니다. 그 밖의 Debian·Ubuntu는 패키지 버전으로 판단하므로 먼저 apt-get update를 실행하십시오.',
   },
   DistributionLacks: {
     en: '{host}: {service} cannot be set up from {distribution}, which has {reason}. Use a newer release, or turn the service off for this controller.',
@@ -158,6 +158,30 @@ export const phaseMessages: Messages = {
   GlusterStillUsed: {
     en: '{by} on {host} keeps its state on the volume. Stop it first: stop --service {first}.',
     ko: '{host}의 {by}이(가) 볼륨에 상태를 저장하고 있습니다. 먼저 중지하십시오: stop --service {first}.',
+  },
+  FirewallRulesByHand: {
+    en: '{tool} is on at {host}, and network.firewall is off: it gets no rules from here. Type there as root: {commands}',
+    ko: '{host}에 {tool}이(가) 켜져 있지만 network.firewall이 off여서 규칙을 넣지 않습니다. 그 머신에서 root로 입력하십시오: {commands}',
+  },
+  RedisOtherProgram: {
+    en: '{host} has or can only get {found}, and the cluster is to run {wanted}: their data do not go together. Write redis.program: {found}, or give all controllers the same program.',
+    ko: '{host}에는 {found}만 있거나 설치할 수 있는데 클러스터는 {wanted}을(를) 쓰도록 되어 있습니다. 둘의 데이터는 호환되지 않습니다. redis.program: {found}(으)로 적거나 모든 컨트롤러에 같은 프로그램을 쓰십시오.',
+  },
+  BundleUnreadable: {
+    en: '{folder} holds no bundle ({why}). Make it on a machine with the Internet: hpcha-tui bundle --release {release} --output {folder}',
+    ko: '{folder}에 번들이 없습니다({why}). 인터넷이 되는 머신에서 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+  },
+  BundleOtherSystem: {
+    en: 'The bundle is for {made}, and machines run {wanted}. Make one for them: hpcha-tui bundle --release {release} --output {folder}',
+    ko: '번들은 {made}용인데 머신은 {wanted}입니다. 맞는 번들을 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+  },
+  BundleLacks: {
+    en: 'The bundle lacks {names}. Copy it again, or complete it: hpcha-tui bundle --release {release} --output {folder} --add {names}',
+    ko: '번들에 {names}이(가) 없습니다. 다시 복사하거나 채우십시오: hpcha-tui bundle --release {release} --output {folder} --add {names}',
+  },
+  BundleNotUsed: {
+    en: "{folder} holds no bundle, so packages come from the machines' own sources. Without the Internet, run hpcha-tui bundle first.",
+    ko: '{folder}에 번들이 없어 각 머신의 저장소에서 패키지를 받습니다. 인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
   },
 };
 

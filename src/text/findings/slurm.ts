@@ -147,4 +147,16 @@ export const slurmMessages: Messages = {
     en: 'A line of sinfo was not understood, and its nodes are not counted: {line}',
     ko: 'sinfo 출력 중 해석하지 못한 줄이 있어 그 노드는 집계에서 빠졌습니다: {line}',
   },
+  SlurmctldGivesUp: {
+    en: 'slurmctld on {host} ends at its start: {line}',
+    ko: '{host}의 slurmctld가 시작하자마자 종료됩니다: {line}',
+  },
+  SlurmStateUnreadable: {
+    en: 'slurmctld on {host} cannot read its state ({line}); bring {state} back from a backup: starting it with -i loses all jobs for good',
+    ko: '{host}의 slurmctld가 상태 파일을 읽지 못합니다({line}). 백업에서 {state}을(를) 복원하십시오. -i로 시작하면 모든 작업이 영구히 사라집니다',
+  },
+  SlurmClusterIdMismatch: {
+    en: 'slurmctld on {host} and the accounting database know the cluster by different ids; where that database was made anew, stop every slurmctld and remove {state}/clustername once',
+    ko: '{host}의 slurmctld와 어카운팅 DB의 클러스터 ID가 다릅니다. DB를 새로 만들었다면 모든 slurmctld를 중지하고 {state}/clustername을 한 번 삭제하십시오',
+  },
 };

@@ -90,8 +90,8 @@ const others: PlanTexts = {
   'status says by its exit code whether Slurm is ready': 'Slurm이 준비되었는지는 status의 종료 코드로 알 수 있습니다',
   'setup brings the key to machines that know none yet, and asks for the password of sudo where it is needed':
     '키가 없는 서버에는 setup이 키를 등록하며, sudo 비밀번호도 필요할 때 물어봅니다',
-  'packages come from the apt sources of each machine: without the Internet, name a mirror there':
-    '패키지는 각 서버의 apt 저장소에서 받습니다. 인터넷이 없으면 저장소에 미러를 지정하십시오',
+  'packages are collected in a folder, which the file names as packages.offline':
+    '패키지를 폴더에 모은 뒤 설정 파일의 packages.offline에 적습니다',
   'hpcha-tui copies no container images to the nodes': 'hpcha-tui는 컨테이너 이미지를 노드에 배포하지 않습니다',
   'hpcha-tui copies no licence files to the nodes': 'hpcha-tui는 라이선스 파일을 노드에 배포하지 않습니다',
   'scp LICENCE node001:, or a path on the shared volume':

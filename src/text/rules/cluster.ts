@@ -127,8 +127,8 @@ export const postureRules: Messages = {
     ko: '서버마다 wsrep_cluster_name이 다르면 위험.',
   },
   GaleraVersionsDiffer: {
-    en: 'Members tell different versions of MariaDB or of Galera (wsrep_provider_version): warning.',
-    ko: '멤버의 MariaDB 또는 Galera(wsrep_provider_version) 버전이 서로 다르면 경고.',
+    en: 'Nodes run different versions: warning; long-term series of MariaDB that are no neighbours: critical.',
+    ko: '노드의 버전이 서로 다르면 경고, MariaDB 장기 지원 계열이 인접하지 않으면 위험.',
   },
   GaleraSlowDetection: {
     en: 'evs.suspect_timeout is PT5S or more: information.',

@@ -239,6 +239,22 @@ export const controlRules: Messages = {
     en: 'A run has marked these services before it changed them. What follows keeps its level and raises no alarm.',
     ko: '작업이 변경 전에 해당 서비스를 표시해 둔 경우. 그 영향은 등급은 유지하되 알림을 울리지 않습니다.',
   },
+  FirewallFlushed: {
+    en: 'hpcha-firewall.service is active, and nft lists no table inet hpcha: warning.',
+    ko: 'hpcha-firewall.service가 active인데 nft에 inet hpcha 테이블이 없으면 경고.',
+  },
+  SlurmctldGivesUp: {
+    en: 'slurmctld has failed, and its last lines hold "fatal:": warning.',
+    ko: 'slurmctld가 실패했고 마지막 로그에 "fatal:"이 있으면 경고.',
+  },
+  SlurmStateUnreadable: {
+    en: 'The fatal line of a failed slurmctld is about its state files: warning.',
+    ko: '실패한 slurmctld의 fatal 로그가 상태 파일에 관한 것이면 경고.',
+  },
+  SlurmClusterIdMismatch: {
+    en: 'The fatal line of a failed slurmctld says CLUSTER ID MISMATCH: warning.',
+    ko: '실패한 slurmctld의 fatal 로그가 CLUSTER ID MISMATCH이면 경고.',
+  },
 };
 
 // The rules behind findings about the web services, nginx in front of them and its certificate.

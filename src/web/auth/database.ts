@@ -36,9 +36,9 @@ const mostAttempts = 5;
 const stickMs = 10_000;
 
 /** ER_LOCK_DEADLOCK is also what a certification conflict is reported as (docs/services.md#galera-facts); nothing was written. */
-const conflicts = new Set([1213, 1205]);
+const conflicts = new Set([1213, 1205, 1020]);
 /** The node is there but not part of the Primary component, or is shutting down. */
-const notReady = new Set([1047, 1053, 1040, 1129, 1130, 1152, 1158, 1159, 1160, 1161, 1969]);
+const notReady = new Set([1047, 1053, 1040, 1129, 1130, 1152, 1158, 1159, 1160, 1161, 1927, 1969]);
 
 /** `log` hears of nodes that do not answer, never of statements or their values. */
 export function openGalera(address: GaleraAddress, log: WebLog, now: () => number): GaleraPool {

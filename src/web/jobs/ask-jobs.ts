@@ -26,19 +26,21 @@ export async function askActive(run: SlurmRun, only: Parameters<typeof activeJob
   throw slurmRefusal(output);
 }
 
-/** Folders with a sacct from before 24.05, as long as this process lives. */
+/** Folders with a sacct from before 24.05, and from before 21.08, as long as this process lives. */
 const withoutOutputs = new Set<string>();
+const withoutSubmitLine = new Set<string>();
 
 type EndedQuestion = Omit<Parameters<typeof endedJobsWords>[1], 'hasOutputs'>;
 
 export async function askEnded(run: SlurmRun, only: EndedQuestion): Promise<readonly Job[]> {
   const mark = makeMark();
   const hasOutputs = !withoutOutputs.has(run.bin);
-  const words = endedJobsWords(mark, {...only, hasOutputs});
+  const lacksSubmitLine = withoutSubmitLine.has(run.bin);
+  const words = endedJobsWords(mark, {...only, hasOutputs, lacksSubmitLine});
   const output = await runSlurm(run, 'sacct', words);
   if (output.code === 0) return readEndedJobs(output.stdout, mark, hasOutputs);
-  if (!hasOutputs || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
-  withoutOutputs.add(run.bin);
+  if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
+  (hasOutputs ? withoutOutputs : withoutSubmitLine).add(run.bin);
   return askEnded(run, only);
 }
 

@@ -43,6 +43,8 @@ export function endedJobsWords(
     readonly days: number;
     /** Whether this sacct knows them. */
     readonly hasOutputs: boolean;
+    /** Before 21.08; another column then keeps its place. */
+    readonly lacksSubmitLine?: boolean;
   },
 ): readonly string[] {
   return [
@@ -50,7 +52,9 @@ export function endedJobsWords(
     '--noheader',
     '--parsable',
     `--delimiter=${mark}`,
-    `--format=${columnsOf(only.hasOutputs).join(',')}`,
+    `--format=${columnsOf(only.hasOutputs)
+      .map((name) => (name === 'SubmitLine' && only.lacksSubmitLine ? 'Cluster' : name))
+      .join(',')}`,
     ...(only.job === undefined ? [`--starttime=now-${only.days}days`] : [`--jobs=${only.job}`]),
     ...(only.user == null ? ['--allusers'] : [`--user=${only.user}`]),
     ...(only.partition == null ? [] : [`--partition=${only.partition}`]),

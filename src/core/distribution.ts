@@ -1,8 +1,8 @@
 // One table of the supported distributions: package names, unit names, and the versions that their archives have.
 
-import type {SurveyFacts} from '../core/facts.ts';
-import {isAtLeast} from '../core/package-version.ts';
 import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
+import type {SurveyFacts} from './facts.ts';
+import {isAtLeast} from './package-version.ts';
 
 /** Groups of packages that phases ask for by meaning. */
 export type PackageSet =
@@ -13,6 +13,7 @@ export type PackageSet =
   | 'mariadb'
   | 'arbitrator'
   | 'redis'
+  | 'valkey'
   | 'slurmController'
   | 'slurmCompute'
   | 'munge'
@@ -20,12 +21,15 @@ export type PackageSet =
   | 'web'
   | 'history'
   | 'acme'
+  | 'archive'
   | 'grafana';
 
 export type Distribution = {
   readonly id: string;
   /** As people say it: `Debian 12`. */
   readonly title: string;
+  /** As its archive calls it: `bookworm`. */
+  readonly codename: string;
   readonly packages: Readonly<Record<PackageSet, readonly string[]>>;
   /** systemd units by what they run. */
   readonly units: {
@@ -48,12 +52,15 @@ export type Distribution = {
 const packages: Distribution['packages'] = {
   base: ['chrony', 'nftables', 'logrotate'],
   computeBase: ['chrony', 'nftables'],
-  glusterfs: ['glusterfs-server', 'glusterfs-client'],
+
+  // Ubuntu's server only recommends the package with its command.
+  glusterfs: ['glusterfs-server', 'glusterfs-client', 'glusterfs-cli'],
   glusterfsClient: ['glusterfs-client'],
   // socat carries a state transfer, mbstream (in mariadb-backup) packs it.
-  mariadb: ['mariadb-server', 'mariadb-client', 'mariadb-backup', 'galera-4', 'socat'],
+  mariadb: ['mariadb-server', 'mariadb-server-galera', 'mariadb-client', 'mariadb-backup', 'galera-4', 'socat'],
   arbitrator: ['galera-arbitrator-4'],
   redis: ['redis-server', 'redis-sentinel', 'redis-tools'],
+  valkey: ['valkey-server', 'valkey-sentinel', 'valkey-tools'],
   slurmController: [
     'slurmctld',
     'slurmdbd',
@@ -64,20 +71,16 @@ const packages: Distribution['packages'] = {
   ],
   slurmCompute: ['slurmd', 'slurm-client', 'munge'],
   munge: ['munge'],
-  keepalived: ['keepalived'],
+
+  // ping: the address must be free before its first use; arping announces it again.
+  keepalived: ['keepalived', 'iputils-arping', 'iputils-ping'],
   // curl asks the services how they are; openssl makes and reads certificates.
   web: ['nginx', 'openssl', 'curl'],
   history: ['prometheus'],
   acme: ['certbot'],
+  archive: ['restic'],
   // No distribution's own: Grafana's repository, or a mirror of the site, brings it.
   grafana: ['grafana'],
-};
-
-/** Ubuntu's glusterfs-server only recommends the package with its command, and recommended packages are not installed. */
-const ubuntuPackages: Distribution['packages'] = {
-  ...packages,
-  glusterfs: [...packages.glusterfs, 'glusterfs-cli'],
-  keepalived: ['keepalived', 'iputils-arping'],
 };
 
 const units: Distribution['units'] = {
@@ -94,13 +97,33 @@ const units: Distribution['units'] = {
   slurmd: 'slurmd.service',
 };
 
+/** Stands for a later release too, as far as that one's own sources say nothing. */
+const newest: Distribution = {
+  id: 'debian-13',
+  title: 'Debian 13',
+  codename: 'trixie',
+  packages,
+  units,
+  versions: {
+    nginx: '1.26.3',
+    mariadb: '1:11.8.9',
+    redis: '5:8.0.2',
+    slurm: '24.11.5',
+    glusterfs: '11.1',
+    keepalived: '1:2.3.3',
+  },
+};
+
 const distributions: readonly Distribution[] = [
+  newest,
   {
     id: 'debian-12',
     title: 'Debian 12',
+    codename: 'bookworm',
     packages,
     units,
     versions: {
+      nginx: '1.22.1',
       mariadb: '1:10.11.18-0+deb12u1',
       redis: '5:7.0.15-1~deb12u1',
       slurm: '22.05.8-4+deb12u3',
@@ -111,9 +134,11 @@ const distributions: readonly Distribution[] = [
   {
     id: 'debian-11',
     title: 'Debian 11',
+    codename: 'bullseye',
     packages,
     units,
     versions: {
+      nginx: '1.18.0',
       mariadb: '1:10.5.29-0+deb11u1',
       redis: '5:6.0.16-1+deb11u9',
       slurm: '20.11.7+really20.11.4-2+deb11u1',
@@ -124,9 +149,11 @@ const distributions: readonly Distribution[] = [
   {
     id: 'ubuntu-22.04',
     title: 'Ubuntu 22.04',
-    packages: ubuntuPackages,
+    codename: 'jammy',
+    packages,
     units,
     versions: {
+      nginx: '1.18.0',
       mariadb: '1:10.6.23-0ubuntu0.22.04.1',
       redis: '5:6.0.16-1ubuntu1',
       slurm: '21.08.5-2ubuntu1',
@@ -137,9 +164,11 @@ const distributions: readonly Distribution[] = [
   {
     id: 'ubuntu-24.04',
     title: 'Ubuntu 24.04',
-    packages: ubuntuPackages,
+    codename: 'noble',
+    packages,
     units,
     versions: {
+      nginx: '1.24.0',
       mariadb: '1:10.11.14-0ubuntu0.24.04.1',
       redis: '5:7.0.15-1ubuntu0.24.04',
       slurm: '23.11.4-1.2ubuntu5',
@@ -148,15 +177,32 @@ const distributions: readonly Distribution[] = [
     },
   },
   {
+    id: 'ubuntu-26.04',
+    title: 'Ubuntu 26.04',
+    codename: 'resolute',
+    packages,
+    units,
+    versions: {
+      nginx: '1.28.3',
+      mariadb: '1:11.8.6',
+      redis: '5:8.0.5',
+      slurm: '25.11.2',
+      glusterfs: '11.1',
+      keepalived: '1:2.3.4',
+    },
+  },
+  {
     id: 'ubuntu-20.04',
     title: 'Ubuntu 20.04',
+    codename: 'focal',
     packages: {
-      ...ubuntuPackages,
+      ...packages,
       mariadb: ['mariadb-server', 'mariadb-client', 'mariadb-backup', 'galera-3', 'socat'],
       arbitrator: ['galera-arbitrator-3'],
     },
     units,
     versions: {
+      nginx: '1.18.0',
       mariadb: '1:10.3.39-0ubuntu0.20.04.2',
       redis: '5:5.0.7-2ubuntu0.1',
       slurm: '19.05.5-1',
@@ -172,30 +218,63 @@ const distributions: readonly Distribution[] = [
  */
 const splitOff: Readonly<Record<string, {readonly program: Program; readonly from: string}>> = {
   'glusterfs-cli': {program: 'glusterfs', from: '9.3'},
+  'mariadb-server-galera': {program: 'mariadb', from: '12.3'},
   'slurm-wlm-mysql-plugin': {program: 'slurm', from: '22.05.7'},
 };
 
 /** Titles of all rows that have what every service needs, for the sentence that refuses another system. */
 export const supportedTitles: readonly string[] = distributions
   .filter(({versions}) => tooOld(versions).length === 0)
-  .map((distribution) => distribution.title);
+  .map((distribution) => distribution.title)
+  .sort();
 
 /**
- * The row of a machine: what its /etc/os-release says it is, with the versions that it has or would install. Undefined for a system that
- * is not in the table.
+ * The row of a machine, with the versions that it has or would install. A Debian or Ubuntu that has no row is taken by what its package
+ * sources offer. Undefined for other systems, and for one without a row that has not read its sources.
  */
 export function distributionOf(survey: SurveyFacts): Distribution | undefined {
-  const row = distributions.find(({id}) => id === `${survey.os.id}-${survey.os.version}`);
+  const {os, offered} = survey;
+  const id = `${os.id}-${os.version}`;
+  const isReadable = ['debian', 'ubuntu'].includes(os.id) && offered?.['keepalived'] !== undefined;
+  const unlisted = {...newest, id, title: `${os.id} ${os.version || os.codename}`, codename: os.codename};
+  const row = distributions.find((each) => each.id === id) ?? (isReadable ? unlisted : undefined);
   if (row === undefined) return undefined;
   const versions = versionsOn(survey, row.versions);
   const isThere = (name: string): boolean => {
     const part = splitOff[name];
     if (part === undefined || survey.packages[name] !== undefined) return true;
     // A machine that has read its package sources knows best.
-    if (survey.offered != null) return survey.offered[name] !== undefined;
-    return isAtLeast(versions[part.program], part.from);
+    return offered != null ? offered[name] !== undefined : isAtLeast(versions[part.program], part.from);
   };
-  const {glusterfs, slurmController} = row.packages;
-  const split = {glusterfs: glusterfs.filter(isThere), slurmController: slurmController.filter(isThere)};
+  const {glusterfs, slurmController, mariadb} = row.packages;
+  const split = {
+    glusterfs: glusterfs.filter(isThere),
+    slurmController: slurmController.filter(isThere),
+    mariadb: mariadb.filter(isThere),
+  };
   return {...row, versions, packages: {...row.packages, ...split}};
+}
+
+/** By `jammy`, `22.04`, `ubuntu-22.04` or `Ubuntu 22.04`. */
+export function distributionNamed(name: string): Distribution | undefined {
+  const wanted = name.trim().toLowerCase().replace(' ', '-');
+  return distributions.find(({id, codename}) => [id, codename, id.split('-')[1]].includes(wanted));
+}
+
+/** Every group that a phase may ask for; no archive has all of their names. */
+export const packageGroups: readonly (readonly string[])[] = Object.values(packages);
+
+/** Whether an archive that lacks it is complete all the same. */
+export function isOptionalPackage(name: string): boolean {
+  return name in splitOff || [...packages.valkey, ...packages.redis, ...packages.grafana].includes(name);
+}
+
+/** Debian's name for what Node.js or `uname -m` calls an architecture. */
+export function debianArch(name: string): string {
+  const names: Readonly<Record<string, string>> = {x64: 'amd64', x86_64: 'amd64', aarch64: 'arm64'};
+  return names[name] ?? name;
+}
+
+export function isPackageName(name: string): boolean {
+  return /^[a-z0-9][a-z0-9+.-]+$/.test(name);
 }

@@ -1,13 +1,17 @@
-// The single executable on its way to a controller: its digest, and the copying in bounded pieces over the connection that is there.
+// Large files on their way to a machine: their digest, and the copying in bounded pieces over the connection that is there.
 
 import {createHash} from 'node:crypto';
 import {createReadStream} from 'node:fs';
-import {readFile} from 'node:fs/promises';
+import {open, readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
 import {gzip} from 'node:zlib';
+import {programText} from '../assets.ts';
+import {script} from '../core/argv.ts';
 import type {Permit} from '../core/operation.ts';
+import {byteProgress} from '../core/quantity.ts';
 import type {HostWriter} from '../transport/host.ts';
-import {commandFailed, script} from './operations/contract.ts';
+import type {ApplyContext} from './operations/contract.ts';
+import {commandFailed, inspectTimeoutMs, mustRun} from './operations/contract.ts';
 
 /** Where the executable of this very build lies on this machine; null: there is none, and why. From the composition root. */
 export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: string}>;
@@ -69,6 +73,60 @@ export async function sendProgram(
     size = nextPieceBytes(size, performance.now() - begun);
   }
   await must(script('hpcha-program-unpack', unpack, part, to.path, await digestOf(local)));
+}
+
+/** Copies a file as it is, and goes on where an earlier run stopped. `sent` gets the bytes that are over there. Rejects with HpchaError. */
+export async function sendFile(
+  local: string,
+  {path, mode}: {readonly path: string; readonly mode: string},
+  context: ApplyContext,
+  sent: (bytes: number) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const digest = await digestOf(local);
+  const file = await open(local);
+  try {
+    const {size: total} = await file.stat();
+    let size: number = pieceBytes.least;
+    const begun =
+      total > size
+        ? await context.inspector.inspect(
+            ['stat', '-c', '%s', `${path}.${digest}.part`],
+            {timeoutMs: inspectTimeoutMs},
+            signal,
+          )
+        : undefined;
+    let at = Number(begun?.stdout ?? 0);
+    for (let isLast = false; !isLast; ) {
+      const {buffer, bytesRead} = await file.read(Buffer.allocUnsafe(size), 0, size, at);
+      isLast = bytesRead === 0 || at + bytesRead >= total;
+      const since = performance.now();
+      const argv = script(
+        'hpcha-receive',
+        programText('host/receive.sh'),
+        path,
+        digest,
+        String(at),
+        isLast ? mode : 'more',
+      );
+      await mustRun(context, argv, signal, {stdin: buffer.toString('base64', 0, bytesRead)});
+      at += bytesRead;
+      size = nextPieceBytes(size, performance.now() - since);
+      sent(at);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/** Tells how far a copy of `total` bytes is, at most every five seconds. */
+export function copyProgress(total: number, {progress}: ApplyContext): (done: number) => void {
+  let told = performance.now();
+  return (done) => {
+    if (performance.now() - told < 5_000) return;
+    told = performance.now();
+    progress(byteProgress(done, total));
+  };
 }
 
 /** Twice as much after a piece that went quickly, half after one that was slow; `tookMs` in milliseconds. */

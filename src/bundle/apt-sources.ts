@@ -1,8 +1,7 @@
-// Which Debian mirror the host itself uses, read from its apt sources (one-line or deb822), so that the lab asks no other.
+// The sources of a release. Debian's are on the mirror that this machine itself uses, read from its apt sources (one-line or deb822).
 
 import {readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {isMissing} from './files.ts';
 
 export type AptEntry = {
   readonly uri: string;
@@ -39,7 +38,8 @@ export function parseDeb822(text: string): readonly AptEntry[] {
   });
 }
 
-function stanzaFields(stanza: string): ReadonlyMap<string, string> {
+/** By their names in small letters. */
+export function stanzaFields(stanza: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   let last = '';
   for (const line of stanza.split('\n')) {
@@ -96,7 +96,28 @@ export async function hostMirrors(etc = '/etc/apt'): Promise<Mirrors> {
 
 function nothing<T>(value: T): (error: unknown) => T {
   return (error) => {
-    if (isMissing(error)) return value;
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return value;
     throw error;
   };
+}
+
+/** Where the packages debian-archive-keyring and ubuntu-keyring put it. */
+export function archiveKeyring(family: string): string {
+  return `/usr/share/keyrings/${family}-archive-keyring.gpg`;
+}
+
+export function debianSources(mirrors: Mirrors, codename: string): string {
+  const line = (mirror: string, suite: string): string =>
+    `deb [signed-by=${archiveKeyring('debian')}] ${mirror} ${suite} main\n`;
+  // The security archive of Debian 11 lists packages that it no longer has (mariadb-backup: 404).
+  const security = codename === 'bullseye' ? '' : line(mirrors.security, `${codename}-security`);
+  return line(mirrors.main, codename) + line(mirrors.main, `${codename}-updates`) + security;
+}
+
+export function ubuntuSources(codename: string, architecture: string, mirror?: string): string {
+  const archive =
+    mirror ?? (architecture === 'amd64' ? 'http://archive.ubuntu.com/ubuntu' : 'http://ports.ubuntu.com/ubuntu-ports');
+  return ['', '-updates', '-security']
+    .map((pocket) => `deb [signed-by=${archiveKeyring('ubuntu')}] ${archive} ${codename}${pocket} main universe\n`)
+    .join('');
 }

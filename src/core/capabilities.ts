@@ -1,17 +1,18 @@
 // The one table of what differs between versions of the programs that the phases set up. A phase asks for a capability by name and never
 // for a distribution; another release is right as soon as its versions are known.
 
-import type {SurveyFacts} from '../core/facts.ts';
-import {isAtLeast, shownVersion} from '../core/package-version.ts';
-import type {ServiceId} from '../core/service.ts';
+import type {SurveyFacts} from './facts.ts';
+import {isAtLeast, shownVersion} from './package-version.ts';
+import type {ServiceId} from './service.ts';
 
 /** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
 const packagesOf = {
   mariadb: ['mariadb-server'],
-  redis: ['redis-server'],
+  redis: ['redis-server', 'valkey-server'],
   slurm: ['slurmctld', 'slurmd'],
   glusterfs: ['glusterfs-server', 'glusterfs-client'],
   keepalived: ['keepalived'],
+  nginx: ['nginx'],
 } as const;
 
 export type Program = keyof typeof packagesOf;
@@ -33,6 +34,16 @@ const capabilities = {
   unifiedCgroups: {program: 'slurm', from: '22.05'},
   /** slurmdbd's backup notices that the active one lost its power: keepalive on its connection (Slurm, NEWS of 22.05.0). */
   accountingNoticesPowerLoss: {program: 'slurm', from: '22.05'},
+  /** `scontrol ping` prints nothing until it has asked all controllers (Slurm 23.02, ping_all_controllers). */
+  pingAnswersAtOnce: {program: 'slurm', from: '23.02'},
+  /** slurmctld keeps its port open while it answers nobody (Slurm, NEWS of 23.11.2). */
+  portOpenWhileDeaf: {program: 'slurm', from: '23.11.2'},
+  /** The packages' units run as `slurm`, with a folder of their own in /run (Slurm 23.11, etc/slurmdbd.service.in). */
+  unitsRunAsSlurm: {program: 'slurm', from: '23.11'},
+  /** `innodb_snapshot_isolation` is on by default, and slurmdbd fails with error 1020 (MariaDB 11.6.2, MDEV-35124). */
+  snapshotIsolation: {program: 'mariadb', from: '11.6.2'},
+  /** `http2 on;` instead of the option of `listen` (nginx 1.25.1, ngx_http_v2_module). */
+  http2Directive: {program: 'nginx', from: '1.25.1'},
   /** glusterd's unit waits for the network to have its addresses (GlusterFS 11.0, pull request 2153). */
   glusterdAwaitsNetwork: {program: 'glusterfs', from: '11.0'},
   /** A brick that was started twice has port 0 on glusterd's record, not a wrong one (seen in the lab with 9.2 and 10.3). */
@@ -52,9 +63,11 @@ function isBuiltWithoutLto(packageVersion: string): boolean {
   return !/(?:build|ubuntu)\d/.test(packageVersion) || !isAtLeast(packageVersion, '2.2');
 }
 
-export function can(versions: Versions, capability: Capability): boolean {
+/** A program whose version is not given cannot. */
+export function can(versions: Partial<Versions>, capability: Capability): boolean {
   const {program, from, alsoIn}: Since = capabilities[capability];
-  return isAtLeast(versions[program], from) || alsoIn?.(versions[program]) === true;
+  const version = versions[program];
+  return version !== undefined && (isAtLeast(version, from) || alsoIn?.(version) === true);
 }
 
 /** What a machine has or, where it is not installed yet, would install; the archive's own where it has not read its package sources. */
@@ -70,6 +83,7 @@ export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts,
     slurm: slurmPrefixVersion ?? version('slurm'),
     glusterfs: version('glusterfs'),
     keepalived: version('keepalived'),
+    nginx: version('nginx'),
   };
 }
 
@@ -107,4 +121,12 @@ export function tooOld(versions: Versions): readonly {readonly service: ServiceI
   return least
     .filter(({program, from}) => !isAtLeast(versions[program], from))
     .map(({service, program, reason}) => ({service, reason: reason(shownVersion(versions[program]))}));
+}
+
+/** Long-term series in their order; only neighbours may be in one Galera cluster (MariaDB's upgrade guides for Galera). */
+const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
+
+export function mayReplicate(one: string, other: string): boolean {
+  const place = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
+  return Math.abs(place(one) - place(other)) <= 1;
 }

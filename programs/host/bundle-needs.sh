@@ -1,0 +1,27 @@
+#!/bin/sh
+# Makes the index in FOLDER apt's only source, for whoever gives it `-c FOLDER/apt.conf`. Prints what installing NAMES would take (`Inst`)
+# and the digests of the packages that have arrived already.
+# usage: FOLDER NAME...
+export LC_ALL=C.UTF-8
+folder=$1
+shift
+cd "$folder" && rm -rf lists && mkdir -p lists/partial none || exit
+echo "deb [trusted=yes] file:$folder ./" >sources.list
+cat >apt.conf <<END
+Dir::Etc::SourceList "$folder/sources.list";
+Dir::Etc::SourceParts "$folder/none";
+Dir::State::lists "$folder/lists";
+Dir::Cache::pkgcache "";
+Dir::Cache::srcpkgcache "";
+#clear APT::Update::Pre-Invoke;
+#clear APT::Update::Post-Invoke-Success;
+END
+apt-get -c apt.conf -qq update || exit
+apt-get -c apt.conf --simulate --fix-broken --no-install-recommends install "$@" >needs
+code=$?
+cat needs
+[ $code = 0 ] || exit $code
+# chrony replaces other keepers of the time. Anything else would go only because the bundle lacks its newer version.
+lost=$(awk '/^Remv / && $2 !~ /^(systemd-timesyncd|ntp|ntpsec|fuse)$/ { printf " %s", $2 }' needs)
+[ -z "$lost" ] || { echo "E: it would remove$lost (bundle --add brings newer ones)"; exit 1; }
+find . -name '*.deb' -exec sha256sum {} +

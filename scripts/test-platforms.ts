@@ -1,0 +1,210 @@
+// `npm run test:platforms [RELEASE...] [--keep]`: a cluster on each release of Debian, through all that it has to survive.
+// Writes its row of docs/platforms.md, and the readings that test/platforms replays. A lab that fails stays up.
+
+import assert from 'node:assert/strict';
+import {readFileSync, writeFileSync} from 'node:fs';
+import {join, resolve} from 'node:path';
+import {gzipSync} from 'node:zlib';
+import {surveyOf} from '../src/actions/platform.ts';
+import {loadConfig} from '../src/config/load.ts';
+import type {DrillReport} from '../src/core/drill/report.ts';
+import {worstRto} from '../src/core/drill/report.ts';
+import {shownVersion} from '../src/core/package-version.ts';
+import type {Lab} from '../src/lab/handle.ts';
+import {openLab} from '../src/lab/handle.ts';
+import {collect} from '../src/monitor/collect.ts';
+import {lookProbes} from '../src/probes/registry.ts';
+import {redactor} from '../src/runner/redact.ts';
+import {openTransport} from '../src/transport/open-transport.ts';
+import {cli, untilCalm, untilGreen} from '../test/lab/support/cli.ts';
+import {Recorder} from '../test/support/transcript.ts';
+
+type Platform = {
+  readonly release: string;
+  readonly traits?: string;
+  readonly says: string;
+  readonly configure: (lab: Lab) => Promise<string>;
+};
+
+const platforms: readonly Platform[] = [
+  {
+    release: 'bullseye',
+    traits: 'ubuntu,ufw-on',
+    says: 'all traits of Ubuntu, ufw on, a file of the old scripts, Redis as a cluster',
+    configure: ({name}) => succeed('lab', 'config', '--format', 'legacy', '--name', name),
+  },
+  {
+    release: 'bookworm',
+    traits: 'no-sources',
+    says: 'no package source, from a bundle',
+    configure: async (lab) => {
+      await succeed('bundle', '--release', 'bookworm', '--output', join(lab.paths.dir, 'bundle'));
+      return `${readFileSync(lab.config, 'utf8')}\npackages:\n  offline: bundle\n`;
+    },
+  },
+  {
+    release: 'trixie',
+    says: 'Valkey, firewalld on one controller',
+    configure: async (lab) => {
+      const {exitCode, stderr} = await lab.ssh(
+        'server3',
+        'apt-get -qq update && apt-get -qq install --no-install-recommends firewalld && firewall-cmd --state',
+        {timeoutMs: 300_000},
+      );
+      assert.equal(exitCode, 0, stderr);
+      return readFileSync(lab.config, 'utf8').replace('redis:\n', 'redis:\n  program: valkey\n');
+    },
+  },
+];
+
+const root = resolve(import.meta.dirname, '..');
+
+async function succeed(...words: readonly string[]): Promise<string> {
+  const {exitCode, stdout, stderr} = await cli(words, {timeoutMs: 3_600_000});
+  assert.equal(exitCode, 0, `${words.join(' ')}\n${stdout.slice(-3000)}\n${stderr}`);
+  return stdout;
+}
+
+/** Resolves to the whole seconds that it took. */
+async function timed(title: string, work: () => Promise<unknown>): Promise<number> {
+  process.stdout.write(`  ${title} … `);
+  const since = performance.now();
+  await work();
+  const seconds = Math.round((performance.now() - since) / 1000);
+  process.stdout.write(`${seconds} s\n`);
+  return seconds;
+}
+
+/** Keeps what the machines answer to one look; resolves to the versions that they run. */
+async function record(release: string, file: string): Promise<string> {
+  const {config, secrets} = await loadConfig(file, {});
+  const signal = AbortSignal.timeout(60_000);
+  const transport = openTransport(config, {secrets, signal});
+  try {
+    const survey = surveyOf(await collect(['reach', 'survey'], {config, transport, now: Date.now}, signal), 'server1');
+    assert(survey !== undefined);
+    const recorder = new Recorder(transport);
+    const at = Date.now();
+    await collect(lookProbes, {config, transport: recorder.transport, now: Date.now}, signal);
+    const {cluster, network, storage, redis, nodes} = config;
+    const withoutSsh = (key: string, value: unknown): unknown => (key === 'ssh' ? undefined : value);
+    const kept = JSON.stringify(
+      {
+        config: {lab: true, cluster, network, storage, nodes, redis: {mode: redis.mode}},
+        survey,
+        transcript: recorder.transcript(release, at),
+      },
+      withoutSsh,
+    );
+    writeFileSync(join(root, `test/platforms/${release}.json.gz`), gzipSync(redactor(secrets)(kept)));
+    const programs = {
+      slurmctld: 'Slurm',
+      'mariadb-server': 'MariaDB',
+      'redis-server': 'Redis',
+      'valkey-server': 'Valkey',
+      'glusterfs-server': 'GlusterFS',
+      keepalived: 'keepalived',
+    };
+    return Object.entries(programs)
+      .flatMap(([name, title]) =>
+        survey.packages[name] === undefined ? [] : `${title} ${shownVersion(survey.packages[name])}`,
+      )
+      .join(', ');
+  } finally {
+    await transport.close();
+  }
+}
+
+async function prove({release, traits, says, configure}: Platform): Promise<readonly unknown[]> {
+  const name = `p${release}`;
+  await cli(['lab', 'down', '--wipe', '--name', name]);
+  await timed('machines', () =>
+    succeed(
+      'lab',
+      'up',
+      '--install-host-packages',
+      '--name',
+      name,
+      '--release',
+      release,
+      ...(traits ? ['--traits', traits] : []),
+    ),
+  );
+  const lab = await openLab(name);
+  const file = join(lab.paths.dir, 'platform.yaml');
+  await timed('configuration', async () => writeFileSync(file, await configure(lab), {mode: 0o600}));
+  const run = (...words: readonly string[]) => succeed(...words, '--yes', '--config', file);
+  const confirmed = async (...words: readonly string[]): Promise<string> => {
+    const {target} = JSON.parse(await succeed(...words, '--dry-run', '--json', '--config', file));
+    return run(...words, '--confirm', target, '--reason', 'test of the platform');
+  };
+  const sql = async (host: string, text: string) => (await lab.ssh(host, 'mariadb -NB', {input: text})).stdout.trim();
+  const setup = await timed('setup', () => run('setup'));
+  const {findings} = await untilGreen(file, 300_000);
+  const again = await timed('setup again', async () => assert.match(await run('setup'), /^0 changed/m));
+  const versions = await record(release, file);
+  let outages = '';
+  await timed('D14', async () => {
+    const {report}: {readonly report: DrillReport} = JSON.parse(await confirmed('drill', 'run', 'D14', '--json'));
+    outages = report.services
+      .map(
+        (each) =>
+          `${each.service} ${((worstRto(each) ?? 0) / 1000).toFixed(1)}${each.loss ? ` (${each.loss.lost})` : ''}`,
+      )
+      .join(', ');
+    process.stdout.write(`${outages}; `);
+    assert.notEqual(report.healMs, null);
+    // Slurm acknowledges a job before it has saved it (docs/limits.md).
+    for (const {service, loss} of report.services) if (service !== 'slurm') assert.equal(loss?.lost ?? 0, 0, service);
+  });
+  const restore = await timed('backup and restore', async () => {
+    await sql(
+      'server1',
+      'CREATE DATABASE kept; CREATE TABLE kept.t (id INT PRIMARY KEY) ENGINE=Aria; INSERT INTO kept.t VALUES (7); CREATE TABLE kept.v (id INT PRIMARY KEY) WITH SYSTEM VERSIONING',
+    );
+    await run('backup');
+    await sql('server1', 'DROP DATABASE kept');
+    await confirmed('restore', '--host', 'server1');
+    assert.equal(await sql('server3', 'SET wsrep_sync_wait = 1; SELECT id FROM kept.t'), '7');
+  });
+  await untilCalm(file, 120_000);
+  const tests = await timed('test --all', () => confirmed('test', '--all'));
+  const back = await timed('power cut of all', async () => {
+    const hosts = (await lab.state()).machines.map((machine) => machine.name);
+    // The moves of the tests before would count as flapping.
+    for (const host of hosts) await lab.ssh(host, 'truncate -cs0 /var/log/hpcha/vrrp-events.log');
+    await lab.save('cut');
+    await untilGreen(file, 600_000);
+  });
+  if (!process.argv.includes('--keep')) await succeed('lab', 'down', '--wipe', '--name', name);
+  return [
+    release,
+    says,
+    versions,
+    setup,
+    again,
+    back,
+    outages,
+    restore,
+    tests,
+    [...new Set(findings.map(({code}) => code))].join(', ') || 'none',
+  ];
+}
+
+const named = process.argv.slice(2).filter((word) => !word.startsWith('--'));
+const chosen = platforms.filter(({release}) => named.length === 0 || named.includes(release));
+assert(chosen.length >= named.length, `releases: ${platforms.map(({release}) => release).join(', ')}`);
+let failed = 0;
+for (const platform of chosen) {
+  process.stdout.write(`${platform.release}: ${platform.says}\n`);
+  try {
+    const row = `| ${(await prove(platform)).join(' | ')} |`;
+    const page = join(root, 'docs/platforms.md');
+    writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^\\| ${platform.release} \\|.*`, 'm'), row));
+  } catch (thrown) {
+    failed += 1;
+    process.stdout.write(`failed\n${String(thrown)}\n`);
+  }
+}
+process.stdout.write(`${chosen.length - failed} passed, ${failed} failed\n`);
+process.exitCode = failed === 0 ? 0 : 1;

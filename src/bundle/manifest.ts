@@ -1,0 +1,77 @@
+// What a bundle holds: bundle.json, beside the packages themselves and their index for apt (docs/formats.md#bundles).
+
+import {existsSync} from 'node:fs';
+import {readFile} from 'node:fs/promises';
+import {join} from 'node:path';
+import {z} from 'zod';
+import {HpchaError, toHpchaError} from '../core/error.ts';
+import type {SurveyFacts} from '../core/facts/host.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+
+export const manifestName = 'bundle.json';
+
+const fileSchema = z.object({
+  file: z.string().regex(/^\w[\w.+~%-]*$/),
+  bytes: z.int(),
+  sha256: z.string().regex(/^[0-9a-f]{64}$/),
+});
+export type BundleFile = z.output<typeof fileSchema>;
+
+const manifestSchema = z.object({
+  format: z.literal(1),
+  /** `debian-12` */
+  system: z.string(),
+  /** Debian's word: amd64, arm64. */
+  architecture: z.string(),
+  index: fileSchema,
+  packages: z.record(z.string(), fileSchema.extend({version: z.string()})),
+});
+export type Manifest = z.output<typeof manifestSchema>;
+
+/** Rejects with HpchaError `missing` where the folder holds none that this version reads. */
+export async function readManifest(folder: string): Promise<Manifest> {
+  try {
+    return manifestSchema.parse(JSON.parse(await readFile(join(folder, manifestName), 'utf8')));
+  } catch (cause) {
+    const what =
+      cause instanceof Error && 'code' in cause
+        ? `${manifestName}: ${String(cause.code)}`
+        : `${manifestName} is damaged, or of a later format`;
+    throw new HpchaError({
+      code: 'missing',
+      where: folder,
+      what,
+      hint: `hpcha-tui bundle --release RELEASE --output ${folder}`,
+      cause,
+    });
+  }
+}
+
+/** The snapshot as it is for machines whose only source is that folder. A package whose file did not come along is not offered. */
+export async function withBundle(snapshot: Snapshot, folder: string | undefined): Promise<Snapshot> {
+  if (folder === undefined) return snapshot;
+  const added = await readManifest(folder).then(
+    ({system, architecture, packages}) => ({
+      bundle: {system, architecture},
+      offered: Object.fromEntries(
+        Object.entries(packages).flatMap(([name, {file, version}]) =>
+          existsSync(join(folder, file)) ? [[name, version]] : [],
+        ),
+      ),
+    }),
+    (thrown: unknown) => ({bundle: {unreadable: toHpchaError(thrown, folder).what}}),
+  );
+  const sourced = (survey: SurveyFacts): SurveyFacts => {
+    const isOpen = 'offered' in added && survey.grafana !== null && !['ours', 'foreign'].includes(survey.grafana);
+    return {
+      ...survey,
+      ...added,
+      ...(isOpen && {grafana: (added.offered['grafana'] ?? survey.packages['grafana']) ? 'offered' : 'not-offered'}),
+    };
+  };
+  const survey = Object.entries(snapshot.hosts.survey).map(
+    ([host, reading]) =>
+      [host, reading.kind === 'seen' ? {...reading, value: sourced(reading.value)} : reading] as const,
+  );
+  return {...snapshot, hosts: {...snapshot.hosts, survey: Object.fromEntries(survey)}};
+}

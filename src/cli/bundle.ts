@@ -1,0 +1,109 @@
+// The command `bundle`: all that machines without the Internet will need, in one folder.
+
+import {existsSync} from 'node:fs';
+import {copyFile, mkdir, writeFile} from 'node:fs/promises';
+import {join, resolve} from 'node:path';
+import {z} from 'zod';
+import {archiveKeyring, debianSources, hostMirrors, ubuntuSources} from '../bundle/apt-sources.ts';
+import {collectPackages} from '../bundle/collect.ts';
+import {manifestName} from '../bundle/manifest.ts';
+import type {Distribution} from '../core/distribution.ts';
+import {debianArch, distributionNamed, isPackageName, packageGroups, supportedTitles} from '../core/distribution.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {byteProgress, formatBytes} from '../core/quantity.ts';
+import {digestOf} from '../runner/send-file.ts';
+import {bundleText} from '../text/bundle.ts';
+import type {CliIo} from './io.ts';
+import type {CommandOptions} from './options.ts';
+import {languageOf} from './options.ts';
+import {freshProgram} from './own-program.ts';
+
+const flagsSchema = z.object({
+  release: z.string(),
+  output: z.string().optional(),
+  mirror: z.string().optional(),
+  add: z.array(z.string()).default([]),
+});
+
+/** Every server has them, and they depend on exact versions of libraries that ours may raise. */
+const companions = [
+  'systemd',
+  'systemd-sysv',
+  'libpam-systemd',
+  'libnss-systemd',
+  'udev',
+  'dbus',
+  'openssh-server',
+  'python3',
+  'perl',
+];
+
+/** Rejects with HpchaError: `usage`, `missing` (keyring, package, program), `unreachable`. */
+export async function runBundle(io: CliIo, options: CommandOptions): Promise<number> {
+  const language = languageOf(options, io.env);
+  const {release, output, mirror, add} = flagsSchema.parse(options);
+  const distribution = distributionNamed(release);
+  if (distribution === undefined || !supportedTitles.includes(distribution.title))
+    throw new HpchaError({
+      code: 'usage',
+      where: `--release ${release}`,
+      what: bundleText(language, 'release', {known: supportedTitles.join(', ')}),
+    });
+  const odd = add.find((name) => !isPackageName(name));
+  if (odd !== undefined)
+    throw new HpchaError({code: 'usage', where: `--add ${odd}`, what: bundleText(language, 'name')});
+  const {id, title} = distribution;
+  const sources = await sourcesOf(distribution, mirror, language);
+  const folder = resolve(io.cwd, output ?? `hpcha-bundle-${id}`);
+  await mkdir(folder, {recursive: true}).catch((cause: Error) => {
+    throw new HpchaError({code: 'usage', where: '--output', what: cause.message, cause});
+  });
+  const program = await freshProgram(io.stderr);
+  if (program.path === null) throw new HpchaError({code: 'missing', where: 'bundle', what: program.why});
+  io.stderr(`${bundleText(language, 'reading', {title})}\n`);
+  const manifest = await collectPackages({
+    folder,
+    system: id,
+    architecture: debianArch(process.arch),
+    sources,
+    groups: [...packageGroups, companions, add],
+    signal: io.signal,
+    progress: (done, total) =>
+      io.stderr(`${byteProgress(done, total)}  ${io.stdoutIsTty && done < total ? '\r' : '\n'}`),
+  });
+  await copyFile(program.path, join(folder, 'hpcha-tui'));
+  const packages = Object.values(manifest.packages);
+  const own = await Promise.all(
+    ['hpcha-tui', manifestName].map(async (file) => ({file, sha256: await digestOf(join(folder, file))})),
+  );
+  await writeFile(
+    join(folder, 'SHA256SUMS'),
+    [...own, manifest.index, ...packages].map(({sha256, file}) => `${sha256}  ${file}\n`).join(''),
+  );
+  const bytes = packages.reduce((sum, each) => sum + each.bytes, 0);
+  const count = packages.length;
+  io.stdout(
+    `${options.json ? JSON.stringify({schema: 1, folder, system: id, packages: count, bytes}) : bundleText(language, 'done', {count, title, folder, size: formatBytes(bytes)})}\n`,
+  );
+  return 0;
+}
+
+async function sourcesOf(
+  {id, codename}: Distribution,
+  mirror: string | undefined,
+  language: Language,
+): Promise<string> {
+  const isDebian = id.startsWith('debian');
+  const file = archiveKeyring(isDebian ? 'debian' : 'ubuntu');
+  if (!existsSync(file))
+    throw new HpchaError({
+      code: 'missing',
+      where: 'bundle',
+      what: bundleText(language, 'keyring', {file}),
+      hint: `apt-get install ${isDebian ? 'debian-archive-keyring' : 'ubuntu-keyring'}`,
+    });
+  if (!isDebian) return ubuntuSources(codename, debianArch(process.arch), mirror);
+  const main = mirror?.replace(/\/+$/, '');
+  return debianSources(main === undefined ? await hostMirrors() : {main, security: `${main}-security`}, codename);
+}
