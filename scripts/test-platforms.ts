@@ -134,10 +134,11 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
   const file = join(lab.paths.dir, 'platform.yaml');
   await timed('configuration', async () => writeFileSync(file, await configure(lab), {mode: 0o600}));
   const run = (...words: readonly string[]) => succeed(...words, '--yes', '--config', file);
-  const confirmed = async (...words: readonly string[]): Promise<string> => {
+  const sure = async (...words: readonly string[]): Promise<readonly string[]> => {
     const {target} = JSON.parse(await succeed(...words, '--dry-run', '--json', '--config', file));
-    return run(...words, '--confirm', target, '--reason', 'test of the platform');
+    return [...words, '--yes', '--config', file, '--confirm', target, '--reason', 'test of the platform'];
   };
+  const confirmed = async (...words: readonly string[]): Promise<string> => succeed(...(await sure(...words)));
   const sql = async (host: string, text: string) => (await lab.ssh(host, 'mariadb -NB', {input: text})).stdout.trim();
   const setup = await timed('setup', () => run('setup'));
   const {findings} = await untilGreen(file, 300_000);
@@ -145,7 +146,9 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
   const versions = await record(release, file);
   let outages = '';
   await timed('D14', async () => {
-    const {report}: {readonly report: DrillReport} = JSON.parse(await confirmed('drill', 'run', 'D14', '--json'));
+    const {report}: {readonly report: DrillReport} = JSON.parse(
+      (await cli(await sure('drill', 'run', 'D14', '--json'), {timeoutMs: 1_200_000})).stdout,
+    );
     outages = report.services
       .map(
         (each) =>
@@ -154,6 +157,7 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
       .join(', ');
     process.stdout.write(`${outages}; `);
     assert.notEqual(report.healMs, null);
+    // Times are told, not judged: they are those of a shared machine.
     // Slurm acknowledges a job before it has saved it (docs/limits.md).
     for (const {service, loss} of report.services) if (service !== 'slurm') assert.equal(loss?.lost ?? 0, 0, service);
   });

@@ -1,6 +1,7 @@
 // What an action and a phase are: pure functions from a snapshot and the configuration to a plan, or to a refusal that may be overridden.
 
 import type {ClusterConfig} from '../config/schema.ts';
+import {HpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
 import type {Reading} from '../core/reading.ts';
@@ -57,4 +58,13 @@ export function unasked(snapshot: Snapshot, service: ServiceId): readonly Findin
       ? [{code: 'ReadingLost', level: 'unknown', where, service, params: {service, error: reading.error.what}}]
       : [],
   );
+}
+
+export function wrongInput(action: string, what: string, hint?: string): HpchaError {
+  return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});
+}
+
+export function textOf(action: string, field: string, value: unknown): string {
+  if (typeof value === 'string' && value.trim() !== '') return value.trim();
+  throw wrongInput(action, `--${field} is needed`);
 }

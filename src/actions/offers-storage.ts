@@ -1,6 +1,7 @@
-// What can be done about databases and volumes beside bringing them back, and about Slurm's nodes and jobs, as data.
+// What can be done about databases and volumes beside bringing them back, as data.
 
 import type {ActionOffer} from '../core/action-offer.ts';
+import {siteOffers} from './offers-site.ts';
 
 export const storageOffers = [
   {
@@ -80,52 +81,7 @@ export const storageOffers = [
       },
     ],
   },
-  {
-    id: 'slurm-node',
-    title: {en: 'drain or resume nodes', ko: '노드 drain/resume'},
-    explain: {
-      en: 'Drains nodes with a reason, or lets them take jobs again.',
-      ko: '이유를 남기고 노드를 drain하거나 다시 작업을 받게 합니다.',
-    },
-    danger: 'safe',
-    services: ['slurm'],
-    fields: [
-      {
-        name: 'nodes',
-        kind: 'text',
-        title: {en: 'node or list, node[001-064]', ko: '노드 또는 목록, node[001-064]'},
-        required: true,
-      },
-      {
-        name: 'mode',
-        kind: 'choice',
-        choices: ['drain', 'resume'],
-        title: {en: 'drain or resume', ko: 'drain 또는 resume'},
-        required: true,
-      },
-      {name: 'why', kind: 'text', title: {en: 'why (for drain)', ko: '이유(drain)'}, required: false},
-    ],
-  },
-  {
-    id: 'slurm-job',
-    title: {en: 'hold, release or cancel a job', ko: '작업 보류/해제/취소'},
-    explain: {
-      en: 'Holds, releases or cancels one job, and reads its state back.',
-      ko: '작업 하나를 보류, 해제 또는 취소하고 상태를 다시 확인합니다.',
-    },
-    danger: 'disruptive',
-    services: ['slurm'],
-    fields: [
-      {name: 'job', kind: 'text', title: {en: 'job id', ko: '작업 번호'}, required: true},
-      {
-        name: 'mode',
-        kind: 'choice',
-        choices: ['hold', 'release', 'cancel'],
-        title: {en: 'what', ko: '동작'},
-        required: true,
-      },
-    ],
-  },
+  ...siteOffers,
   {
     id: 'adopt',
     title: {en: 'take the cluster over', ko: '클러스터 인수'},

@@ -100,3 +100,22 @@ function lacking(host: HostName, distribution: Distribution, service: ServiceId)
       return {code: 'DistributionLacks', level: 'critical', where: host, service, params};
     });
 }
+
+/** Of a file that the configuration names; `unreadableFiles` has refused the plan where there is none. */
+export function siteText(snapshot: Snapshot, path: string): string {
+  return snapshot.siteFiles?.[path]?.text ?? '';
+}
+
+export function unreadableFiles(snapshot: Snapshot, paths: readonly (string | undefined)[]): readonly Finding[] {
+  return paths.flatMap((path): readonly Finding[] => {
+    if (path === undefined || snapshot.siteFiles?.[path]?.text !== undefined) return [];
+    return [
+      {
+        code: 'SiteFileUnreadable',
+        level: 'critical',
+        where: 'cluster',
+        params: {path, why: snapshot.siteFiles?.[path]?.unreadable ?? '?'},
+      },
+    ];
+  });
+}

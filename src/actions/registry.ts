@@ -1,12 +1,11 @@
 // How each action is planned: what must be known beforehand, what its input must be, and the pure function that plans it.
 
 import type {ActionInput, ActionValue} from '../core/action-offer.ts';
-import {HpchaError} from '../core/error.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {services} from '../core/service.ts';
-import {parseJobId} from '../core/slurm-job.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext} from './action.ts';
+import {textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
 import {type DrillInput, drillNeeds, planDrill} from './drill.ts';
@@ -27,13 +26,15 @@ import type {ActionId} from './offers.ts';
 import {acknowledgeNeeds, guarded, planAcknowledge} from './past-runs.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {type PhaseRange, planSetup, setupNeeds} from './setup.ts';
-import {type JobInput, type NodeInput, planJob, planNodes, slurmWorkNeeds} from './slurm/slurm-work.ts';
+import {readJob, readNodes, readReservation} from './slurm/inputs.ts';
+import {planJob, planNodes, planReservation, slurmWorkNeeds} from './slurm/slurm-work.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
 import {planStop, stopNeeds} from './stop.ts';
 import {testNames} from './test/scenario.ts';
 import {planTest, type TestInput, testNeeds} from './test.ts';
 import {planUndo, undoNeeds} from './undo.ts';
 import type {StopInput} from './unit-steps.ts';
+import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {isUserName, planResetPassword, type ResetInput, resetNeeds} from './web/reset-web-password.ts';
 
 /** An action whose input has not been read yet: what faces and the Runner ask. */
@@ -76,6 +77,9 @@ const planners: Readonly<Record<ActionId | 'first-contact', Planner>> = {
   'replace-brick': planner(glusterNeeds, ({host}) => ({host: textOf('replace-brick', 'host', host)}), planReplaceBrick),
   'slurm-node': planner(slurmWorkNeeds, readNodes, planNodes),
   'slurm-job': planner(slurmWorkNeeds, readJob, planJob),
+  'slurm-reservation': planner(slurmWorkNeeds, readReservation, planReservation),
+  'test-alerts': {needs: ['reach'], plan: planTestAlerts},
+  silence: {needs: ['reach'], plan: planSilence},
   'repair-vip': planner(repairVipNeeds, () => ({}), planRepairVip),
   'reset-web-password': planner(resetNeeds, readUser, planResetPassword),
   backup: planner(backupNeeds, () => ({}), planBackup),
@@ -87,10 +91,6 @@ export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined) return {needs: found.needs, plan: guarded(id, (context) => found.plan(context))};
   throw wrongInput(id, `there is no action ${id}`, `one of: ${Object.keys(planners).join(', ')}`);
-}
-
-export function wrongInput(action: string, what: string, hint?: string): HpchaError {
-  return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});
 }
 
 /** `skip`: numbers with blanks between them, because a value of an input is no list. */
@@ -154,11 +154,6 @@ function readMaintenance({host, mode, hours}: ActionInput): MaintenanceInput {
   throw wrongInput('maintenance', `--hours ${String(hours)}: more than 0 and at most 720`);
 }
 
-function textOf(action: string, field: string, value: unknown): string {
-  if (typeof value === 'string' && value.trim() !== '') return value.trim();
-  throw wrongInput(action, `--${field} is needed`);
-}
-
 function readUser({user}: ActionInput): ResetInput {
   const name = textOf('reset-web-password', 'user', user).toLowerCase();
   if (isUserName(name)) return {user: name};
@@ -187,25 +182,4 @@ function readEntry({path, keep}: ActionInput): {readonly path: string; readonly 
   const text = textOf('settle-gluster-entry', 'path', path);
   if (text.startsWith('/')) return {path: text, keep: textOf('settle-gluster-entry', 'keep', keep)};
   throw wrongInput('settle-gluster-entry', `--path ${text}: a path from the root of the volume, beginning with /`);
-}
-
-/** Slurm's own form of node names and lists; nothing else reaches its command line. */
-function readNodes({nodes, mode, why}: ActionInput): NodeInput {
-  const names = textOf('slurm-node', 'nodes', nodes);
-  if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
-    throw wrongInput('slurm-node', `--nodes ${names}: node001, or node[001-064]`);
-  if (mode !== 'drain' && mode !== 'resume')
-    throw wrongInput('slurm-node', `--mode ${String(mode)}: one of drain, resume`);
-  return {nodes: names, mode, why: mode === 'drain' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
-}
-
-function readJob({job, mode}: ActionInput): JobInput {
-  const id = textOf('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
-  const parsed = parseJobId(id);
-  if (parsed === null)
-    throw wrongInput('slurm-job', `--job ${id}: an id as squeue prints it: 123, 123_4, 123_[5-9], 123+1`);
-  if (parsed.step !== null && mode !== 'cancel')
-    throw wrongInput('slurm-job', `--job ${id}: a step can only be cancelled`);
-  if (mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
-  throw wrongInput('slurm-job', `--mode ${String(mode)}: one of hold, release, cancel`);
 }

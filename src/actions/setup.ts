@@ -1,12 +1,13 @@
 // Setup and start: composes the phases of a range into one plan, or refuses with everything that stands against it.
 
 import {isBuiltByOthers} from '../cluster/ownership.ts';
-import {type Finding, isOverridden, sortFindings} from '../core/finding.ts';
+import {type Finding, isOverridden, sortFindings, weigh} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext, Phase, PhasePart} from './action.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
+import {handEditFindings, handEdits, withCopiesKept} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';
 import {mariadbPhase} from './mariadb/deploy.ts';
@@ -71,11 +72,19 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
 
 /** The same, but never on a cluster that others built: its keepalived and Slurm would be changed in an order that they do not survive. */
 export function planSetup(context: ActionContext<PhaseRange>): PlanResult {
-  if (!isBuiltByOthers(context.snapshot)) return planPhases(context);
+  if (!isBuiltByOthers(context.snapshot)) return keepingHandEdits(planPhases(context), context);
   return {
     kind: 'refusal',
     findings: [{code: 'ClusterOfOthers', level: 'critical', where: 'cluster', params: {}, remedy: 'adopt'}],
   };
+}
+
+function keepingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
+  if (result.kind !== 'plan') return result;
+  const {against, accepted} = weigh(handEditFindings(handEdits(result.plan, snapshot)), overrides);
+  return against.length > 0
+    ? {kind: 'refusal', findings: against}
+    : {kind: 'plan', plan: {...result.plan, notes: [...accepted, ...result.plan.notes]}};
 }
 
 type Planned = {readonly phase: Phase; readonly part: PhasePart};
@@ -85,7 +94,10 @@ function compose(
   planned: readonly Planned[],
   platform: readonly Finding[],
 ): Plan {
-  const steps = mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : [])));
+  const steps = withCopiesKept(
+    mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : []))),
+    config,
+  );
   const used = new Set(steps.map(({stage}) => stage));
   const sideBySide = builtSideBySide(planned);
   const whole = planned.length === phases.length;

@@ -138,3 +138,12 @@ export function writeStep(
     operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
   });
 }
+
+/** `programs/NAME.sh` whose first word is `check` for its look and `verb` for its work. */
+export function converge(name: string, verb: string, ...args: readonly string[]): ExecOperation {
+  return {
+    kind: 'exec',
+    argv: shellProgram(name, verb, ...args),
+    unless: succeeds(shellProgram(name, 'check', ...args)),
+  };
+}

@@ -10,6 +10,7 @@ import type {Snapshot} from '../core/snapshot.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';
+import {lacksGpus} from './slurm/deploy-gpus.ts';
 import {slurmPlaces} from './slurm/paths.ts';
 import {check, step} from './step.ts';
 
@@ -197,7 +198,7 @@ export const verifyPhase: Phase = {
 
 /** Only what the configuration enables, and only compute nodes that were seen, is proven. Nothing here counts as a change. */
 function planVerify(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const nodes = plannedComputeNodes(snapshot, config);
+  const nodes = plannedComputeNodes(snapshot, config).filter((node) => !lacksGpus(snapshot, node));
   return {
     kind: 'part',
     stages,

@@ -15,7 +15,14 @@ export function addConfigCommands(program: Command, bind: Bind): void {
       .option('--add <package...>', 'further packages'),
     async (io, options) => (await import('./bundle.ts')).runBundle(io, options),
   );
-  const config = program.command('config').description('the YAML file: init, check, get, import, schema, path');
+  const config = program.command('config').description('the YAML file: init, check, get, import, absorb, schema, path');
+  bind(
+    config
+      .command('absorb')
+      .description('take settings that were added by hand on the machines into the file')
+      .option('--dry-run', 'only show them'),
+    async (io, options) => (await import('./config-absorb.ts')).runConfigAbsorb(io, options),
+  );
   bind(
     config.command('init [file]').description('write a commented example with mode 0600; never overwrites'),
     async (io, _options, words) => {

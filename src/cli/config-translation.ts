@@ -1,6 +1,6 @@
 // What `config check` says of a file of the replaced scripts: what became of its keys, and which need a decision.
 
-import type {Fate, Feature, Reason} from '../config/legacy/rules.ts';
+import type {Fate, Reason} from '../config/legacy/rules.ts';
 import type {Translation} from '../config/legacy/translate.ts';
 import type {Language} from '../core/message.ts';
 
@@ -9,12 +9,11 @@ type Words = {
   readonly used: (used: number, translated: number) => string;
   readonly without: (count: number) => string;
   readonly group: (count: number, title: string) => string;
-  readonly later: (count: number) => string;
+
   readonly unknown: (count: number) => string;
   readonly decisions: (count: number) => string;
   readonly next: string;
   readonly reasons: Readonly<Record<Reason, string>>;
-  readonly features: Readonly<Record<Feature, string>>;
 };
 
 const english: Words = {
@@ -22,7 +21,7 @@ const english: Words = {
   used: (used, translated) => `${used} used, ${translated} of them translated`,
   without: (count) => `${count} without effect`,
   group: (count, title) => `${count} ${title}`,
-  later: (count) => `${count} not supported yet`,
+
   unknown: (count) => `${count} unknown`,
   decisions: (count) => `${count} to decide`,
   next: "every key: config check --all; today's format: config import",
@@ -31,19 +30,7 @@ const english: Words = {
     fixed: 'have one right value, which this program sets',
     seen: 'are read from the machines',
     site: 'belong to other software beside the cluster',
-  },
-  features: {
-    alerting: 'alerts by Slack and e-mail',
-    'backup-schedule': 'backup schedule',
-    cgroup: 'cgroup limits',
-    containers: 'container images',
-    gpu: 'GPUs',
-
-    'public-address': 'public address',
-    'single-sign-on': 'SAML and groups',
-    'slurm-options': 'Slurm options',
-    software: 'MPI',
-    users: 'cluster users',
+    'own-words': 'have no one meaning: write them under slurm.options, alerts, packages or files',
   },
 };
 
@@ -52,7 +39,7 @@ const korean: Words = {
   used: (used, translated) => `사용 ${used}개(변환 ${translated}개 포함)`,
   without: (count) => `효과 없음 ${count}개`,
   group: (count, title) => `${count}개: ${title}`,
-  later: (count) => `아직 지원하지 않음 ${count}개`,
+
   unknown: (count) => `알 수 없음 ${count}개`,
   decisions: (count) => `결정 필요 ${count}건`,
   next: '모든 키 보기: config check --all, 현재 형식으로 저장: config import',
@@ -61,19 +48,7 @@ const korean: Words = {
     fixed: '프로그램이 정해진 값을 사용함',
     seen: '서버에서 직접 읽음',
     site: '클러스터와 별도로 설치하는 소프트웨어',
-  },
-  features: {
-    alerting: 'Slack·이메일 알림',
-    'backup-schedule': '백업 일정',
-    cgroup: 'cgroup 제한',
-    containers: '컨테이너 이미지',
-    gpu: 'GPU',
-
-    'public-address': '공인 주소',
-    'single-sign-on': 'SAML과 그룹',
-    'slurm-options': 'Slurm 옵션',
-    software: 'MPI',
-    users: '클러스터 사용자',
+    'own-words': '뜻이 하나로 정해지지 않음: slurm.options, alerts, packages, files에 직접 적으십시오',
   },
 };
 
@@ -99,16 +74,14 @@ export function translationReport(
 
   const [taken, translated, unknown] = [keysOf('taken'), keysOf('translated'), keysOf('unknown')];
   const reasons = groups(say.reasons);
-  const features = groups(say.features);
-  const list = features.map(({title, keys}) => `${title} ${keys.length}`).join(', ');
+
   return [
     say.head(fates.size),
     `  ${say.used(taken.length + translated.length, translated.length)}`,
     ...named([...taken, ...translated]),
     ...(reasons.length === 0 ? [] : [`  ${say.without(count(reasons))}`]),
     ...reasons.flatMap(({title, keys}) => [`    ${say.group(keys.length, title)}`, ...named(keys)]),
-    ...(features.length === 0 ? [] : [`  ${say.later(count(features))}: ${list}`]),
-    ...features.flatMap(({title, keys}) => (all ? [`    ${title}`, ...named(keys)] : [])),
+
     ...(unknown.length === 0 ? [] : [`  ${say.unknown(unknown.length)}`, ...named(unknown)]),
     ...(decisions === 0 ? [] : [`  ${say.decisions(decisions)}:`]),
   ];

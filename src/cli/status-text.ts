@@ -2,6 +2,7 @@
 
 import stringWidth from 'string-width';
 import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
+import {remedyCommand} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import {services as allServices, type ServiceId} from '../core/service.ts';
 import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../core/verdict.ts';
@@ -246,9 +247,4 @@ function findingBlock(
   const proof =
     !all || finding.evidence === undefined ? [] : [finding.evidence.command, ...finding.evidence.raw.split('\n')];
   return [head, ...remedy, ...proof.map((line) => paint.dim(`    | ${line}`))];
-}
-
-/** A remedy is an action's id, a command of ours with its words, or a command of the system's as it stands. */
-export function remedyCommand(remedy: string): string {
-  return remedy.includes(' ') && !/^(drill|maintenance|runs) /.test(remedy) ? remedy : `hpcha-tui ${remedy}`;
 }

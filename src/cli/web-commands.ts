@@ -10,6 +10,12 @@ import type {Bind, CommandOptions} from './options.ts';
 export function addServeCommand(program: Command, bind: Bind): void {
   bind(
     program
+      .command('send-test-alert')
+      .description('on a controller, as root: one message through each channel (test-alerts does it)'),
+    async (io) => (await import('../web/alerts/open-alerts.ts')).sendTestAlerts(io.stdout),
+  );
+  bind(
+    program
       .command('serve <name>')
       .description(
         'run a web service on a controller: auth, jobs, files, metrics, realtime, dashboard, monitoring, admin',

@@ -1,6 +1,7 @@
 // Checks what no single key can tell: duplicates, the VIP's place, replica counts, quorums, references between sections.
 
 import {checkDataServices, checkSlurm, checkWeb} from './check-services.ts';
+import {checkSite} from './check-site.ts';
 import type {ConfigMessage, KeyPath, Places, Report} from './message.ts';
 import {controllersOf, isController} from './order.ts';
 import {secretValues} from './public-config.ts';
@@ -156,6 +157,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   checkDataServices(config, report);
   checkSlurm(config, places, report);
   checkWeb(config, places, report);
+  checkSite(config, report);
   checkSecrets(config, report);
   checkPlaceholders(config, report);
   return messages;

@@ -2,7 +2,7 @@
 
 import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
-import {dirname, resolve} from 'node:path';
+import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import {acceptForms} from './accepted-forms.ts';
@@ -14,6 +14,7 @@ import {type ConfigMessage, fileMessage, formatMessage, type KeyPath, keyName} f
 import {secretValues} from './public-config.ts';
 import {environmentDefaults, resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
+import {withLocalPaths} from './site-files.ts';
 import {substitute, type Variables} from './substitute.ts';
 import {decodeFile, type FileText, messageAt, parseYaml, type YamlSource} from './yaml-source.ts';
 
@@ -77,14 +78,6 @@ export async function reviewFile(path: string, env: Variables, all = false): Pro
     });
   }
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
-}
-
-/** Paths on this machine count from the file, wherever the command is typed. */
-function withLocalPaths(config: ClusterConfig, folder: string): ClusterConfig {
-  const offline = config.packages?.offline;
-  return offline === undefined
-    ? config
-    : {...config, packages: {...config.packages, offline: resolve(folder, offline)}};
 }
 
 /** Every command would repeat them; `config check` shows each. */

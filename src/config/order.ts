@@ -1,6 +1,8 @@
 // Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
 
 import type {HostName, ServiceId} from '../core/service.ts';
+import type {Gpus} from '../core/slurm-conf.ts';
+import {parseGpus, sameKey} from '../core/slurm-conf.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
@@ -48,4 +50,31 @@ export function controllerNamed(config: ClusterConfig, name: string): Controller
   return config.nodes.controllers.find(({hostname, ip_address, aliases = []}) =>
     [hostname, ip_address, ...aliases].some((each) => each.toLowerCase() === wanted),
   );
+}
+
+/** Controllers that watch themselves for the pages and for alerts: those with web services, and beside them the witness. */
+export function observersOf(config: ClusterConfig): readonly ControllerConfig[] {
+  const {controllers, witness} = config.nodes;
+  return controllersOf(config, 'web').length === 0
+    ? []
+    : controllers.filter(({services, hostname}) => services.web || hostname === witness?.hostname);
+}
+
+export function hasGpus(node: ComputeNodeConfig): boolean {
+  return gpusOf(node).length > 0;
+}
+
+/** `gpu:a100:4,nic:1` has four of the type a100. */
+export function gpusOf({gres, options = {}}: ComputeNodeConfig): readonly Gpus[] {
+  return parseGpus(String(Object.entries(options).find(([key]) => sameKey(key, 'Gres'))?.[1] ?? gres ?? ''));
+}
+
+/** All whom the file names, as users or as members of Slurm's accounts. */
+export function userNames({users = [], slurm}: ClusterConfig): readonly string[] {
+  return [
+    ...new Set([
+      ...users.map(({name}) => name),
+      ...Object.values(slurm.accounts ?? {}).flatMap((each) => each.users ?? []),
+    ]),
+  ];
 }

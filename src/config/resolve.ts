@@ -19,7 +19,7 @@ export const environmentDefaults = {
 /** Pure. `real` is the real environment, which wins over the file's section. */
 export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, string | undefined>>): ClusterConfig {
   const {environment, nodes, ...rest} = parsed;
-  const controllers = withPriorities(nodes.controllers).map((controller) => ({
+  const controllers = withPriorities(withWitness(nodes)).map((controller) => ({
     ...controller,
     ssh: mergeSsh(rest.ssh, controller.ssh),
   }));
@@ -44,8 +44,10 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       ...(jwt === undefined ? {} : {jwt_secret: jwt}),
       ...(grafana === undefined ? {} : {grafana_password: grafana}),
     },
+    ...(nodes.witness && {storage: {gluster: {...rest.storage.gluster, replica_count: 2, arbiter: true}}}),
     nodes: {
       controllers,
+      ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),
       // A node that is a controller too is reached as the controller is.
       compute_nodes: nodes.compute_nodes.map((node) => ({
         ...node,
@@ -53,6 +55,22 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       })),
     },
   };
+}
+
+/** Last, so that its brick is the arbiter; without a database, so that it gets the arbitrator. A resolved configuration lists it already. */
+function withWitness({controllers, witness}: Parsed['nodes']): Parsed['nodes']['controllers'] {
+  if (witness === undefined || controllers.some((each) => isSameMachine(each, witness) && each.priority === 1))
+    return controllers;
+  const has = (service: 'glusterfs' | 'redis'): boolean => controllers.some(({services}) => services[service]);
+  const services = {
+    glusterfs: has('glusterfs'),
+    mariadb: false,
+    redis: has('redis'),
+    slurm: false,
+    web: false,
+    keepalived: false,
+  };
+  return [...controllers, {...witness, services, vip_owner: false, priority: 1}];
 }
 
 /** Slurm's own limit (Slurm, slurmdb_defs.h: cluster names have 40 letters in the accounting tables); it reads capitals as small ones. */

@@ -1,42 +1,23 @@
 // The shape of my_multihead_cluster.yaml: every key of the specification plus the added ones, with defaults.
 
 import * as z from 'zod';
-import {Secret} from '../core/secret.ts';
+import {isPackageName} from '../core/distribution.ts';
+import {databaseOptions, redisOptions, siteKeys, siteSlurmKeys} from './site-schema.ts';
 import {isSlurmOption} from './slurm-options.ts';
 import {slurmGres, slurmTime, timeServers, timeZone} from './spellings.ts';
+import {
+  absolutePath,
+  accountNumber,
+  hostname,
+  ipv4,
+  ownSettings,
+  plainName,
+  port,
+  secret,
+  sharedPath,
+} from './value-schemas.ts';
 import {webSchema} from './web-schema.ts';
 
-const hostname = z
-  .string()
-  .regex(/^[A-Za-z0-9]([A-Za-z0-9.-]{0,62}[A-Za-z0-9])?$/, 'a host name: letters, digits, dots and dashes, at most 64')
-  .describe('Host name as the machine itself has it (short form).');
-const ipv4 = z.ipv4('an IPv4 address such as 192.168.1.101');
-const secret = z
-  .string()
-  .min(1, 'a non-empty password or ${VARIABLE}')
-  .transform((value) => new Secret(value))
-  .describe('A password, or ${VARIABLE} filled from the environment section or the real environment.');
-/** As the kernel's table of mounts writes it, with which it is compared: no slash at the end, none twice. */
-const absolutePath = z
-  .string()
-  .regex(/^\/+[^/\p{Cc}\uE000\uE001][^\p{Cc}\uE000\uE001]*$/u, 'an absolute path below /')
-  .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
-/**
- * For paths that fstab, Slurm, Gluster and systemd all read, each with quotes of its own or none: what none of them takes for
- * anything but a letter of the name. Letters are those of any script.
- */
-const sharedPath = z
-  .string()
-  .regex(
-    /^(?!.*\/\.{1,2}(\/|$))\/+[\p{L}\p{M}\p{N}._+@=,:~-][\p{L}\p{M}\p{N}._+@=,:~/-]*$/u,
-    'an absolute path below / of letters, digits and . _ - + @ = , : ~',
-  )
-  .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
-const port = z.int().min(1).max(65535);
-/** Names that end up in SQL, in file names and in service configurations: nothing that needs quoting anywhere. */
-const plainName = z
-  .string()
-  .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
 /** People see it as it is; where a service needs ASCII, `slurm.cluster_name` stands for a name of other letters. */
 const clusterName = z
   .string()
@@ -83,21 +64,10 @@ const controllerSchema = z.strictObject({
   ssh: sshSchema.partial().optional(),
 });
 
-const slurmOptions = z
-  .record(
-    z.string(),
-    z.union([z.string().regex(/^[^"\\\p{Cc}\uE000\uE001]*$/u, 'one line without " and \\'), z.number()]),
-  )
-  .superRefine((options, context) => {
-    for (const key of Object.keys(options).filter((each) => !isSlurmOption(each)))
-      context.addIssue({
-        code: 'custom',
-        path: [key],
-        message: 'a setting of slurm.conf that does not follow from other keys',
-      });
-  })
-  .optional()
-  .describe("Further settings, named as in slurm.conf. An empty value: Slurm's own default.");
+const slurmOptions = ownSettings(
+  isSlurmOption,
+  'a setting of slurm.conf that does not follow from other keys',
+).describe("Further settings, named as in slurm.conf. An empty value: Slurm's own default.");
 
 const computeNodeSchema = z.strictObject({
   hostname,
@@ -106,6 +76,15 @@ const computeNodeSchema = z.strictObject({
   memory: z.int().min(1).describe('MB that Slurm may give to jobs.'),
   options: slurmOptions,
   sockets: z.int().min(1).optional(),
+  features: z.array(z.string().regex(/^[\w.=-]+$/, 'one word')).optional(),
+  weight: z.int().min(0).optional(),
+  tmp_disk: z.int().min(0).optional().describe('MB.'),
+  node_type: z.enum(['compute', 'viz']).optional(),
+  gpu_devices: z
+    .string()
+    .regex(/^(nvml|rsmi|\/[\w/,[\]-]+)$/, 'files such as /dev/nvidia[0-3], or nvml')
+    .optional()
+    .describe('Default: those found in /dev. nvml or rsmi: the driver tells, MIG too.'),
   threads_per_core: z.int().min(1).optional(),
   gres: z
     .string()
@@ -149,6 +128,11 @@ const partitionSchema = z.strictObject({
   nodes: z.union([z.literal('ALL'), z.array(hostname).min(1)]).default('ALL'),
   default: z.boolean().default(false),
   options: slurmOptions,
+  max_nodes: z.int().min(1).optional(),
+  qos: plainName.optional(),
+  priority_tier: z.int().min(0).max(65533).optional(),
+  state: z.enum(['UP', 'DOWN', 'DRAIN', 'INACTIVE']).optional(),
+  exclusive: z.boolean().optional(),
   max_time: z
     .union([z.string(), z.int().min(1)])
     .transform((written, context) => {
@@ -177,6 +161,7 @@ const slurmSchema = z.strictObject({
   db_password: secret.optional().describe('Default: environment.DB_SLURM_PASSWORD.'),
   process_tracking: z.enum(['auto', 'cgroup', 'linuxproc']).default('auto'),
   options: slurmOptions,
+  ...siteSlurmKeys,
   partitions: z
     .array(partitionSchema)
     .min(1)
@@ -188,18 +173,22 @@ const backupSchema = z.strictObject({
     .default('/var/backups/hpcha')
     .describe('On every database controller, with a folder for each. Best a mount from outside the cluster.'),
   keep: z.int().min(1).max(1000).default(7).describe('Copies that each controller keeps.'),
+  repository: z
+    .string()
+    .regex(/^(\/|sftp:|s3:|rest:)[^\p{Cc}\uE000\uE001]+$/u, 'a path, sftp:USER@HOST:/PATH or s3:HOST/BUCKET')
+    .optional()
+    .describe("restic's repository for everything, users' files too; the same from every controller."),
+  password: secret.optional().describe('Of the repository. Keep it outside the cluster too: nothing opens without it.'),
+  access_key: secret.optional().describe('For s3.'),
+  secret_key: secret.optional().describe('For s3.'),
+  every: z.enum(['hourly', 'daily']).optional().describe('How often the repository gets a snapshot; default: daily.'),
+  keep_weekly: z.int().min(0).optional().describe('Default 4.'),
+  keep_monthly: z.int().min(0).optional().describe('Default 12.'),
   at: z
     .union([z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'a time such as 02:30'), z.literal(false)])
     .default('02:30')
     .describe('Every night from this time on, local time; false: only when asked for.'),
 });
-
-/** 0 is root; 65534 and 65535 stand for nobody. */
-const accountNumber = z
-  .int()
-  .min(1)
-  .max(4_294_967_293)
-  .refine((number) => number !== 65534 && number !== 65535, 'the number of an account, not that of nobody');
 
 const thresholdsSchema = z.strictObject({
   disk_warning_percent: z.number().min(1).max(100).default(80),
@@ -236,6 +225,10 @@ export const clusterSchema = z.strictObject({
   nodes: z.strictObject({
     controllers: z.array(controllerSchema).min(1),
     compute_nodes: z.array(computeNodeSchema).prefault([]),
+    witness: z
+      .strictObject({hostname, ip_address: ipv4, ssh: sshSchema.partial().optional()})
+      .optional()
+      .describe('Beside two controllers: a small third machine that votes and carries no users.'),
   }),
   network: z.strictObject({
     vip: ipv4,
@@ -267,6 +260,7 @@ export const clusterSchema = z.strictObject({
   database: z
     .strictObject({
       user: plainName.default('admin'),
+      options: databaseOptions,
       cluster_name: z
         .string()
         .regex(/^[\w.][\w. -]{0,62}$/, 'letters, digits, blanks and . _ -')
@@ -292,6 +286,7 @@ export const clusterSchema = z.strictObject({
     .strictObject({
       password: secret.optional(),
       mode: z.enum(['sentinel', 'cluster']).default('sentinel'),
+      options: redisOptions,
       program: z
         .enum(['redis', 'valkey'])
         .optional()
@@ -321,8 +316,13 @@ export const clusterSchema = z.strictObject({
   storage: z.strictObject({gluster: glusterSchema.prefault({})}).prefault({}),
   slurm: slurmSchema.prefault({}),
   backup: backupSchema.prefault({}),
+  ...siteKeys,
   packages: z
     .strictObject({
+      nodes: z
+        .array(z.string().refine(isPackageName, 'the name of a package'))
+        .optional()
+        .describe('Installed on every compute node.'),
       offline: z
         .string()
         .min(1)
@@ -366,5 +366,7 @@ export type ClusterConfig = Omit<Parsed, 'nodes' | 'environment'> & {
   readonly nodes: {
     readonly controllers: readonly ControllerConfig[];
     readonly compute_nodes: readonly ComputeNodeConfig[];
+    /** It is the last of `controllers` too. */
+    readonly witness?: {readonly hostname: string; readonly ip_address: string};
   };
 };

@@ -8,6 +8,8 @@ const replaced = [
   ...['StateSaveLocation', 'SlurmctldTimeout', 'SlurmdTimeout', 'AccountingStorageType', 'AccountingStorageHost'],
   ...['AccountingStorageBackupHost', 'SlurmctldPidFile', 'SlurmdPidFile', 'SlurmctldLogFile', 'SlurmdLogFile'],
   ...['Include', 'NodeName', 'NodeAddr', 'PartitionName', 'NodeSet', 'DownNodes'],
+  // One address for all controllers would have to follow the one in control.
+  'SlurmctldAddr',
 ];
 
 /** Probes, firewall and file owners know no other value. */
@@ -25,8 +27,14 @@ export const presetSlurmSettings = [
   ...['SchedulerType', 'SelectType', 'SelectTypeParameters'],
 ];
 
-export function isSlurmOption(key: string): boolean {
+export function isSlurmOption(key: string, value = ''): boolean {
+  // A standby that has taken over would start no job.
+  if (/no_backup_scheduling/i.test(value)) return false;
   return (
     /^[A-Za-z]\w*$/.test(key) && ![...replaced, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
   );
+}
+
+export function isAccountingOption(key: string): boolean {
+  return !/^(Dbd|Storage|AuthType$|SlurmUser$|PidFile$|LogFile$|CommunicationParameters$)/i.test(key);
 }

@@ -1,12 +1,9 @@
 // The `web` section of the configuration: names, TLS, files, history and login of the web services.
 
 import * as z from 'zod';
-import {Secret} from '../core/secret.ts';
+import {roles} from '../core/web/accounts.ts';
+import {ipv4, localPath, secret} from './value-schemas.ts';
 
-const secret = z
-  .string()
-  .min(1, 'a non-empty password or ${VARIABLE}')
-  .transform((value) => new Secret(value));
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
 /** Ends up in nginx' and openssl's configuration: nothing that needs quoting in either. */
 const domainName = z
@@ -37,6 +34,8 @@ const tlsSchema = z.strictObject({
 
 export const webSchema = z.strictObject({
   domain: domainName.optional().describe('The name that browsers use; it should resolve to the VIP.'),
+  public_addresses: z.array(ipv4).optional().describe('Addresses that a router forwards to the VIP.'),
+  nginx_include: localPath.optional().describe("A file of directives for the site's server block."),
   session_secret: secret.optional(),
   jwt_secret: secret.optional().describe('Default: environment.JWT_SECRET_KEY, else one is made.'),
   grafana_password: secret.optional().describe('Default: environment.GRAFANA_PASSWORD.'),
@@ -77,6 +76,29 @@ export const webSchema = z.strictObject({
       client_id: z.string().min(1),
       client_secret: secret.optional(),
       claim: z.string().min(1).default('preferred_username').describe('Claim that names the user.'),
+      scopes: z.array(z.string()).optional().describe('Default: openid, profile, email.'),
+    })
+    .optional(),
+  saml: z
+    .strictObject({
+      metadata_url: httpsUrl.optional().describe("The provider's; instead of sso_url and certificate."),
+      sso_url: httpsUrl.optional(),
+      certificate: z.string().min(1).optional().describe('With which the provider signs, in PEM.'),
+      entity_id: z.string().min(1).optional().describe('Ours; default: the address of /api/auth/saml/metadata.'),
+      attribute: z.string().min(1).default('uid').describe('Attribute that names the user.'),
+    })
+    .optional(),
+  groups: z
+    .strictObject({
+      claim: z.string().min(1).default('groups'),
+      roles: z
+        .record(z.string(), z.enum(roles))
+        .default({})
+        .describe("The provider's groups that may sign in, each with its role."),
+      bind_unix: z
+        .boolean()
+        .default(false)
+        .describe('A new user acts as the Unix account of the same name. Only where nobody chooses their own name.'),
     })
     .optional(),
 });

@@ -34,6 +34,8 @@ export type ActionField = {
   readonly required: boolean;
   /** For `choice` alone. */
   readonly choices?: readonly string[];
+  /** Menus and forms ask for it only where the field `mode` has this value. */
+  readonly inMode?: string;
 };
 
 /** One action as menus, `:` and the command line offer it. */
@@ -59,4 +61,11 @@ export type ActionOffer = {
 /** The flag of a field on the command line: `--to`, `--dry-node`. */
 export function flagOf(field: ActionField): string {
   return `--${field.name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+export function isAsked(
+  {inMode}: {readonly inMode?: string | null},
+  input: Readonly<Record<string, unknown>>,
+): boolean {
+  return inMode == null || input['mode'] === inMode;
 }

@@ -130,3 +130,21 @@ export function mayReplicate(one: string, other: string): boolean {
   const place = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
   return Math.abs(place(one) - place(other)) <= 1;
 }
+
+/** Words of slurm.conf and cgroup.conf that end the daemons from that version on (Slurm's release notes). */
+const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
+  '21.08': ['CacheGroups', 'CheckpointType', 'MemLimitEnforce'],
+  '22.05': ['TaskAffinity', 'CgroupReleaseAgentDir'],
+  '23.02': ['SlurmctldPlugstack'],
+  '23.11': ['select/cons_res', 'ConstrainKmemSpace', 'AllowedKmemSpace', 'MaxKmemPercent', 'MinKmemSpace'],
+};
+
+/** Those among these keys and values that this version no longer takes, each with the release that dropped it. */
+export function goneSlurmWords(words: readonly string[], version: string): readonly string[] {
+  const used = new Set(words.map((word) => word.toLowerCase()));
+  return Object.entries(goneFromSlurm).flatMap(([since, gone]) =>
+    gone
+      .filter((word) => used.has(word.toLowerCase()) && isAtLeast(version, since))
+      .map((word) => `${word} (${since})`),
+  );
+}

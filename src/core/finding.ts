@@ -108,3 +108,8 @@ export function weigh(findings: readonly Finding[], overrides: readonly string[]
   const accepted = findings.filter((finding) => isOverridden(finding, overrides));
   return {against: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }
+
+/** A remedy is an action's id, a command of ours with its words, or a command of the system's as it stands. */
+export function remedyCommand(remedy: string): string {
+  return remedy.includes(' ') && !/^(drill|maintenance|runs) /.test(remedy) ? remedy : `hpcha-tui ${remedy}`;
+}

@@ -171,7 +171,7 @@ export type ExecOperation = {
 export type VerifyOperation = {
   readonly kind: 'verify';
   readonly act: /** Must end with exit code 0. */
-    | {readonly via: 'exec'; readonly argv: Argv; readonly user?: string}
+    | {readonly via: 'exec'; readonly argv: Argv; readonly user?: string; readonly stdin?: string}
     /** Error replies that match `tolerates` (a regular expression: READONLY, MOVED) are an answer: another instance has the key. */
     | {
         readonly via: 'redis';
@@ -183,6 +183,15 @@ export type VerifyOperation = {
 
 /** The single executable of the build that the Runner runs, at `path`, 0755 root: known by its sha256, copied once. */
 export type ProgramOperation = {readonly kind: 'program'; readonly path: string; readonly marks?: readonly MarkName[]};
+
+/** A file of the Runner's machine, or all below a folder, at `path`: sent where size, time of change or mode differ. Nothing is deleted. */
+export type UploadOperation = {
+  readonly kind: 'upload';
+  readonly source: string;
+  readonly path: string;
+  readonly mode: string;
+  readonly optional: boolean;
+};
 
 /** A whole drill: arm, watch, inject, watch, restore, wait for green, read back, report (docs/services.md#drill-engine). */
 export type DrillOperation = {readonly kind: 'drill'; readonly spec: DrillSpec};
@@ -203,6 +212,7 @@ export type Operation =
   | ExecOperation
   | VerifyOperation
   | ProgramOperation
+  | UploadOperation
   | DrillOperation;
 
 // A Check: a named question with arguments that either holds or does not, so that plans and journals stay data.

@@ -81,3 +81,8 @@ export function byteProgress(done: number, total: number): string {
   const share = total === 0 ? 1 : done / total;
   return `[${'#'.repeat(Math.floor(share * 20)).padEnd(20, '-')}] ${Math.floor(share * 100)}% ${formatBytes(done)} / ${formatBytes(total)}`;
 }
+
+/** `a, b (+3)` */
+export function fewOf(items: readonly string[], most: number): string {
+  return items.slice(0, most).join(', ') + (items.length > most ? ` (+${items.length - most})` : '');
+}

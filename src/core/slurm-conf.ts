@@ -98,3 +98,38 @@ export function slurmEntities(
 export function pingConfPath(address: string): string {
   return `/usr/local/lib/hpcha/slurm-ping-${address}.conf`;
 }
+
+export type Gpus = {readonly type: string | undefined; readonly count: number};
+
+/** Of a list as slurm.conf and sinfo write it: `gpu:2`, `gpu:a100:4(S:0-1),nic:1`, `gpu:(null):1(IDX:0,2)`. */
+export function parseGpus(gres: string): readonly Gpus[] {
+  return gres
+    .replaceAll(/:?\([^()]*\)/g, '')
+    .split(',')
+    .flatMap((item) => {
+      const [name, ...rest] = item.trim().split(':');
+      const count = /^\d+$/.test(rest.at(-1) ?? '') ? Number(rest.pop()) : 1;
+      return name === 'gpu' && count > 0 ? [{type: rest[0], count}] : [];
+    });
+}
+
+export function slurmLineText(line: SlurmLine): string {
+  return line.map(([key, value]) => slurmSetting(key, value)).join(' ');
+}
+
+/** n01, n02, gpu1 → `n[01-02],gpu1`; the order stays. */
+export function foldHosts(names: readonly string[]): string {
+  const runs: {stem: string; first: string; last: string}[] = [];
+  for (const name of names) {
+    const [, stem = name, digits = ''] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];
+    const run = runs.at(-1);
+    if (
+      run?.stem === stem &&
+      run.last !== '' &&
+      String(Number(run.last) + 1).padStart(run.first.length, '0') === digits
+    )
+      run.last = digits;
+    else runs.push({stem, first: digits, last: digits});
+  }
+  return runs.map(({stem, first, last}) => (first === last ? stem + first : `${stem}[${first}-${last}]`)).join();
+}

@@ -49,6 +49,8 @@ export type Snapshot = {
   readonly at: Instant;
   readonly hosts: {readonly [P in PerHostProbe]: Readonly<Record<HostName, Reading<PerHostFacts[P]>>>};
   readonly shared: {readonly [P in PerClusterProbe]: Reading<PerClusterFacts[P]>};
+  /** For plans only: the files that the configuration names, by their path on this machine. */
+  readonly siteFiles?: Readonly<Record<string, {readonly text?: string; readonly unreadable?: string}>>;
 };
 
 /** A snapshot in which nothing has been asked yet. */

@@ -1,11 +1,19 @@
 // The configuration that describes what was found, as the tree that is written to YAML. Pure.
 
 import type {SshConfig} from '../config/schema.ts';
-import {isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
+import {isAccountingOption, isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
 import type {InventoryFacts} from '../core/facts/inventory.ts';
 import {redisDirective} from '../core/facts/inventory.ts';
 import type {SlurmLine} from '../core/slurm-conf.ts';
-import {expandHosts, sameKey, slurmEntities, slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
+import {
+  expandHosts,
+  sameKey,
+  slurmEntities,
+  slurmGlobals,
+  slurmLines,
+  slurmLineText,
+  slurmValue,
+} from '../core/slurm-conf.ts';
 import {unitNames} from '../probes/inventory.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
 import type {Member} from './explore.ts';
@@ -137,8 +145,12 @@ function nodeOf(settings: SlurmLine): object {
   };
 }
 
-function slurmOf({conf, prefix}: InventoryFacts['slurm'], nodes: Discovery['nodeAddresses']): object {
+function slurmOf({conf, prefix, accountingConf}: InventoryFacts['slurm'], nodes: Discovery['nodeAddresses']): object {
   const settings = slurmGlobals(conf);
+  const accounting = slurmGlobals(accountingConf).filter(([key]) => isAccountingOption(key));
+  const sets = slurmLines(conf)
+    .filter((line) => sameKey(line[0]?.[0] ?? '', 'NodeSet'))
+    .map(slurmLineText);
   const partitions = [...slurmEntities(conf, 'PartitionName')].map(([name, own]) => {
     const list = slurmValue(own, 'Nodes') ?? '';
     const hosts = expandHosts(list);
@@ -158,6 +170,8 @@ function slurmOf({conf, prefix}: InventoryFacts['slurm'], nodes: Discovery['node
   });
   return {
     prefix: prefix ?? undefined,
+    accounting_options: accounting.length === 0 ? undefined : Object.fromEntries(accounting),
+    lines: sets.length === 0 ? undefined : sets,
     cluster_name: slurmValue(settings, 'ClusterName'),
     accounting: slurmValue(settings, 'AccountingStorageType')?.endsWith('slurmdbd') === true,
     options: optionsOf([...presetSlurmSettings.map((key) => [key, ''] as const), ...settings]),

@@ -4,6 +4,7 @@ import type {ActionContext} from '../actions/action.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import type {ClusterConfig} from '../config/schema.ts';
+import {readSiteFiles} from '../config/site-files.ts';
 import type {ActionInput, ActionRequest} from '../core/action-offer.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {foldRunEvent, noProgress} from '../core/run-event.ts';
@@ -101,7 +102,10 @@ export async function askWithEvidence(request: ActionRequest, deps: AskDeps, sig
   const remembered = pastOperations(state, config.cluster.name, controllers, soon);
   const run = await namedRun(request.input, state);
   for (let looks = 1; ; looks += 1) {
-    const snapshot = await withBundle(await look(request, deps, signal), config.packages?.offline);
+    const snapshot = {
+      ...(await withBundle(await look(request, deps, signal), config.packages?.offline)),
+      siteFiles: await readSiteFiles(config),
+    };
     const past = await remembered;
     const answer = planOf(request, snapshot, config, {past, ...run});
     if (answer.kind !== 'refusal' || !hasHoles(snapshot) || signal.aborted) return {answer, snapshot};

@@ -66,6 +66,8 @@ function slurmLooks(config: ClusterConfig): readonly Look[] {
     slurm.slurmNodesLook(place),
     slurm.slurmPartitionsLook(place),
     slurm.slurmLoadLook(place),
+    slurm.slurmGpusLook(place),
+    slurm.slurmQueueLook(place),
     slurm.slurmAccountingLook(place),
     slurm.slurmJobsLook(place),
     slurm.slurmBegunJobsLook(place),

@@ -59,6 +59,7 @@ export function secretNames(operation: Operation): readonly string[] {
     case 'mount':
     case 'verify':
     case 'program':
+    case 'upload':
     case 'drill':
       return [];
   }

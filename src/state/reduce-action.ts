@@ -1,6 +1,7 @@
 // From wanting something done to asking for its plan: the menu of actions, the questions for its input, remedies, overrides.
 
 import type {ActionField, ActionOffer, ActionRequest, ActionValue} from '../core/action-offer.ts';
+import {isAsked} from '../core/action-offer.ts';
 import type {Finding} from '../core/finding.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import type {PhaseRange} from './console-deps.ts';
@@ -96,7 +97,9 @@ function prefilled(offer: ActionOffer, {service}: ActionContext): ActionRequest[
 
 /** The next question from field `from` on whose answer is not known yet; after the last one the plan is asked for. */
 function askNext(state: ConsoleState, offer: ActionOffer, request: ActionRequest, from: number): Reduction {
-  const index = offer.fields.findIndex((field, at) => at >= from && request.input[field.name] === undefined);
+  const index = offer.fields.findIndex(
+    (field, at) => at >= from && isAsked(field, request.input) && request.input[field.name] === undefined,
+  );
   const field = offer.fields[index];
   if (field === undefined) return askForPlan(state, request);
   if (choicesOf(state, field).length > 0) {

@@ -10,6 +10,7 @@ import {keepalivedMessages, moveVipMessages} from './findings/keepalived.ts';
 import {phaseMessages, phaseServiceMessages} from './findings/phases.ts';
 import {redisMessages} from './findings/redis.ts';
 import {drillMessages, runMessages} from './findings/runs.ts';
+import {siteMessages} from './findings/site.ts';
 import {slurmMessages} from './findings/slurm.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';
@@ -33,6 +34,7 @@ export const catalogue: Messages = {
   ...operateStorageMessages,
   ...backupMessages,
   ...adoptMessages,
+  ...siteMessages,
 };
 
 /** Holes that an action fills with words of its own, not with names or numbers. */

@@ -11,6 +11,7 @@ import {backupTexts, lossTexts, operationTexts} from './plans/operations.ts';
 import {packageTexts} from './plans/packages.ts';
 import {groundTexts, serviceTitleTexts} from './plans/phases.ts';
 import {drillTexts, recordTexts, runTexts} from './plans/runs.ts';
+import {siteTexts} from './plans/site.ts';
 
 export const planTexts: PlanTexts = {
   ...groundTexts,
@@ -29,6 +30,7 @@ export const planTexts: PlanTexts = {
   ...oldLineTexts,
   ...loginTexts,
   ...adoptTexts,
+  ...siteTexts,
   ...packageTexts,
 };
 

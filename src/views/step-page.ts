@@ -51,6 +51,8 @@ export function operationLine(operation: Operation): string {
       return operation.act.via === 'exec'
         ? `prove by exec ${quoteArgv(operation.act.argv)}`
         : `prove by redis ${operation.act.port}, ${operation.act.commands.length} commands`;
+    case 'upload':
+      return `upload ${operation.source} to ${operation.path}`;
     case 'program':
       return `program ${operation.path}`;
     case 'drill':

@@ -4,7 +4,7 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import {Cluster, Redis, type RedisOptions} from 'ioredis';
 import {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
-import type {CredentialName} from './app/web-app.ts';
+import type {CredentialName} from '../core/web/services.ts';
 import type {WebLog} from './app/web-log.ts';
 import type {WebSettings} from './settings.ts';
 

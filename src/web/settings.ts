@@ -3,9 +3,10 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
+import {webSchema} from '../config/web-schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {Secret} from '../core/secret.ts';
-import type {CredentialName} from './app/web-app.ts';
+import type {CredentialName} from '../core/web/services.ts';
 
 export const webSettingsSchema = z.strictObject({
   cluster: z.string().min(1),
@@ -40,9 +41,16 @@ export const webSettingsSchema = z.strictObject({
   }),
   prometheus: z.strictObject({url: z.string().url()}).nullable(),
   oidc: z
-    .strictObject({issuer: z.string().url(), clientId: z.string(), claim: z.string().default('preferred_username')})
+    .strictObject({
+      issuer: z.string().url(),
+      clientId: z.string(),
+      claim: z.string().default('preferred_username'),
+      scopes: z.array(z.string()).optional(),
+    })
     .nullable()
     .default(null),
+  saml: webSchema.shape.saml,
+  groups: webSchema.shape.groups,
 });
 
 export type WebSettings = z.output<typeof webSettingsSchema>;

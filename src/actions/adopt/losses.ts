@@ -2,26 +2,32 @@
 
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllerNamed} from '../../config/order.ts';
-import {fixedSlurmSettings, isSlurmOption, presetSlurmSettings} from '../../config/slurm-options.ts';
-import {slurmTime} from '../../config/spellings.ts';
+import {
+  fixedSlurmSettings,
+  isAccountingOption,
+  isSlurmOption,
+  presetSlurmSettings,
+} from '../../config/slurm-options.ts';
 import type {InventoryFacts} from '../../core/facts/inventory.ts';
 import {redisDirective, takeoverFolder} from '../../core/facts/inventory.ts';
 import type {Finding} from '../../core/finding.ts';
+import {fewOf} from '../../core/quantity.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName, ServiceId} from '../../core/service.ts';
 import type {SlurmLine} from '../../core/slurm-conf.ts';
-import {expandHosts, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
+import {sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
+import {serverSettingsFile} from '../../core/written-files.ts';
+import {slurmMeaning} from '../hand-edits.ts';
+import {processTracking, slurmConf} from '../slurm/conf.ts';
 
-import {serverSettingsFile} from '../mariadb/deploy-server.ts';
-import {processTracking, slurmConf} from '../slurm/deploy-files.ts';
 import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
 
 /** One finding for all of `items`, none where there is none. A loss can be accepted by --override, an obstacle cannot. */
 function finding(kind: 'obstacle' | 'loss' | 'note', code: string, items: readonly string[]): readonly Finding[] {
   const all = [...new Set(items)];
-  const list = all.slice(0, 40).join(', ') + (all.length > 40 ? ` (+${all.length - 40})` : '');
+  const list = fewOf(all, 40);
   return all.length === 0
     ? []
     : [
@@ -87,7 +93,8 @@ export function againstTakeover(takeover: Takeover): readonly Finding[] {
         slurmGlobals(slurm.accountingConf)
           .filter(
             ([key]) =>
-              !/^(Dbd|Storage|AuthType|SlurmUser|PidFile|LogFile|DebugLevel|CommunicationParameters)/i.test(key),
+              isAccountingOption(key) &&
+              !['DebugLevel', ...Object.keys(config.slurm.accounting_options ?? {})].some((each) => sameKey(each, key)),
           )
           .map(([key, value]) => slurmSetting(key, value)),
       ),
@@ -176,7 +183,7 @@ function changedSettings(conf: string, {snapshot, config}: Takeover): readonly s
   const differing = (theirs: SlurmLine, wanted: SlurmLine): readonly string[] =>
     theirs.flatMap(([key]) => {
       const value = slurmValue(theirs, key) ?? '';
-      return !isSlurmOption(key) || meaning(key, value) === meaning(key, slurmValue(wanted, key) ?? '')
+      return !isSlurmOption(key) || slurmMeaning(key, value) === slurmMeaning(key, slurmValue(wanted, key) ?? '')
         ? []
         : [slurmSetting(key, value)];
     });
@@ -192,12 +199,6 @@ function changedSettings(conf: string, {snapshot, config}: Takeover): readonly s
       });
     }),
   ];
-}
-
-function meaning(key: string, value: string): string {
-  if (sameKey(key, 'Nodes')) return expandHosts(value).toSorted().join();
-  if (sameKey(key, 'MaxTime')) return slurmTime(value) ?? value;
-  return sameKey(key, 'Default') && value === '' ? 'no' : value.toLowerCase();
 }
 
 /** The volume's auth.allow and the firewall let only the configuration's machines in. */

@@ -11,6 +11,7 @@ import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
+import {homeSteps} from '../host/deploy-site.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
@@ -227,6 +228,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         ...mountSteps(stages.mount.id, hostname, config),
         ...writeCheckSteps(stages.mount.id, hostname, snapshot, config),
       ]),
+      ...homeSteps(stages.mount.id, first.hostname, config),
       ...plannedComputeNodes(snapshot, config)
         // A controller mounts it by its own glusterd already.
         .filter((node) => !controllers.some((each) => isSameMachine(each, node)))

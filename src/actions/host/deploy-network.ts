@@ -7,7 +7,7 @@ import type {SurveyFacts} from '../../core/facts/host.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';
-import {check, shellProgram, step, succeeds, writeStep} from '../step.ts';
+import {check, converge, step, writeStep} from '../step.ts';
 import {peerPort} from '../web/paths.ts';
 
 const unit = 'hpcha-firewall.service';
@@ -111,13 +111,13 @@ export function siteFirewallSteps(
   tool: SiteFirewall | undefined,
 ): readonly Step[] {
   if (tool === undefined || config.network.firewall === 'off') return [];
-  const rules = (mode: string) => shellProgram('host/firewall-rules', mode, tool, ...openings(on, config));
+
   return [
     step({
       stage,
       on,
       title: `let the cluster pass ${tool}`,
-      operation: {kind: 'exec', argv: rules('add'), unless: succeeds(rules('check'))},
+      operation: converge('host/firewall-rules', 'add', tool, ...openings(on, config)),
     }),
   ];
 }

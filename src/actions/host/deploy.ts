@@ -12,6 +12,7 @@ import {render, renderPlain} from '../render.ts';
 import {accountStep, chosenAccounts, mungeHosts} from '../slurm/deploy-accounts.ts';
 import {packageStep, step} from '../step.ts';
 import {firewallSteps, nameSteps, siteFirewallCommands, siteFirewallSteps} from './deploy-network.ts';
+import {siteSteps, userFindings} from './deploy-site.ts';
 import {timeSteps, timezoneSteps} from './deploy-time.ts';
 
 // Findings about the reference README's minimums: told, never a reason to refuse (labs and small sites are smaller).
@@ -27,7 +28,9 @@ export function minimumFindings(snapshot: Snapshot, config: ClusterConfig): read
   return [
     ...config.nodes.controllers.flatMap(({hostname}) => {
       const survey = surveyOf(snapshot, hostname);
-      return survey === undefined ? [] : tooSmall(hostname, survey, level);
+      return survey === undefined || hostname === config.nodes.witness?.hostname
+        ? []
+        : tooSmall(hostname, survey, level);
     }),
     ...fewControllers(config),
   ];
@@ -233,7 +236,7 @@ export const preparePhase: Phase = {
 
 /** Controllers get everything, compute nodes what lets them belong to the cluster: packages, names, time, firewall, limits. */
 function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const misplaced = placeFindings(snapshot, config);
+  const misplaced = [...placeFindings(snapshot, config), ...userFindings(snapshot, config)];
   if (misplaced.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: misplaced};
   const hosts = plannedHosts(snapshot, config).map(({hostname}) => hostname);
   // Before the packages: those of Slurm and munge would make them with numbers of their own.
@@ -242,10 +245,12 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   return {
     kind: 'part',
     stages: [stage],
-    steps: hosts.flatMap((host) => [
-      ...(withSlurm.has(host) ? accounts.map((each) => accountStep(stage.id, host, each)) : []),
-      ...stepsOn(host, snapshot, config),
-    ]),
+    steps: hosts
+      .flatMap((host) => [
+        ...(withSlurm.has(host) ? accounts.map((each) => accountStep(stage.id, host, each)) : []),
+        ...stepsOn(host, snapshot, config),
+      ])
+      .concat(siteSteps(stage.id, snapshot, config)),
     notes: [...minimumFindings(snapshot, config), ...misplaced],
     decidedBy: {
       hosts: hosts.join(' '),

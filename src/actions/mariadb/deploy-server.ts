@@ -8,9 +8,10 @@ import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {serverSettingsFile} from '../../core/written-files.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
-import {check, checkOn, packageStep, step} from '../step.ts';
+import {check, checkOn, packageStep, shellProgram, step} from '../step.ts';
 
 // The arbitrator: a vote without data, on a controller without a server, when the number of servers is even.
 
@@ -96,7 +97,6 @@ export const evsOptions: readonly string[] = [
   'evs.inactive_check_period=PT0.25S',
 ];
 
-export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
 export const mariadbUnit = 'mariadb.service';
 /** Left where a running server's settings changed; a server at rest reads its settings when it is started. */
 export const mariadbMark = 'mariadb';
@@ -117,6 +117,7 @@ export function serverSteps(
   const facts = own?.kind === 'seen' ? own.facts : undefined;
   return [
     packageStep(stage, on, distribution.packages.mariadb),
+    ...tryOptions(stage, on, config),
     markPlaceStep(stage, on),
     ...(facts !== undefined && isStandalone(facts) ? [stopStandaloneStep(stage, on)] : []),
     ...(facts === undefined ? [] : facts.bootstrapLeftovers.flatMap((leftover) => leftoverStep(stage, on, leftover))),
@@ -135,6 +136,22 @@ export function serverSteps(
       },
     }),
     joinRatherStep(stage, controller, config),
+  ];
+}
+
+function tryOptions(stage: string, on: HostName, {database}: ClusterConfig): readonly Step[] {
+  if (database.options === undefined) return [];
+  const argv = shellProgram(
+    'mariadb/try-options',
+    ...Object.entries(database.options).map(([key, value]) => `--${key}=${value}`),
+  );
+  return [
+    step({
+      stage,
+      on,
+      title: 'let MariaDB read the own settings',
+      operation: {kind: 'verify', act: {via: 'exec', argv}},
+    }),
   ];
 }
 
@@ -175,6 +192,7 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     node: controller.hostname,
     nodeAddress: controller.ip_address,
     flush: config.database.flush_at_commit,
+    options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allCan(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPool(snapshot, controller.hostname, config),
     providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions].join('; '),

@@ -202,7 +202,12 @@ export function convergeInstance(
   instance: Instance,
   controllers: number,
 ): readonly Step[] {
-  return instanceSettings(config, controllers).map((setting) =>
+  // The site's own only by protocol: an unknown one is then an error of this step, not a file with which Redis does not start.
+  const own = Object.entries(config.redis.options ?? {}).map(([name, value]) =>
+    setting(name.toLowerCase(), value, memoryBytes(String(value)) || value),
+  );
+  const ours = instanceSettings(config, controllers).filter(({name}) => !own.some((each) => each.name === name));
+  return [...ours, ...own].map((setting) =>
     step({
       stage,
       on: controller.hostname,

@@ -92,7 +92,11 @@ function controllerGate(config: ClusterConfig, host: HostName): readonly Check[]
   return [check('slurmctld-answers', {bin, host}), check('slurm-in-control', {bin})];
 }
 
-export function nodeSteps(config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
+export function nodeSteps(
+  config: ClusterConfig,
+  nodes: readonly ComputeNodeConfig[],
+  awaited: readonly ComputeNodeConfig[],
+): readonly Step[] {
   const [first] = controllersOf(config, 'slurm');
   if (first === undefined || nodes.length === 0) return [];
   return [
@@ -105,7 +109,9 @@ export function nodeSteps(config: ClusterConfig, nodes: readonly ComputeNodeConf
       on: first.hostname,
       title: 'wait until the nodes take jobs',
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
-      after: [check('slurm-nodes-usable', {bin: slurmPlaces(config).bin, nodes: nodes.map(({hostname}) => hostname)})],
+      after: [
+        check('slurm-nodes-usable', {bin: slurmPlaces(config).bin, nodes: awaited.map(({hostname}) => hostname)}),
+      ],
       timeoutMs: 90_000,
     }),
   ];

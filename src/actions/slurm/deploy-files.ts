@@ -1,15 +1,16 @@
 // The files of Slurm on one machine: slurm.conf, units, logs, and what keeps two slurmctld from being in control at once.
 
 import {controllersOf} from '../../config/order.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {pingConfPath, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {allCan, surveyOf} from '../platform.ts';
+import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
 import {step, writeStep} from '../step.ts';
+import {withOptions} from './conf.ts';
 import {accountingHosts, type SlurmPlaces, slurmClusterName, slurmPlaces} from './paths.ts';
 
 // What keeps two slurmctld from being in control at once: a gate before the first one starts, and a watch that ends one that hangs.
@@ -99,14 +100,11 @@ export function configurationSteps(
   stage: string,
   on: HostName,
   places: SlurmPlaces,
-  texts: {readonly slurm: Text; readonly cgroup: boolean},
+  texts: {readonly slurm: Text; readonly cgroup: Text | undefined},
   daemons: readonly Daemon[],
 ): readonly Step[] {
   const write = (name: string, content: Text) => writeStep(stage, on, `${places.etc}/${name}`, content, daemons);
-  return [
-    write('slurm.conf', texts.slurm),
-    ...(texts.cgroup ? [write('cgroup.conf', render('slurm/cgroup.conf', {}))] : []),
-  ];
+  return [write('slurm.conf', texts.slurm), ...(texts.cgroup ? [write('cgroup.conf', texts.cgroup)] : [])];
 }
 
 /** slurmdbd.conf: readable by its own account alone, or slurmdbd refuses to start. */
@@ -117,6 +115,7 @@ export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, 
     run: places.prefix === null && allCan(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
     logs: places.logs,
     password: slurmDatabasePassword(config),
+    options: withOptions('', '\n', config.slurm.accounting_options),
   });
   const path = `${places.etc}/slurmdbd.conf`;
   return step({
@@ -228,104 +227,4 @@ function prefixUnit(places: SlurmPlaces, daemon: Daemon): Text {
     condition: `${places.etc}/${file}`,
     command: [`${places.sbin}${daemon}`, '-D', ...named],
   });
-}
-
-// The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
-
-export type Tracking = 'cgroup' | 'linuxproc';
-
-/**
- * How slurmd follows a job's processes. `auto`: by control groups where every compute node that was seen can delegate them,
- * otherwise by the process tree. Nodes that are down have no say; where none was seen, the controllers speak for them.
- */
-export function processTracking(snapshot: Snapshot, config: ClusterConfig): Tracking {
-  const wanted = config.slurm.process_tracking;
-  if (wanted === 'linuxproc' || cannotConfine(snapshot, config)) return 'linuxproc';
-  if (wanted === 'cgroup') return wanted;
-  const votes = jobHosts(snapshot, config).map((host) => hasUnifiedCgroups(snapshot, host));
-  return votes.length > 0 && votes.every((vote) => vote) ? 'cgroup' : 'linuxproc';
-}
-
-/** Some machine has control groups of version 2, and a Slurm that only knows version 1: its slurmd would not start with them. */
-export function cannotConfine(snapshot: Snapshot, config: ClusterConfig): boolean {
-  const unified = jobHosts(snapshot, config).filter((host) => hasUnifiedCgroups(snapshot, host));
-  return !allCan(snapshot, unified, 'unifiedCgroups');
-}
-
-function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  const seen = (hosts: readonly {readonly hostname: HostName}[]) =>
-    hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
-  const nodes = seen(config.nodes.compute_nodes);
-  return nodes.length > 0 ? nodes : seen(controllersOf(config, 'slurm'));
-}
-
-function hasUnifiedCgroups(snapshot: Snapshot, host: HostName): boolean {
-  return surveyOf(snapshot, host)?.cgroupControllersDelegated === true;
-}
-
-const plugins = {
-  cgroup: {proctrack: 'proctrack/cgroup', task: 'task/affinity,task/cgroup', gather: 'jobacct_gather/cgroup'},
-  linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},
-} as const;
-
-export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
-  const rendered = render('slurm/slurm.conf', {
-    clusterName: slurmClusterName(config),
-    controllers: controllersOf(config, 'slurm').map(({hostname, ip_address}) => ({
-      name: hostname,
-      address: ip_address,
-    })),
-    controllerTimeout: config.slurm.controller_timeout,
-    slurmdTimeout: config.slurm.slurmd_timeout,
-    places: slurmPlaces(config),
-    tracking: plugins[tracking],
-    // Elsewhere a node that has less than the YAML says must not get jobs: slurmctld marks it invalid and says why.
-    configOverrides: config.lab,
-    accounting: accountingHosts(config).map(({hostname}) => hostname),
-    gresTypes: gresTypes(config),
-    nodes: config.nodes.compute_nodes.map((node) => withOptions(nodeLine(node), ' ', node.options)),
-    partitions: config.slurm.partitions.map((each) => withOptions(partitionLine(each), ' ', each.options)),
-  });
-  // slurm.conf holds no secret, so it is all text.
-  return config.slurm.options === undefined
-    ? rendered
-    : [`${withOptions(rendered.join(''), '\n', config.slurm.options)}\n`];
-}
-
-/** The site's own settings after ours, and instead of those of the same name. */
-function withOptions(ours: string, between: string, options: ClusterConfig['slurm']['options'] = {}): string {
-  const given = Object.entries(options);
-  return [
-    ...ours.split(between).filter((setting) => !given.some(([key]) => sameKey(key, setting.split('=')[0] ?? ''))),
-    ...given.flatMap(([key, value]) => (value === '' ? [] : [slurmSetting(key, String(value))])),
-  ].join(between);
-}
-
-function nodeLine(node: ComputeNodeConfig): string {
-  const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
-  const place = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
-  return `${place} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
-}
-
-/** Without sockets or threads in the YAML slurmd reports what it finds and only the number of CPUs has to agree. */
-function topology(node: ComputeNodeConfig): string {
-  if (node.sockets === undefined && node.threads_per_core === undefined) return '';
-  const sockets = node.sockets ?? 1;
-  const threads = node.threads_per_core ?? 1;
-  const cores = Math.max(1, Math.floor(node.cpus / (sockets * threads)));
-  return ` Sockets=${sockets} CoresPerSocket=${cores} ThreadsPerCore=${threads}`;
-}
-
-function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]): string {
-  const nodes = partition.nodes === 'ALL' ? 'ALL' : partition.nodes.join(',');
-  const standard = partition.default ? ' Default=YES' : '';
-  return `PartitionName=${partition.name} Nodes=${nodes}${standard} MaxTime=${partition.max_time} State=UP`;
-}
-
-/** The names before the first colon of every `gres`: `gpu:a100:4,nic:1` → gpu, nic. */
-function gresTypes(config: ClusterConfig): string {
-  const names = config.nodes.compute_nodes.flatMap(({gres}) =>
-    (gres ?? '').split(',').flatMap((item) => item.split(':')[0]?.trim() || []),
-  );
-  return [...new Set(names)].sort().join(',');
 }

@@ -8,12 +8,12 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInSlurm} from '../../core/quoting.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {sameKey} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {packageStep, step} from '../step.ts';
+import {cannotConfine, cgroupConf, processTracking, slurmConf} from './conf.ts';
 import {
   accountRefusals,
   accountStep,
@@ -32,17 +32,9 @@ import {
   stateSteps,
   staysAway,
 } from './deploy-daemons.ts';
-import {
-  accountingFile,
-  cannotConfine,
-  configurationSteps,
-  type Daemon,
-  groundSteps,
-  processTracking,
-  slurmConf,
-  unitSteps,
-  unmaskSteps,
-} from './deploy-files.ts';
+import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
+import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
+import {associationSteps, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
 import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
 
 // What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.
@@ -57,6 +49,7 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
     ...withoutGluster(config),
     ...unquotablePassword(config),
     ...accountRefusals(snapshot, config),
+    ...siteRefusals(snapshot, config),
   ];
 }
 
@@ -154,6 +147,7 @@ export function accountingWatchSteps(
 const nodesAtOnce = 32;
 
 const stages: readonly Stage[] = [
+  {id: 'slurm-try', title: 'Slurm: try the settings', mode: 'parallel'},
   {id: 'slurm-ground', title: 'Slurm: packages, accounts, files', mode: 'parallel', atOnce: nodesAtOnce},
   {id: 'slurm-munge', title: 'Slurm: munge', mode: 'parallel', atOnce: nodesAtOnce},
   {id: 'slurm-state', title: 'Slurm: shared state', mode: 'parallel'},
@@ -192,11 +186,17 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
       ...stateSteps(config),
       ...accountingSteps(config),
+      ...associationSteps('slurm-cluster', config),
+      ...gpuSteps(snapshot, config, nodes),
       ...controllerSteps(config, first),
-      ...nodeSteps(config, nodes),
+      ...nodeSteps(
+        config,
+        nodes,
+        nodes.filter((node) => !lacksGpus(snapshot, node)),
+      ),
       ...restartSteps(config, nodes, first),
     ],
-    notes: [...notes(snapshot, config), ...staysAway(snapshot, config)],
+    notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...staysAway(snapshot, config)],
     decidedBy: {munge: munge.kind, tracking, nodes: nodes.map(({hostname}) => hostname).join(' ')},
   };
 }
@@ -204,9 +204,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
-  // Who chooses the plugin keeps the cgroup.conf that goes with it.
-  const chosenBySite = Object.keys(config.slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
-  const texts = {slurm: slurmConf(config, tracking), cgroup: tracking === 'cgroup' && !chosenBySite};
+  const texts = {slurm: slurmConf(config, tracking), cgroup: cgroupConf(config, tracking)};
   const places = slurmPlaces(config);
   const own = places.prefix !== null;
   const packages = (host: string, set: PackageSet) =>
@@ -222,10 +220,12 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...groundSteps(stage, host, config, compute),
   ];
   const daemons = (host: string, names: readonly Daemon[]) => [
+    ...siteFileSteps(stage, host, snapshot, config, names),
     ...configurationSteps(stage, host, places, texts, names),
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
   ];
   return [
+    ...trySteps('slurm-try', texts.slurm, snapshot, config),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
       const both = nodes.some((node) => isSameMachine(node, controller));

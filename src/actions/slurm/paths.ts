@@ -2,6 +2,7 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {slurmFolder} from '../../core/written-files.ts';
 
 /** Debian's and Ubuntu's packages make `slurm` with this number, so that it is the same on all machines; ours does too. */
 export const slurmId = 64030;
@@ -22,7 +23,7 @@ export function slurmPlaces(config: ClusterConfig): SlurmPlaces {
   const prefix = config.slurm.prefix ?? null;
   return {
     prefix,
-    etc: prefix === null ? '/etc/slurm' : `${prefix}/etc`,
+    etc: slurmFolder(config.slurm.prefix),
     bin: prefix === null ? '' : `${prefix}/bin/`,
     sbin: prefix === null ? '/usr/sbin/' : `${prefix}/sbin/`,
     state: `${config.storage.gluster.mount_point}/slurm/state`,

@@ -6,10 +6,11 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {SecretRef, Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import type {CredentialName} from '../../core/web/services.ts';
 import {authPassword, redisPassword, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {check, step, timeouts} from '../step.ts';
-import {account, type CredentialName, folder, program, prometheus, secrets, tls} from './paths.ts';
+import {account, folder, program, prometheus, secrets, tls} from './paths.ts';
 
 // The settings file of the web services on one controller: what they may know, and no secret (src/web/settings.ts has its shape).
 
@@ -48,7 +49,12 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
       bin: config.slurm.prefix === undefined ? '/usr/bin' : slurmPlaces(config).bin.replace(/\/$/, ''),
     },
     prometheus: web.metrics.prometheus ? {url: `http://${prometheus.address}`} : null,
-    oidc: oidc === undefined ? null : {issuer: oidc.issuer, clientId: oidc.client_id, claim: oidc.claim},
+    oidc:
+      oidc === undefined
+        ? null
+        : {issuer: oidc.issuer, clientId: oidc.client_id, claim: oidc.claim, scopes: oidc.scopes},
+    saml: web.saml,
+    groups: web.groups,
   };
 }
 
@@ -59,7 +65,13 @@ export function siteNames(config: ClusterConfig): readonly string[] {
 }
 
 export function siteAddresses(config: ClusterConfig): readonly string[] {
-  return [...new Set([config.network.vip, ...controllersOf(config, 'web').map(({ip_address}) => ip_address)])];
+  return [
+    ...new Set([
+      config.network.vip,
+      ...(config.web.public_addresses ?? []),
+      ...controllersOf(config, 'web').map(({ip_address}) => ip_address),
+    ]),
+  ];
 }
 
 export function maxUploadBytes(config: ClusterConfig): number {
@@ -126,6 +138,12 @@ export function groundFiles(config: ClusterConfig, controller: ControllerConfig)
   ];
 }
 
+export function alertSecrets({alerts}: ClusterConfig): readonly (readonly [CredentialName, SecretRef])[] {
+  return (alerts?.channels ?? []).flatMap(({type, user}, index) =>
+    type === 'email' && user === undefined ? [] : [[`alert_${index}`, {secret: `alerts.${index}`}] as const],
+  );
+}
+
 function secretFiles(config: ClusterConfig): readonly RootFile[] {
   const redis = controllersOf(config, 'redis').length > 0;
   const all: readonly (readonly [CredentialName | 'peer_key', SecretRef])[] = [
@@ -134,6 +152,7 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
     ['db_auth', authPassword(config)],
     ['cluster_key', {secret: 'generated.web_cluster'}],
     ['peer_key', {secret: 'generated.web_peer'}],
+    ...alertSecrets(config),
     ...(redis ? ([['redis', redisPassword(config)]] as const) : []),
     ...(config.web.oidc?.client_secret === undefined
       ? []

@@ -6,12 +6,16 @@ import type {Step} from '../../core/plan.ts';
 import {quote} from '../../core/quoting.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {bodyBytesByName, webServices} from '../../core/web/services.ts';
+import {nginxSiteFile} from '../../core/written-files.ts';
+import {allCan, siteText} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {directory, maxUploadBytes, type RootFile, siteAddresses, siteNames} from './deploy-files.ts';
 import {acme, grafana, proxyUnit, scripts, system, tls} from './paths.ts';
 
+const includeFile = '/etc/nginx/hpcha-include.conf';
 const siteMark = 'nginx-site';
 const daemonMark = 'nginx';
 const distributionSite = '/etc/nginx/sites-enabled/default';
@@ -19,14 +23,17 @@ const distributionSite = '/etc/nginx/sites-enabled/default';
 export function proxyFiles(
   config: ClusterConfig,
   controller: ControllerConfig,
-  {withGrafana, http2Directive}: {readonly withGrafana: boolean; readonly http2Directive: boolean},
+  snapshot: Snapshot,
+  withGrafana: boolean,
 ): readonly RootFile[] {
   const on = controller.hostname;
+  const own = config.web.nginx_include;
   const peers = controllersOf(config, 'web').filter(({hostname}) => hostname !== on);
   const site = render('web/nginx.conf', {
     host: on,
     tls,
-    http2Directive,
+    http2Directive: allCan(snapshot, [on], 'http2Directive'),
+    include: own && includeFile,
     services: webServices,
     bodyBytes: bodyBytesByName(),
     peers: peers.map(({ip_address}) => ip_address),
@@ -38,7 +45,10 @@ export function proxyFiles(
     grafana: withGrafana ? grafana : null,
   });
   return [
-    {path: '/etc/nginx/conf.d/hpcha-site.conf', content: site, mode: '0644', marks: [siteMark]},
+    ...(own === undefined
+      ? []
+      : [{path: includeFile, content: [siteText(snapshot, own)], mode: '0644', marks: [siteMark]}]),
+    {path: nginxSiteFile, content: site, mode: '0644', marks: [siteMark]},
     {
       path: `${system}/nginx.service.d/hpcha.conf`,
       ...{content: render('web/nginx-unit.conf', {}), mode: '0644', marks: [daemonMark]},

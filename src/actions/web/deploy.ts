@@ -1,17 +1,26 @@
 // Phase 6: the web services behind nginx on every controller, from the same program.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, observersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import type {CredentialName} from '../../core/web/services.ts';
 import {type WebServiceName, webServices} from '../../core/web/services.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {allCan, distributionOn} from '../platform.ts';
+import {distributionOn, unreadableFiles} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
-import {fileStep, filesStep, groundFiles, groundSteps, type RootFile, servicesMark} from './deploy-files.ts';
+import {
+  alertSecrets,
+  fileStep,
+  filesStep,
+  groundFiles,
+  groundSteps,
+  type RootFile,
+  servicesMark,
+} from './deploy-files.ts';
 import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
 import {historyFiles, historySteps} from './deploy-prometheus.ts';
 import {
@@ -24,7 +33,6 @@ import {
   proxyStart,
 } from './deploy-proxy.ts';
 import {
-  type CredentialName,
   type HelperName,
   helpersTarget,
   inService,
@@ -53,14 +61,22 @@ const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> =
 /** `as` acts for Jobs and Files, `act` and `peer` for Metrics, `look` for the live view (docs/architecture.md#web-services). */
 export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
 
-const names = webServices.map(({name}) => name);
+/** A witness only watches, and tells. */
+function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
+  return services.web ? webServices.map(({name}) => name) : ['realtime'];
+}
 
 /** Pending restart of the helpers' sockets. */
 const helpersMark = 'hpcha-helpers';
 
 export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
   const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
-  const given = (name: WebServiceName) => [...credentials[name], ...(name === 'auth' ? oidc : [])];
+  const given = (name: WebServiceName) => [
+    ...credentials[name],
+    ...(name === 'auth' ? oidc : []),
+    ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
+  ];
+  const names = servicesOn(controller);
   const unit = (name: string, template: string, data: object, marks: readonly string[]): RootFile => ({
     ...{path: `${system}/${name}`, content: render(template, data), mode: '0644', marks},
   });
@@ -116,7 +132,8 @@ export function helperSteps(stage: string, on: HostName): readonly Step[] {
  * The target starts all of them at once, also one that was stopped by hand beside a running target. Whether they answer is not asked yet:
  * one whose restart is still due may be unable to (Redis has moved), and its restart comes after this.
  */
-export function startSteps(stage: string, on: HostName): readonly Step[] {
+export function startSteps(stage: string, controller: ControllerConfig): readonly Step[] {
+  const [on, names] = [controller.hostname, servicesOn(controller)];
   const members = names.map(unitOf);
   return [
     step({
@@ -129,7 +146,8 @@ export function startSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 /** One controller at a time, and the next only when all services of this one answer: peers serve meanwhile. */
-export function restartSteps(stage: string, on: HostName): readonly Step[] {
+export function restartSteps(stage: string, controller: ControllerConfig): readonly Step[] {
+  const [on, names] = [controller.hostname, servicesOn(controller)];
   return [
     step({
       stage,
@@ -194,14 +212,17 @@ export const webPhase: Phase = {
 function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersOf(config, 'web');
   const hosts = controllers.map(({hostname}) => hostname);
+  const unreadable = unreadableFiles(snapshot, [config.web.nginx_include]);
+  if (unreadable.length > 0) return {kind: 'refusal', findings: unreadable};
+  const observers = observersOf(config);
   return {
     kind: 'part',
     stages,
     steps: [
-      ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
+      ...observers.flatMap((controller) => fileSteps(snapshot, config, controller)),
       ...administratorSteps('web-administrator', config),
-      ...hosts.flatMap((on) => [...helperSteps('web-start', on), ...startSteps('web-start', on)]),
-      ...hosts.flatMap((on) => restartSteps('web-restart', on)),
+      ...observers.flatMap((each) => [...helperSteps('web-start', each.hostname), ...startSteps('web-start', each)]),
+      ...observers.flatMap((each) => restartSteps('web-restart', each)),
       ...hosts.flatMap((on) => proxyStart('web-proxy', on)),
       ...hosts.flatMap((on) => proxyRestarts('web-proxy-reload', on)),
       ...hosts.flatMap((on) => authoritySteps('web-authority', on, config)),
@@ -220,6 +241,14 @@ function fileSteps(
   const stage = 'web-files';
   const on = controller.hostname;
   const sets = distributionOn(snapshot, on)?.packages;
+  const title = 'write settings, secrets and units of the web services';
+  const common = [...groundFiles(config, controller), ...unitFiles(config, controller)];
+  if (!controller.services.web)
+    return [
+      packageStep(stage, on, ['curl', 'iputils-ping']),
+      ...groundSteps(stage, on),
+      filesStep(stage, on, title, common),
+    ];
   const withGrafana = deploysGrafana(snapshot, config, on);
   const packages = [
     ...(sets?.web ?? []),
@@ -230,11 +259,10 @@ function fileSteps(
   return [
     packageStep(stage, on, packages),
     ...groundSteps(stage, on),
-    filesStep(stage, on, 'write settings, secrets and units of the web services', [
-      ...groundFiles(config, controller),
-      ...unitFiles(config, controller),
+    filesStep(stage, on, title, [
+      ...common,
       ...certificateFiles(config),
-      ...proxyFiles(config, controller, {withGrafana, http2Directive: allCan(snapshot, [on], 'http2Directive')}),
+      ...proxyFiles(config, controller, snapshot, withGrafana),
       ...historyFiles(on, config),
     ]),
     ...certificateSteps(stage, on, config),

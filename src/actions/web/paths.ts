@@ -35,9 +35,6 @@ export const peerPort = 5011;
 
 export type HelperName = 'act' | 'as' | 'look' | 'peer';
 
-/** Files below `secrets` that a service is given. */
-export type CredentialName = 'jwt_seed' | 'session_key' | 'db_auth' | 'redis' | 'cluster_key' | 'oidc_secret';
-
 export function unitOf(name: WebServiceName): string {
   return `hpcha-web@${name}.service`;
 }

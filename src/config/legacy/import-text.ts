@@ -47,7 +47,7 @@ function headOf(messages: Translation['messages'], fates: Translation['fates'], 
     'It holds passwords: keep it at mode 0600. Check it with: hpcha-tui config check',
     ...(messages.length === 0 ? [] : ['', 'Decided in the translation:']),
     ...messages.map(({key, what}) => `- ${key}: ${what}`),
-    ...(later.length === 0 ? [] : ['', 'Not supported yet, and not in this file:']),
+    ...(later.length === 0 ? [] : ['', 'Not in this file; write them under slurm.options, alerts, packages or files:']),
     ...bySection(later),
   ]
     .map((line) => (line === '' ? '' : ` ${line}`))

@@ -1,25 +1,13 @@
 // Every key of the replaced scripts' files and what becomes of it: the one table of the translation.
 
 import {type KeyPattern, keyPattern} from './key-pattern.ts';
+import * as site from './site-values.ts';
 import * as to from './values.ts';
 
 /** Why a key has no effect. */
-export type Reason = 'unread' | 'fixed' | 'seen' | 'site';
+export type Reason = 'unread' | 'fixed' | 'seen' | 'site' | 'own-words';
 
-/** What a key asks for that this program cannot do yet. */
-export type Feature =
-  | 'alerting'
-  | 'backup-schedule'
-  | 'cgroup'
-  | 'containers'
-  | 'gpu'
-  | 'public-address'
-  | 'single-sign-on'
-  | 'slurm-options'
-  | 'software'
-  | 'users';
-
-export type Fate = 'taken' | 'translated' | 'unknown' | Reason | Feature;
+export type Fate = 'taken' | 'translated' | 'unknown' | Reason;
 
 type Target = {readonly path: KeyPattern; readonly convert: to.Convert};
 
@@ -62,9 +50,11 @@ export const rules: readonly Rule[] = [
   take('nodes.compute_nodes[].hardware.{cpus,sockets,threads_per_core}', 'nodes.compute_nodes[].*'),
   take('nodes.compute_nodes[].hardware.memory_mb', 'nodes.compute_nodes[].memory'),
   check('translated', 'nodes.compute_nodes[].hardware.cores_per_socket', to.checkCores),
-  ...later('slurm-options', 'nodes.compute_nodes[].hardware.tmp_disk_mb'),
-  ...later('gpu', 'nodes.compute_nodes[].hardware.{gres,gpus,gpu_type,gpu}.**'),
-  translate('nodes.compute_nodes[].node_type', {}),
+  take('nodes.compute_nodes[].hardware.tmp_disk_mb', 'nodes.compute_nodes[].tmp_disk', site.tmpDisk),
+  translate('nodes.compute_nodes[].hardware.{gres,gpus,gpu_type,gpu}.**', {'nodes.compute_nodes[].gres': site.gres}),
+  translate('nodes.compute_nodes[].node_type', {
+    'nodes.compute_nodes[].node_type': (value) => (value === 'viz' ? value : undefined),
+  }),
 
   // Network and time
   ...none('unread', 'network.{management_network,compute_network}'),
@@ -97,11 +87,9 @@ export const rules: readonly Rule[] = [
   take('shared_storage.backup.path', 'backup.path'),
   translate('shared_storage.backup.schedule.full_backup', {'backup.at': to.timeOfDay}),
   translate('shared_storage.backup.retention.daily', {'backup.keep': to.same}),
-  ...later(
-    'backup-schedule',
-    'shared_storage.backup.schedule.incremental',
-    'shared_storage.backup.retention.{weekly,monthly}',
-  ),
+  translate('shared_storage.backup.schedule.incremental', {'backup.every': site.backupPace}),
+  take('shared_storage.backup.retention.weekly', 'backup.keep_weekly'),
+  take('shared_storage.backup.retention.monthly', 'backup.keep_monthly'),
 
   // Database and Redis: `enabled` is read with the switches of the controllers.
   translate('{database,redis,web_services}.enabled', {}),
@@ -133,35 +121,59 @@ export const rules: readonly Rule[] = [
   translate('slurm_config.accounting.storage_type', {'slurm.accounting': to.accounting}),
   take('slurm_config.partitions[].{name,default,max_time}', 'slurm.partitions[].*'),
   translate('slurm_config.partitions[].nodes', {'slurm.partitions[].nodes': to.partitionNodes}),
-  ...later('slurm-options', 'slurm_config.partitions[].{max_nodes,state,exclusive,priority_tier,qos}'),
-  ...later(
-    'slurm-options',
-    'slurm_config.scheduler.{max_job_count,max_array_size}',
-    'slurm_config.{reboot_program,scheduling}.**',
-  ),
+  take('slurm_config.partitions[].{max_nodes}', 'slurm.partitions[].*', site.maxNodes),
+  take('slurm_config.partitions[].{state,exclusive,priority_tier,qos}', 'slurm.partitions[].*'),
+  ...named('slurm_config.scheduler', 'slurm.options', {max_job_count: 'MaxJobCount', max_array_size: 'MaxArraySize'}),
+  ...named('slurm_config', 'slurm.options', {reboot_program: 'RebootProgram'}),
+  ...none('own-words', 'slurm_config.scheduling.**'),
   ...none('fixed', 'slurm_config.partitions[].gres', 'slurm_config.{version,config_path,log_path,spool_path}'),
   ...none('fixed', 'slurm_config.{multi_master,scheduler,accounting,build_options,sandbox_path}.**'),
   translate('cgroup.enabled', {'slurm.process_tracking': to.choose('cgroup', 'linuxproc')}),
-  ...later('cgroup', 'cgroup.**'),
+  ...named('cgroup', 'slurm.cgroup', {
+    constrain_ram: 'ConstrainRAMSpace',
+    constrain_cores: 'ConstrainCores',
+    constrain_swap: 'ConstrainSwapSpace',
+    constrain_devices: 'ConstrainDevices',
+    allowed_ram_percent: 'AllowedRAMSpace',
+    allowed_swap_percent: 'AllowedSwapSpace',
+  }),
 
   // Web, sign-in, monitoring
-  translate('web.public_url', {'web.domain': to.nameOfUrl}),
+  translate('web.public_url', {'web.domain': to.nameOfUrl, 'web.public_addresses': to.addressOfUrl}),
   translate('web.ssl.mode', {'web.tls.mode': to.tlsMode}),
   translate('web.ssl.domain', {'web.domain': to.textOrNone}),
   translate('web.ssl.email', {'web.tls.acme.email': to.textOrNone}),
   take('web_services.{session_secret,jwt_secret}', 'web.*'),
   ...none('fixed', 'web_services.**', 'web.{user_uid,user_gid}'),
   translate('sso.{enabled,type}', {}),
-  translate('sso.oidc.{issuer,client_id,client_secret}', {'web.oidc.*': to.whereOidc}),
-  translate('sso.attribute_mapping.username', {'web.oidc.claim': to.whereOidc}),
-  ...later('single-sign-on', 'sso.**'),
+  translate('sso.oidc.{issuer,client_id,client_secret,scopes}', {'web.oidc.*': to.whereOidc}),
+  translate('sso.attribute_mapping.username', {'web.oidc.claim': to.whereOidc, 'web.saml.attribute': site.whereSaml}),
+  translate('sso.saml.idp_metadata_url', {'web.saml.metadata_url': site.whereSaml}),
+  translate('sso.saml.idp.{sso_url,certificate}', {'web.saml.*': site.whereSaml}),
+  translate('sso.saml.sp.entity_id', {'web.saml.entity_id': site.whereSaml}),
+  translate('sso.attribute_mapping.groups', {'web.groups.claim': site.whereOn('sso', to.textOrNone)}),
+  translate('sso.group_permissions.*', {
+    'web.groups.roles.*': site.whereOn('sso', (rights) => ([rights].flat().includes('admin') ? 'admin' : 'user')),
+  }),
+  ...none('fixed', 'sso.**'),
   ...none('fixed', 'saml.**'),
   take('security.jwt.secret_key', 'web.jwt_secret'),
   take('monitoring.grafana.admin_password', 'web.grafana_password'),
   take('monitoring.prometheus.{enabled}', 'web.metrics.prometheus'),
   take('monitoring.prometheus.retention_days', 'web.metrics.retention_days'),
   ...none('fixed', 'monitoring.{prometheus,grafana,node_exporter,mariadb_exporter,redis_exporter}.**'),
-  ...later('alerting', 'monitoring.alerting.**', 'mail_alerts.**'),
+  translate('monitoring.alerting.enabled', {}),
+  translate('monitoring.alerting.channels[].{type,smtp_host,smtp_port,from,to}', {
+    'alerts.channels[].*': site.ofChannel,
+  }),
+  translate('monitoring.alerting.channels[].webhook_url', {'alerts.channels[].url': site.ofChannel}),
+  translate('monitoring.alerting.rules[].threshold', {
+    'thresholds.disk_warning_percent': (value, {old, path}) =>
+      old.at(...path.slice(0, -1), 'alert') === 'HighDisk' ? value : undefined,
+  }),
+  // Every incident is told, and a webhook of Slack has its channel.
+  ...none('fixed', 'monitoring.alerting.**'),
+  ...none('own-words', 'mail_alerts.**'),
 
   // Users, software, the rest
   translate('users.slurm_uid', {'accounts.slurm.uid': to.same}),
@@ -169,18 +181,26 @@ export const rules: readonly Rule[] = [
   translate('users.munge_uid', {'accounts.munge.uid': to.same}),
   translate('users.munge_gid', {'accounts.munge.gid': to.same}),
   ...none('fixed', 'users.{admin_user,slurm_user,munge_user}'),
-  ...later('users', 'users.**'),
+  take('users.cluster_users[].username', 'users[].name'),
+  take('users.cluster_users[].{uid,gid,groups}', 'users[].*'),
+  take('users.cluster_users[].default_account', 'users[].account'),
+  ...none('unread', 'users.**'),
   ...none('fixed', 'security.munge.key_rotation_days', 'security.selinux.**', 'security.jwt.**'),
   ...none('site', 'container_support.{docker,singularity}.**'),
-  ...later('containers', 'container_support.**', 'installation.install_apptainer'),
-  ...later('gpu', 'gpu_computing.{nvidia,amd}.{enabled,nodes}'),
+  translate('container_support.apptainer.{master_images_path,node_local_path,sif_deployment_mode,enabled}', {
+    files: site.images,
+  }),
+  ...none('own-words', 'container_support.apptainer.node_type_images.**'),
+  ...none('site', 'container_support.**'),
+  translate('installation.{install_apptainer,install_mpi}', {'packages.nodes': site.nodePackages}),
+  ...none('seen', 'gpu_computing.{nvidia,amd}.{enabled,nodes}'),
   // The scripts used the folder where it was there, and the Internet where not.
   translate('installation.offline_package_dir', {
     'packages.offline': to.whereOffline,
     'packages.offline_optional': (value, context) => to.whereOffline(value, context) && true,
   }),
   translate('installation.offline_mode', {}),
-  ...later('software', 'installation.install_mpi', 'mpi_support.**'),
+  ...none('own-words', 'mpi_support.**'),
   ...none('unread', 'installation.**', 'clustering.**', 'high_availability.{auto_recovery,keepalived}.**'),
 
   // Files for a single head node. Beside a user name the password is that of Slurm's account.
@@ -202,9 +222,22 @@ export const rules: readonly Rule[] = [
   // The same nightly copy holds the settings.
   translate('backup_and_recovery.config_backup.**', {}),
   ...none('fixed', 'backup_and_recovery.**', 'database.{host,port,database_name,replication}.**'),
-  ...later('slurm-options', '{job_accounting,custom_scripts,license_management}.**'),
+  ...named('custom_scripts', 'slurm.options', {prolog: 'Prolog', epilog: 'Epilog'}),
+  ...none('own-words', '{job_accounting,custom_scripts,license_management}.**'),
   ...none('site', 'power_management.{ipmi,wake_on_lan}.**'),
-  ...later('slurm-options', 'power_management.**'),
+  translate('power_management.enabled', {}),
+  ...named(
+    'power_management',
+    'slurm.options',
+    {
+      idle_timeout: 'SuspendTime',
+      resume_program: 'ResumeProgram',
+      suspend_program: 'SuspendProgram',
+      suspend_timeout: 'SuspendTimeout',
+    },
+    site.whereOn('power_management', site.setting),
+  ),
+  ...none('own-words', 'power_management.**'),
   ...none('site', '{authentication,environment_modules,parallel_filesystems,performance_tuning}.**'),
   ...none('site', '{high_performance_networking,security_hardening,logging,gpu_computing,security}.**'),
   ...none('site', 'shared_storage.{nfs_server,mount_points}.**', 'monitoring.**'),
@@ -235,6 +268,12 @@ function none(reason: Reason, ...keys: readonly string[]): readonly Rule[] {
   return keys.map((each) => ({keys: keyPattern(each), fate: reason, targets: []}));
 }
 
-function later(feature: Feature, ...keys: readonly string[]): readonly Rule[] {
-  return keys.map((each) => ({keys: keyPattern(each), fate: feature, targets: []}));
+/** Keys of one section that become settings under a service's own names. */
+function named(
+  section: string,
+  target: string,
+  names: Readonly<Record<string, string>>,
+  convert: to.Convert = site.setting,
+): readonly Rule[] {
+  return Object.entries(names).map(([key, name]) => translate(`${section}.${key}`, {[`${target}.${name}`]: convert}));
 }

@@ -265,7 +265,7 @@ class Translator {
       path,
       warn: (what, hint) => this.#say('warning', path, what, hint),
       refuse: (what, hint) => this.#say('error', path, what, hint),
-      later: (feature) => this.#fates.set(name, feature),
+
       leaveOut: () => this.#target.leaveOut(this.#elementOf(rule, found, path)),
     };
     const targets = rule.targets.map(({path: target, convert}) => ({path: targetPath(target, found), convert}));
@@ -288,7 +288,7 @@ class Translator {
   #write(path: KeyPath, from: KeyPath, value: unknown, own: boolean): void {
     const [list, oldList] = [listOf(path), listOf(from)];
     // Elements of two lists would mix.
-    if (!own && keyName(list) !== keyName(oldList) && list.length > 0 && this.#old.at(...list) !== undefined) {
+    if (!own && keyName(list) !== keyName(oldList) && list.length > 0 && Array.isArray(this.#old.at(...list))) {
       this.#prefer(list, oldList);
       return;
     }

@@ -2,7 +2,6 @@
 
 import type {KeyPath} from '../message.ts';
 import {filled, type OldFile, type OldMachine, truth} from './old-file.ts';
-import type {Feature} from './rules.ts';
 
 // The nodes of a partition in an old file: often a pattern that was copied from an example and names no machine.
 
@@ -71,7 +70,7 @@ export type Context = {
   readonly warn: (what: string, hint: string) => void;
   /** No translation can be right. */
   readonly refuse: (what: string, hint: string) => void;
-  readonly later: (feature: Feature) => void;
+
   /** Takes the element of the list, in which the key stands, out of the translation. */
   readonly leaveOut: () => void;
 };
@@ -226,18 +225,22 @@ export const accounting: Convert = (value) => (/\/none$/.test(String(value)) ? f
 export const partitionNodes: Convert = (value, context) => nodesOfPartition(value, context);
 
 /** An address as the base of all links: browsers reach the cluster by a name, or by the VIP. */
-export const nameOfUrl: Convert = (value, {old, later}) => {
+export const nameOfUrl: Convert = (value, {old}) => {
   const host = hostOfUrl(value);
-  if (host === undefined || filled(old.at('web', 'ssl', 'domain')) !== undefined) return undefined;
-  if (!isAddress(host)) return host;
+  return host === undefined || isAddress(host) || filled(old.at('web', 'ssl', 'domain')) !== undefined
+    ? undefined
+    : host;
+};
+
+export const addressOfUrl: Convert = (value, {old}) => {
+  const host = hostOfUrl(value) ?? '';
   const own = [
     old.at('network', 'vip', 'address'),
     ...old.controllers.map(({address}) => address),
     '127.0.0.1',
     'localhost',
   ];
-  if (!own.includes(host)) later('public-address');
-  return undefined;
+  return isAddress(host) && !own.includes(host) ? [host] : undefined;
 };
 
 function hostOfUrl(value: unknown): string | undefined {
@@ -260,7 +263,11 @@ export const tlsMode: Convert = (value, {refuse}) => {
 
 /** Empty texts of a sign-in that is off are no settings. */
 export const whereOidc: Convert = (value, {old}) =>
-  truth(old.at('sso', 'enabled')) === true && old.at('sso', 'type') === 'oidc' ? filled(value) : undefined;
+  truth(old.at('sso', 'enabled')) === true && old.at('sso', 'type') === 'oidc'
+    ? Array.isArray(value)
+      ? value
+      : filled(value)
+    : undefined;
 
 /** Whether today's value is the old one, perhaps spelled another way: then it answers for the old key. */
 export function holdsValue(convert: Convert): boolean {

@@ -108,6 +108,11 @@ export type SurveyFacts = {
   /** Control groups of version 2, with the controllers that Slurm needs. */
   readonly cgroupControllersDelegated: boolean;
   readonly firewallForeignTables: readonly string[];
+  /** Lines of `editableFiles` that differ from what was last written there; without `isCompared` nothing is known of that, and it is all lines. */
+  readonly edited?: readonly {readonly path: string; readonly isCompared: boolean; readonly text: string}[];
+  /** `uid:gid` of the users whom the configuration names. */
+  readonly users?: Readonly<Record<string, string>>;
+  readonly gpuDevices?: readonly string[];
   /** The site's own firewall, where one is switched on. */
   readonly firewall?: 'ufw' | 'firewalld';
   /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */

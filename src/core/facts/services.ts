@@ -2,6 +2,7 @@
 
 import type {Instant} from '../reading.ts';
 import type {HostName} from '../service.ts';
+import type {Usage} from '../slurm-job.ts';
 import type {UnitFacts} from './host.ts';
 
 export type GrastateFacts = {
@@ -270,6 +271,8 @@ export type SlurmConfFacts = {
   /** MaxDBDMsgs and MaxJobCount where the file says them: how many accounting messages slurmctld keeps. */
   readonly maxDbdMessages: number | null;
   readonly maxJobCount: number | null;
+  /** It has a RebootProgram. */
+  readonly reboots?: true;
   /** `AuthType=auth/slurm`: `mungeKeyDigest` is then that of Slurm's own key. */
   readonly withoutMunge?: true;
 };
@@ -331,6 +334,18 @@ export type SlurmClusterFacts = {
   /** Lines of sinfo that were not understood; their nodes are in no count. */
   readonly unreadLines?: readonly string[];
   readonly jobsByState: Readonly<Record<string, number>>;
+  /** Where the configuration has any, and sinfo told. */
+  readonly gpus?: {readonly used: number; readonly total: number};
+  /** The first of the queue and the largest users; from the second look on, and not of a long queue. `start`: local time there, or ''. */
+  readonly queue?: {
+    readonly waiting: readonly {
+      readonly id: string;
+      readonly user: string;
+      readonly start: string;
+      readonly reason: string;
+    }[];
+    readonly users: readonly Usage[];
+  };
   readonly partitions: readonly {readonly name: string; readonly state: string; readonly nodes: number}[];
   /** Accounting messages that slurmctld keeps for slurmdbd; null: it did not say. */
   readonly dbdQueue: number | null;

@@ -38,3 +38,16 @@ export function bodyBytesOf(service: WebServiceName): number {
 export function bodyBytesByName(): Readonly<Record<string, number>> {
   return Object.fromEntries(webServices.map(({name}) => [name, bodyBytesOf(name)]));
 }
+
+/** Secrets that systemd hands to a service. `alert_N`: address or password of the channel at that place. */
+export type CredentialName =
+  | 'jwt_seed'
+  | 'session_key'
+  | 'db_auth'
+  | 'redis'
+  | 'cluster_key'
+  | 'oidc_secret'
+  | `alert_${number}`;
+
+/** One empty file for each controller that no alert is sent about, or `all`; its time of change is the end of that. */
+export const silencesFolder = '/var/lib/hpcha/silences';

@@ -3,6 +3,7 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
+import {slurmFolder} from '../../core/written-files.ts';
 import {defineLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
 
@@ -17,7 +18,7 @@ export function slurmProgram(slurm: SlurmPlace, name: string): string {
 
 /** slurm.conf: where the distribution's packages have it, or under `slurm.prefix`. */
 export function slurmConfPath(slurm: SlurmPlace): string {
-  return slurm.prefix === undefined ? '/etc/slurm/slurm.conf' : `${slurm.prefix}/etc/slurm.conf`;
+  return `${slurmFolder(slurm.prefix)}/slurm.conf`;
 }
 
 export const mungeKeyPath = '/etc/munge/munge.key';
@@ -168,4 +169,19 @@ function jobsLook(slurm: SlurmPlace, look: string, states: string): Look {
   const format = `%i|%.${state}T|%u|%.${name}j`;
   const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', states, '-o', format] as const;
   return defineLook(look, argv, {timeoutMs: 10_000});
+}
+
+/** Nodes that have and use the same are one line. */
+export function slurmGpusLook(slurm: SlurmPlace): Look {
+  return defineLook('slurm-gpus', [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-e', '-O', 'Nodes:|,Gres:|,GresUsed:|'], {
+    timeoutMs: 3500,
+  });
+}
+
+/** In the order of the scheduler; without names, which users choose. */
+export function slurmQueueLook(slurm: SlurmPlace): Look {
+  const columns = 'JobArrayID:|,UserName:|,State:|,StartTime:|,tres-alloc:|,Reason:|';
+  return defineLook('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
+    timeoutMs: 3500,
+  });
 }

@@ -60,6 +60,7 @@ export function parseSlurmConf(text: string): SlurmConfFacts {
     accountingBackupHost: last('accountingstoragebackuphost'),
     maxDbdMessages: wholeNumber(last('maxdbdmsgs')),
     maxJobCount: wholeNumber(last('maxjobcount')),
+    ...(last('rebootprogram') ? {reboots: true} : {}),
     ...(/^(auth\/)?slurm$/i.test(last('authtype') ?? '') ? {withoutMunge: true} : {}),
   };
 }

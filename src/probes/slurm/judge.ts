@@ -252,6 +252,7 @@ function clusterFacts(input: JudgeInput): CellFacts {
     nodesDown: cluster?.nodesDown ?? null,
     ...Object.fromEntries(byState),
     jobsRunning: cluster?.jobsByState['running'] ?? null,
+    ...(cluster?.gpus && {gpusUsed: cluster.gpus.used, gpusTotal: cluster.gpus.total}),
     jobsPending: cluster?.jobsByState['pending'] ?? null,
     partitions: cluster?.partitions.map((partition) => `${partition.name} ${partition.state}`).join(', ') ?? null,
     dbdQueue: cluster?.dbdQueue ?? null,

@@ -12,6 +12,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import type {LookResult} from '../../transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingLook, slurmLoadLook, slurmNodesLook, slurmPartitionsLook} from './commands.ts';
+import {readUsage} from './read-usage.ts';
 
 // Reads Slurm's summaries: nodes by state and reason, partitions, slurmctld's own counters.
 
@@ -151,7 +152,10 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
     const looks = [slurmNodesLook(slurm), slurmPartitionsLook(slurm), slurmLoadLook(slurm)] as const;
     const known = slurm.accounting ? answeredJustNow(before, reader.host, now()) : null;
     const accounting = slurm.accounting && known === null ? [slurmAccountingLook(slurm)] : [];
-    const [nodes, partitions, load, dbd] = await reader.lookAll([...looks, ...accounting], signal);
+    const [[nodes, partitions, load, dbd], usage] = await Promise.all([
+      reader.lookAll([...looks, ...accounting], signal),
+      readUsage(reader, config, before, signal),
+    ]);
     if (isMissing(nodes)) return 'not-deployed';
     const summary = parseNodes(textOf(nodes, looks[0], reader.host), reader.host);
     const parts = parsePartitions(textOf(partitions, looks[1], reader.host));
@@ -161,6 +165,7 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
     return {
       askedOf: reader.host,
       ...summary,
+      ...usage,
       partitions: parts,
       ...parseLoad(textOf(load, looks[2], reader.host), reader.host),
       ...(known ?? accountingOf(config, dbd, now())),

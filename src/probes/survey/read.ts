@@ -8,6 +8,7 @@ import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, mayLack, mustHave} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 import * as parse from './parse.ts';
+import {readSite} from './site.ts';
 
 export const surveyProbe: PerHostProbeDefinition<'survey'> = {
   per: 'host',
@@ -16,12 +17,14 @@ export const surveyProbe: PerHostProbeDefinition<'survey'> = {
   intervalMs: 0,
   timeoutMs: 10_000,
   read: async (reader, {config}, signal) => {
-    const [results, slurmState] = await Promise.all([
+    const [site, results, slurmState] = await Promise.all([
+      readSite(reader, config, signal),
       reader.lookAll(catalogue.surveyLocalLooks(config), signal),
       reader.look(catalogue.surveySlurmStateLook(config), signal),
     ]);
     const answers = answersOf(results);
     return {
+      ...site,
       ...machineFacts(answers, reader),
       ...dataFacts(answers, reader, config),
       grafana: grafanaStanding(answers, reader, config),

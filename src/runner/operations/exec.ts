@@ -54,8 +54,7 @@ export const verifyKind: OperationKind<VerifyOperation> = {
 
   async apply({act}, context, signal) {
     if (act.via === 'redis') return verifyRedis(act, context, signal);
-    const user = act.user === undefined ? {} : {user: act.user};
-    const output = await mustRun(context, act.argv, signal, user);
+    const output = await mustRun(context, act.argv, signal, act);
     return {saw: lastLines(`${output.stdout}\n${output.stderr}`, 8)};
   },
 };

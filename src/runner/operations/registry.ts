@@ -8,6 +8,7 @@ import {drillKind, execKind, verifyKind} from './exec.ts';
 import {blockKind, fileKind, filesKind, lineKind} from './files.ts';
 import {packageKind, programKind} from './packages.ts';
 import {restartKind, unitKind} from './units.ts';
+import {uploadKind} from './upload.ts';
 import {userKind} from './user.ts';
 
 /** Looks whether the operation is needed on this host and what it would change. Changes nothing. */
@@ -47,6 +48,8 @@ export function inspectOperation(
       return verifyKind.inspect(operation, context, signal);
     case 'program':
       return programKind.inspect(operation, context, signal);
+    case 'upload':
+      return uploadKind.inspect(operation, context, signal);
     case 'drill':
       return drillKind.inspect(operation, context, signal);
   }
@@ -85,6 +88,8 @@ export function applyOperation(operation: Operation, context: ApplyContext, sign
       return verifyKind.apply(operation, context, signal);
     case 'program':
       return programKind.apply(operation, context, signal);
+    case 'upload':
+      return uploadKind.apply(operation, context, signal);
     case 'drill':
       return drillKind.apply(operation, context, signal);
   }

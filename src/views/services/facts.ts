@@ -101,6 +101,8 @@ const order: Readonly<Record<ServiceId, readonly Entry[]>> = {
     ['nodesTotal', 'count'],
     ['nodesDown', 'count'],
     ['jobsRunning', 'count'],
+    ['gpusUsed', 'count'],
+    ['gpusTotal', 'count'],
     ['jobsPending', 'count'],
     'partitions',
     ['dbdQueue', 'count'],

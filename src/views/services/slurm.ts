@@ -5,6 +5,7 @@ import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingItem} from '../../state/open-reading.ts';
 import {trendOf} from '../../state/series.ts';
+import {waitingReason} from '../../text/job-reasons.ts';
 import {cell, span} from '../kit/row.ts';
 import {type Line, type Section, type TableCell, tableLines} from '../kit/sections.ts';
 import {type Fact, type FactText, factTitle} from './facts.ts';
@@ -91,6 +92,51 @@ export function badNodeLines({style}: SectionContext, facts: SlurmClusterFacts, 
   return [...tableLines(columns, rows, style), ...rest];
 }
 
+function usageLines(context: SectionContext, {gpus, queue}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
+  const {style} = context;
+  const columns = [
+    {title: style.say('slurm.user')},
+    ...[style.say('fact.slurm.jobsRunning'), 'CPU', 'GPU'].map((title) => ({title, align: 'right' as const})),
+  ];
+  const rows = (queue?.users ?? []).map((each) => ({
+    key: readingItem('slurm', 'cluster', `user ${each.user}`),
+    cells: dimmed([
+      {text: each.user, tone: 'strong'},
+      ...[each.jobs, each.cpus, each.gpus].map((number) => count(number, style)),
+    ]),
+  }));
+  const share =
+    gpus === undefined
+      ? []
+      : [
+          {
+            id: 'gpus',
+            title: style.say('fact.slurm.gpusUsed'),
+            said: text(`${gpus.used}/${gpus.total} ${bar(gpus.used / Math.max(1, gpus.total), 24, style)}`),
+          },
+        ];
+  return [...titledLines(context, share), ...(rows.length === 0 ? [] : tableLines(columns, rows, style))];
+}
+
+function waitingLines({style}: SectionContext, {queue}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
+  const columns = [
+    {title: style.say('slurm.job')},
+    {title: style.say('slurm.user')},
+    {title: style.say('slurm.may-start')},
+    {title: style.say('slurm.reason'), grow: true as const},
+  ];
+  const rows = (queue?.waiting ?? []).map(({id, user, start, reason}) => ({
+    key: readingItem('slurm', 'cluster', `waits ${id}`),
+    cells: dimmed([
+      {text: id, tone: 'strong'},
+      {text: user},
+      {text: start || style.glyphs.dash},
+      {text: waitingReason(reason, style.language)},
+    ]),
+  }));
+  return rows.length === 0 ? [] : tableLines(columns, rows, style);
+}
+
 export function partitionLines({style}: SectionContext, {partitions}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   if (partitions.length === 0) return [];
   const columns = [
@@ -128,6 +174,8 @@ export function slurmSections(context: SectionContext): readonly Section[] {
     {title: style.say('slurm.nodes-title'), note, lines: nodeLines(context, value, dimmed)},
     {title: style.say('slurm.bad-nodes'), note, lines: badNodeLines(context, value, dimmed)},
     {title: style.say('slurm.jobs-title'), note, lines: jobLines(context, value, dimmed)},
+    {title: style.say('slurm.usage-title'), note, lines: usageLines(context, value, dimmed)},
+    {title: style.say('slurm.waiting-title'), note, lines: waitingLines(context, value, dimmed)},
     {title: style.say('slurm.partitions-title'), note, lines: partitionLines(context, value, dimmed)},
   ];
 }

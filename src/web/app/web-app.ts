@@ -11,7 +11,7 @@ import type {
 } from 'fastify';
 import * as z from 'zod';
 import type {Secret} from '../../core/secret.ts';
-import type {WebService} from '../../core/web/services.ts';
+import type {CredentialName, WebService} from '../../core/web/services.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Gate} from '../session/gate.ts';
 import type {AskStanding} from '../session/revocation.ts';
@@ -21,9 +21,6 @@ import type {WebLog} from './web-log.ts';
 import {inputFault} from './web-refusal.ts';
 
 export type WebApp = FastifyInstance<RawServerDefault, IncomingMessage, ServerResponse, FastifyBaseLogger, ZodTypes>;
-
-/** Names of the files below `$CREDENTIALS_DIRECTORY`; a unit gets only those that its service needs. */
-export type CredentialName = 'jwt_seed' | 'session_key' | 'db_auth' | 'redis' | 'cluster_key' | 'oidc_secret';
 
 /** The world around a service, handed in so that tests can replace it. */
 export type AppDeps = {

@@ -9,6 +9,7 @@ import {
   type Configuration,
   calculatePKCECodeChallenge,
   discovery,
+  fetchUserInfo,
   None,
   randomNonce,
   randomPKCECodeVerifier,
@@ -16,32 +17,23 @@ import {
 } from 'openid-client';
 import * as z from 'zod';
 import type {Secret} from '../../core/secret.ts';
-import {type OutsideReason, outsideReasonKey} from '../../core/web/accounts.ts';
 import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
 import {ifGiven, type WebSettings} from '../settings.ts';
-import {type AuthParts, beginSession} from './browser-session.ts';
-import {noteSignIn} from './session-routes.ts';
-import {type User, userNameSchema} from './user.ts';
+import type {AuthParts} from './browser-session.ts';
+import {attemptSeconds, type Identity, reasonOf, signInFromOutside, signInPage, targetSchema} from './outside-user.ts';
 
 // Signing in at an outside provider: OpenID Connect, authorization code with PKCE, state and nonce (RFC 9700 §2.1).
 
 /** What the browser keeps between its way out and its way back. */
 export type OidcAttempt = {readonly state: string; readonly nonce: string; readonly verifier: string};
 
-export type OidcIdentity = {
-  /** The provider's own, unchanging name for the person, with the provider's address before it. */
-  readonly subject: string;
-  /** Value of the claim of the settings: the name of the user here. */
-  readonly name: string;
-};
-
 export type OidcClient = {
   readonly begin: () => Promise<{readonly url: URL; readonly attempt: OidcAttempt}>;
   /** `url` is where the provider sent the browser. Rejects with `oidc-failed`, whatever was wrong. */
-  readonly finish: (url: URL, attempt: OidcAttempt) => Promise<OidcIdentity>;
+  readonly finish: (url: URL, attempt: OidcAttempt) => Promise<Identity>;
 };
 
 const discoverySeconds = 5;
@@ -51,6 +43,7 @@ export function makeOidcClient(
   oidc: NonNullable<WebSettings['oidc']>,
   redirectUri: string,
   secret: Secret | undefined,
+  groupsClaim?: string,
 ): OidcClient {
   let found: Promise<Configuration> | undefined;
   const provider = async (): Promise<Configuration> => {
@@ -67,7 +60,7 @@ export function makeOidcClient(
       const attempt = {state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier()};
       const url = buildAuthorizationUrl(await provider(), {
         redirect_uri: redirectUri,
-        scope: 'openid profile email',
+        scope: [...new Set(['openid', ...(oidc.scopes ?? ['profile', 'email'])])].join(' '),
         state: attempt.state,
         nonce: attempt.nonce,
         code_challenge: await calculatePKCECodeChallenge(attempt.verifier),
@@ -85,9 +78,17 @@ export function makeOidcClient(
           idTokenExpected: true,
         });
         const claims = tokens.claims();
-        const name = claims?.[oidc.claim];
-        if (claims === undefined || typeof name !== 'string') throw new Error(`the ID token has no ${oidc.claim}`);
-        return {subject: `${claims.iss} ${claims.sub}`, name};
+        if (claims === undefined) throw new Error('there is no ID token');
+        // By the standard a provider tells these at its UserInfo endpoint; many put them into the token too.
+        const isWhole =
+          [oidc.claim, groupsClaim ?? oidc.claim].every((claim) => claim in claims) ||
+          configuration.serverMetadata().userinfo_endpoint === undefined;
+        const all: Record<string, unknown> = isWhole
+          ? claims
+          : {...(await fetchUserInfo(configuration, tokens.access_token, claims.sub)), ...claims};
+        const name = all[oidc.claim];
+        if (typeof name !== 'string') throw new Error(`the ID token has no ${oidc.claim}`);
+        return {subject: `${claims.iss} ${claims.sub}`, name, groups: all[groupsClaim ?? '']};
       } catch (cause) {
         throw new WebRefusal('oidc-failed', {}, {cause});
       }
@@ -108,20 +109,6 @@ async function discover(oidc: NonNullable<WebSettings['oidc']>, secret: Secret |
   );
 }
 
-const attemptSeconds = 600;
-
-/**
- * Only paths of this site: an address that somebody else chose must not be where a sign-in ends. Names are always divided by a slash: where
- * two may touch, V8 tries every way to part them, and nobody needs an account to ask this.
- */
-const targetSchema = z.object({
-  to: z
-    .string()
-    .regex(/^\/(?:[\w.-]+(?:\/[\w.-]+)*\/?)?$/)
-    .max(200)
-    .default('/'),
-});
-
 /** `ready` false: there is one, and it cannot be used now. */
 const offerSchema = z.object({enabled: z.boolean(), ready: z.boolean()});
 
@@ -141,7 +128,7 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
       app.get(path, {schema: {hide: true}}, async (_request, reply) => reply.redirect('/', 302));
     return;
   }
-  const client = makeOidcClient(oidc, `${home}/api/auth/oidc/callback`, secret);
+  const client = makeOidcClient(oidc, `${home}/api/auth/oidc/callback`, secret, parts.context.settings.groups?.claim);
   app.get('/oidc/start', {schema: {querystring: targetSchema}}, async (request, reply) => {
     const {to} = request.query;
     // The provider sends the browser to the canonical name: the cookie has to be there already.
@@ -159,32 +146,11 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
   app.get('/oidc/callback', {schema: {hide: true}}, async (request, reply) => {
     const found = attemptOf(request);
     void reply.clearCookie(cookieNames.oidc, cookieAttributes('oidc', 0));
-    const to = found?.to ?? '/';
-    try {
+    return signInFromOutside(parts, request, reply, found?.to ?? '/', async () => {
       if (found === undefined) throw new WebRefusal('oidc-failed', {}, {cause: new Error('it was not begun here')});
-      const user = await userOf(parts, client, request, new URL(request.url, home), found);
-      noteSignIn(parts, user, request, 'oidc');
-      await beginSession(parts, user, request, reply);
-    } catch (thrown) {
-      return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
-    }
-    // A redirect would still count as sent by the provider, and strict cookies would stay behind: the page itself goes on.
-    return reply.type('text/html; charset=utf-8').send(onwardPage(to));
+      return client.finish(new URL(request.url, home), found);
+    });
   });
-}
-
-/** A browser is here, and a person before it: what went wrong is said on the page where they can sign in another way. */
-function signInPage(to: string, reason: OutsideReason): string {
-  return `${to}?${new URLSearchParams({[outsideReasonKey]: reason})}`;
-}
-
-/** In the address only a word of ours; what the provider said is in the log. Anything but a refusal of the provider's is a failure of ours. */
-function reasonOf({context}: AuthParts, request: FastifyRequest, thrown: unknown): OutsideReason {
-  if (!(thrown instanceof WebRefusal)) throw thrown;
-  if (thrown.refusal === 'oidc-no-user') return 'no-user';
-  if (thrown.refusal !== 'oidc-failed') throw thrown;
-  context.log('warning', 'oidc-failed', {from: request.ip, ...errorFields(thrown.cause ?? thrown)});
-  return 'failed';
 }
 
 /**
@@ -209,34 +175,4 @@ function attemptOf(request: FastifyRequest): z.output<typeof attemptSchema> | un
   } catch {
     return undefined;
   }
-}
-
-async function userOf(
-  parts: AuthParts,
-  client: OidcClient,
-  request: FastifyRequest,
-  url: URL,
-  attempt: Parameters<OidcClient['finish']>[1],
-): Promise<User> {
-  const identity = await client.finish(url, attempt);
-  const name = userNameSchema.safeParse(identity.name);
-  const user = name.success ? await parts.users.byName(name.data) : undefined;
-  if (user === undefined || user.disabled || !isTheirs(user, identity)) {
-    parts.context.log('warning', 'oidc-no-user', {subject: identity.subject, from: request.ip});
-    throw new WebRefusal('oidc-no-user');
-  }
-  if (user.oidcSubject === null) await parts.users.bindOutside(user.id, identity.subject);
-  return user;
-}
-
-/**
- * The first sign-in ties the user to the provider's subject; later ones must be the same. A user with a password of their own is never
- * taken over: at some providers people choose their own name.
- */
-function isTheirs(user: User, identity: OidcIdentity): boolean {
-  return user.oidcSubject === null ? user.passwordHash === null : user.oidcSubject === identity.subject;
-}
-
-function onwardPage(to: string): string {
-  return `<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=${to}"><a href="${to}">${to}</a>\n`;
 }

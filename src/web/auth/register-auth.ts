@@ -40,7 +40,8 @@ export function registerAuthWith(stores: AuthStores): RegisterService {
     health.add('redis', {essential: true, check: stores.sessions.ping});
     addSessionRoutes(app, parts);
     addUserRoutes(app, parts);
-    await addOidcRoutes(app, parts);
+    if (settings.saml === undefined) await addOidcRoutes(app, parts);
+    else await (await import('./saml.ts')).addSamlRoutes(app, parts, settings.saml);
   };
 }
 

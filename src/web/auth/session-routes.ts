@@ -212,7 +212,12 @@ function nameOf(text: string): string {
 }
 
 /** When somebody was here last is nice to know; that it cannot be written must keep nobody out. */
-export function noteSignIn(parts: AuthParts, user: User, request: FastifyRequest, by: 'password' | 'oidc'): void {
+export function noteSignIn(
+  parts: AuthParts,
+  user: User,
+  request: FastifyRequest,
+  by: 'password' | 'oidc' | 'saml',
+): void {
   const {log, now} = parts.context;
   log('info', 'signed-in', {user: user.name, from: request.ip, by});
   parts.users

@@ -1,6 +1,7 @@
 // Asks Slurm for jobs, as whoever this process is: those that slurmctld knows and those that only the accounting knows, together.
 
-import {belongsTo, jobToQuery, parseJobId, type SlurmJobId} from '../../core/slurm-job.ts';
+import type {Usage} from '../../core/slurm-job.ts';
+import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, usageOf} from '../../core/slurm-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {activeJobsWords, readActiveJobs} from './active-jobs.ts';
 import {endedJobsWords, readEndedJobs} from './ended-jobs.ts';
@@ -8,7 +9,7 @@ import type {Job, JobFilter} from './job.ts';
 import {countJobs, type JobCounts, statisticsWords} from './job-statistics.ts';
 import type {ActiveAndEnded, EndedJobs, KeptEnded} from './kept-ended.ts';
 import {type Partition, partitionWords, readPartitions} from './partitions.ts';
-import {makeMark, runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+import {makeMark, readMarkedRows, runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
 /** Days that the accounting is searched for one job: it knows the id, so this only bounds nothing that matters. */
 const anyDays = 90;
@@ -59,6 +60,21 @@ async function askEndedDays(run: SlurmRun, {user, partition, days: wanted}: JobF
 
 export function askStatistics(run: SlurmRun): Promise<JobCounts> {
   return askRows(run, 'squeue', statisticsWords, countJobs);
+}
+
+export function askUsage(run: SlurmRun): Promise<readonly Usage[]> {
+  return askRows(
+    run,
+    'squeue',
+    (mark) => ['--noheader', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
+    (output, mark) =>
+      usageOf(
+        readMarkedRows(output, {mark, columns: 2, command: 'squeue'}).map(([user = '', tres = '']) => ({
+          user: user.trim(),
+          tres,
+        })),
+      ),
+  );
 }
 
 export function askPartitions(run: SlurmRun): Promise<readonly Partition[]> {

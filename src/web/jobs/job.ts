@@ -100,6 +100,8 @@ export const submitOptionsSchema = z.strictObject({
   output: absolutePath.optional(),
   error: absolutePath.optional(),
 });
+/** Slurm lets an owner shorten the time, and move a job that waits. */
+export const limitSchema = submitOptionsSchema.pick({timeLimit: true, partition: true});
 export type SubmitOptions = z.output<typeof submitOptionsSchema>;
 
 /** What slurmctld takes by default (slurm.conf manual, max_script_size). */

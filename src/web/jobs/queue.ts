@@ -1,6 +1,7 @@
 // Slurm's queue as the service Jobs shows it: looked at once for all who ask, with nobody's rights, and given to each as far as it is theirs.
 
 import {userInfo} from 'node:os';
+import type {Usage} from '../../core/slurm-job.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
@@ -10,6 +11,7 @@ import {
   askJob,
   askPartitions,
   askStatistics,
+  askUsage,
   type JobPage,
   listJobs,
   pickJob,
@@ -168,6 +170,10 @@ export class Queue {
   /** `user` null: of nobody but the cluster. */
   async statistics(user: string | null): Promise<JobStatistics> {
     return statisticsOf(await this.#counts.ask(this.#changedAt), user);
+  }
+
+  usage(): Promise<readonly Usage[]> {
+    return askUsage(this.#run());
   }
 
   partitions(): Promise<readonly Partition[]> {

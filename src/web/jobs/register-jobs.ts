@@ -13,6 +13,7 @@ import {
   jobIdSchema,
   jobPhases,
   jobSchema,
+  limitSchema,
   longestScriptBytes,
   mostDays,
   type SubmitOptions,
@@ -170,6 +171,11 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     },
   );
   app.get(
+    '/usage',
+    {onRequest: context.gate.requireRole('operator'), schema: {summary: 'Who uses what', tags: ['jobs']}},
+    async () => ((await queue.hidesJobs()) ? null : queue.usage()),
+  );
+  app.get(
     '/partitions',
     {
       onRequest,
@@ -233,7 +239,22 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
       return job;
     },
   );
-  for (const kind of ['cancel', 'hold', 'release'] as const) {
+  app.post(
+    '/:id/limit',
+    {
+      onRequest,
+      schema: {
+        summary: 'Change the limits of one of your jobs',
+        tags,
+        params,
+        body: limitSchema,
+        response: {200: jobSchema},
+      },
+    },
+    async (request) =>
+      ask.client.ask(ask.change(request), {kind: 'limit', id: request.params.id, ...request.body}, jobSchema),
+  );
+  for (const kind of ['cancel', 'hold', 'release', 'requeue'] as const) {
     app.post(
       `/:id/${kind}`,
       {onRequest, schema: {summary: `${kind} one of your jobs`, tags, params, response: {200: jobSchema}}},

@@ -1,5 +1,6 @@
 // The cluster as this controller knows it: its own readings by the ordinary probes, its peers' as they offer them, judged as everywhere.
 
+import {observersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {type Instant, type Reading, withLast} from '../../core/reading.ts';
@@ -13,6 +14,7 @@ import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {attempt} from '../../probes/probe.ts';
 import {asksOn, perClusterProbes} from '../../probes/registry.ts';
 import type {HostConnection, HostReader} from '../../transport/host.ts';
+import type {Notifier} from '../alerts/notifier.ts';
 import type {AskPeer} from './ask-peer.ts';
 import {ageOut, foldOffer, foldSilence, type Offer, OfferedReadings} from './offered-readings.ts';
 
@@ -81,6 +83,7 @@ export type LiveClusterDeps = {
   readonly connection: Pick<HostConnection, 'reader' | 'follow'>;
   /** Controllers with web services, this one left out. */
   readonly peers: readonly AskPeer[];
+  readonly notifier?: Notifier;
   readonly boot: string;
   readonly now: () => number;
   readonly listener: (judgement: Judgement, snapshot: Snapshot) => void;
@@ -127,7 +130,14 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
     listener: (judgement, snapshot) => {
       offered.take(snapshot, ours);
       const aged = ageOut(snapshot, now());
-      deps.listener(tracker.follow(judgement, aged), aged);
+      const followed = tracker.follow(judgement, aged);
+      deps.listener(followed, aged);
+      deps.notifier?.follow(
+        followed,
+        observersOf(config)
+          .map(({hostname}) => hostname)
+          .filter((host) => host === own.hostname || readingOf(aged, 'reach', host).kind === 'seen'),
+      );
     },
     isWatched: (key) => watch.covers(key),
     beatLateMs: beatLateMs(deps),
@@ -143,7 +153,10 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
     told: () => undefined,
   });
   return {
-    offer: (boot, after) => offered.since(boot, after, now(), changes),
+    offer: (boot, after) => ({
+      ...offered.since(boot, after, now(), changes),
+      ...(deps.notifier && {notices: deps.notifier.notices()}),
+    }),
     stop: () => {
       watch.stop();
       poller.stop();
@@ -160,7 +173,7 @@ function beatLateMs({config, own}: LiveClusterDeps): number {
 }
 
 /** One fetch brings all that the peer has newly read; a change that it tells of is a reason to look at ourselves too. */
-function peerTask(peer: AskPeer, {config, now}: LiveClusterDeps, onChange: () => void): PollTask {
+function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onChange: () => void): PollTask {
   const {hostname} = peer.peer;
   const controller = config.nodes.controllers.find((each) => each.hostname === hostname);
   let changes: number | undefined;
@@ -171,6 +184,7 @@ function peerTask(peer: AskPeer, {config, now}: LiveClusterDeps, onChange: () =>
       try {
         const heard = await peer.ask(signal);
         if (changes !== undefined && heard.offer.changes !== changes) onChange();
+        notifier?.hear(heard.offer.notices ?? []);
         changes = heard.offer.changes;
         return {answered: true, fold: (latest) => foldOffer(latest, hostname, heard)};
       } catch (thrown) {

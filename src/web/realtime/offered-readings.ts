@@ -13,6 +13,7 @@ import {
   withHostReading,
 } from '../../core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../state/recording.ts';
+import type {Notice} from '../alerts/notifier.ts';
 
 /** Probes whose readings travel; surveys are for planning only. */
 export const offeredProbes = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
@@ -33,6 +34,8 @@ export type Offer = {
   readonly changes: number;
   readonly own: OwnReadings;
   readonly shared: SharedReadings;
+  /** Which alerts were sent, by anybody. */
+  readonly notices?: readonly Notice[];
 };
 
 /** Numbers every reading of one controller by when it changed. */

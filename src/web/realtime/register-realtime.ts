@@ -1,6 +1,7 @@
 // The service realtime: looks at its own controller, exchanges readings with its peers, and tells everybody what changes.
 
 import {randomUUID} from 'node:crypto';
+import {observersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -46,13 +47,15 @@ export const registerRealtime: RegisterService = async (app, context) => {
     throw new HpchaError({code: 'config', where: 'realtime', what});
   }
   const key = await context.credential('cluster_key');
+  const notifier = config.alerts && (await import('../alerts/open-alerts.ts')).openNotifier(config, context);
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   const watch: RealtimeSources['watch'] = (listener) =>
     startLiveCluster({
       config,
       own,
       connection: helper,
-      peers: peersOf(context, key),
+      peers: peersOf(config, context, key),
+      ...(notifier && {notifier}),
       boot: randomUUID(),
       now,
       listener,
@@ -106,7 +109,7 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
       live.stop();
     });
     addHealth(context, () => newest?.judgement);
-    const nodes = settings.controllers.map(({hostname}) => hostname);
+    const nodes = observersOf(config).map(({hostname}) => hostname);
     serveReadings(context, live, key, new QuestionCheck(key, nodes, now));
     serveSnapshot(context, () => {
       if (newest === undefined) return undefined;
@@ -118,10 +121,17 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
   };
 }
 
-function peersOf({settings, service, now}: WebContext, key: Awaited<ReturnType<WebContext['credential']>>) {
-  return settings.controllers
+function peersOf(
+  config: ClusterConfig,
+  {settings, service, now}: WebContext,
+  key: Awaited<ReturnType<WebContext['credential']>>,
+) {
+  return observersOf(config)
     .filter(({hostname}) => hostname !== settings.node)
-    .map((peer) => new AskPeer(peer, {node: settings.node, key, port: service.port, now}));
+    .map(
+      ({hostname, ip_address}) =>
+        new AskPeer({hostname, address: ip_address}, {node: settings.node, key, port: service.port, now}),
+    );
 }
 
 function addHealth({health, now}: WebContext, judgement: () => Judgement | undefined): void {

@@ -11,6 +11,7 @@ export const cookieNames = {
   csrf: '__Host-hpcha_csrf',
   /** Ties a sign-in at the outside provider to the browser that began it. */
   oidc: '__Host-hpcha_oidc',
+  saml: '__Host-hpcha_saml',
 } as const;
 
 export type CookieName = keyof typeof cookieNames;
@@ -24,6 +25,8 @@ const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
   csrf: {...host, httpOnly: false},
   // The provider sends the browser back across sites: a strict cookie would not come along.
   oidc: {...host, httpOnly: true, sameSite: 'lax'},
+  // The same by a form, with which not even a lax one would.
+  saml: {...host, httpOnly: true, sameSite: 'none'},
 };
 
 export function cookieAttributes(name: CookieName, maxAgeSeconds: number): CookieSerializeOptions {

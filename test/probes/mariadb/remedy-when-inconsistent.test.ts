@@ -1,7 +1,7 @@
 // A server that the others voted out is offered its way back, and only where nothing can be lost by it.
 
 import {describe, expect, it} from 'vitest';
-import {remedyCommand} from '../../../src/cli/status-text.ts';
+import {remedyCommand} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {all, config, verdict} from '../support/galera-members.ts';

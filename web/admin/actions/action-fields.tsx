@@ -3,6 +3,7 @@
 import {Checkbox, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
+import {isAsked} from '../../../src/core/action-offer.ts';
 import type {ActionInput, Offer, OfferField} from '../../shared/api/actions.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {headOf} from '../../shared/words/head-of.ts';
@@ -18,11 +19,22 @@ type ActionFieldsProps = {
 };
 
 export function ActionFields({offer, given, missing}: ActionFieldsProps): ReactNode {
+  const [mode, setMode] = useState(given.get('mode'));
   return (
-    <div className={style['fields']}>
-      {offer.fields.map((field) => (
-        <OneField key={field.name} field={field} given={given.get(field.name) ?? ''} missing={missing === field.name} />
-      ))}
+    <div
+      className={style['fields']}
+      onChange={({target}) => target instanceof HTMLSelectElement && target.name === 'mode' && setMode(target.value)}
+    >
+      {offer.fields
+        .filter((field) => isAsked(field, {mode}))
+        .map((field) => (
+          <OneField
+            key={field.name}
+            field={field}
+            given={given.get(field.name) ?? ''}
+            missing={missing === field.name}
+          />
+        ))}
     </div>
   );
 }

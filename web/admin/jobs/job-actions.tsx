@@ -20,6 +20,16 @@ export function JobActions({job}: {readonly job: Job}): ReactNode {
           {say(`job.${order}`)}
         </ActionButton>
       )}
+      {(job.phase === 'running' ? (['limit', 'requeue'] as const) : (['limit'] as const)).map((mode) => (
+        <ActionButton
+          key={mode}
+          action="slurm-job"
+          input={{job: job.id, mode}}
+          label={`${say(`job.${mode}`)} ${job.id}`}
+        >
+          {say(`job.${mode}`)}
+        </ActionButton>
+      ))}
       <ActionButton action="slurm-job" input={{job: id, mode: 'cancel'}} label={`${say('job.cancel')} ${id}`}>
         {say('frame.cancel')}
       </ActionButton>

@@ -55,7 +55,7 @@ function NamedNodes(): ReactNode {
 
 function NodeButtons({name}: {readonly name: string}): ReactNode {
   const say = useSay();
-  return (['drain', 'resume'] as const).map((mode) => (
+  return (['drain', 'resume', 'reboot'] as const).map((mode) => (
     <ActionButton key={mode} action="slurm-node" input={{nodes: name, mode}} label={say(`nodes.${mode}-of`, {name})}>
       {say(`nodes.${mode}`)}
     </ActionButton>

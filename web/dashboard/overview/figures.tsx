@@ -39,11 +39,19 @@ export function Figures({status}: {readonly status: Status}): ReactNode {
 
 function SlurmFigures({status}: {readonly status: Status}): ReactNode {
   const say = useSay();
-  const {nodesTotal, nodesDown, jobsRunning, jobsPending} = status.services['slurm']?.facts ?? noFacts;
+  const {nodesTotal, nodesDown, jobsRunning, jobsPending, gpusUsed, gpusTotal} =
+    status.services['slurm']?.facts ?? noFacts;
   const known = typeof nodesTotal === 'number' && typeof nodesDown === 'number';
   return (
     <>
-      <Figure title={say('glance.compute')}>
+      <Figure
+        title={say('glance.compute')}
+        note={
+          typeof gpusUsed === 'number' && typeof gpusTotal === 'number'
+            ? say('glance.gpus', {used: gpusUsed, total: gpusTotal})
+            : undefined
+        }
+      >
         {known ? say('glance.nodes-of', {up: nodesTotal - nodesDown, total: nodesTotal}) : say('frame.not-known')}
       </Figure>
       <Figure

@@ -29,6 +29,7 @@ const field = object({
   title: message,
   required: orElse(boolean, false),
   choices: maybe(list(string)),
+  inMode: maybe(string),
 });
 
 const offer = object({

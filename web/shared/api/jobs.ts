@@ -116,13 +116,13 @@ export function askPartitions(): Question<readonly Of<typeof partition>[]> {
   return {path: '/api/jobs/partitions', shape: list(partition)};
 }
 
-export type JobOrder = 'cancel' | 'hold' | 'release';
+export type JobOrder = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
 
-export function orderJob(id: string, order: JobOrder): Question<null> {
+export function orderJob(id: string, order: JobOrder, body: object = {}): Question<null> {
   return {
     path: `/api/jobs/${encodeURIComponent(id)}/${order}`,
     method: 'POST',
-    body: {},
+    body,
     shape: () => null,
     seconds: 30,
   };
@@ -150,4 +150,11 @@ export type SubmitOptions = {
 
 export function submitJob(script: string, options: SubmitOptions): Question<{readonly id: string}> {
   return {path: '/api/jobs', method: 'POST', body: {script, options}, shape: object({id: string}), seconds: 60};
+}
+
+const usage = object({user: string, jobs: number, cpus: number, gpus: number});
+
+/** null: Slurm hides the jobs of others. */
+export function askUsage(): Question<readonly Of<typeof usage>[] | null> {
+  return {path: '/api/jobs/usage', shape: maybe(list(usage))};
 }

@@ -2,14 +2,16 @@
 
 import type {ReactNode} from 'react';
 import {formatSeconds} from '../../../src/core/quantity.ts';
+import {waitingReason} from '../../../src/text/job-reasons.ts';
 import type {Job} from '../api/jobs.ts';
 import type {TextId} from '../words/catalogue.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useWords} from '../words/use-words.tsx';
 import style from './job-facts.module.css';
 import {jobTime, momentText} from './job-table.tsx';
 
 export function JobFacts({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
+  const {language} = useWords();
   const exit =
     job.exitCode === null
       ? null
@@ -26,7 +28,7 @@ export function JobFacts({job}: {readonly job: Job}): ReactNode {
     job.phase === 'waiting'
       ? ['job.time-limit', job.timeLimitSeconds === null ? null : formatSeconds(job.timeLimitSeconds * 1000)]
       : ['job.time', jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}))],
-    ['job.reason', job.phase === 'waiting' ? job.reason : null],
+    ['job.reason', job.phase === 'waiting' && job.reason !== null ? waitingReason(job.reason, language) : null],
     ['job.submitted', job.submittedAt === null ? null : momentText(job.submittedAt)],
     [
       job.phase === 'waiting' ? 'job.expected' : 'job.started',

@@ -10,6 +10,7 @@ import type {Job, JobOrder} from '../api/jobs.ts';
 import {orderJob, waitsAsOne} from '../api/jobs.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
+import {JobChange} from './job-change.tsx';
 
 type JobOrdersProps = {readonly job: Job; readonly done: () => void; readonly small?: boolean};
 
@@ -32,7 +33,9 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
   const size = small === true ? 'compact-xs' : 'sm';
   return (
     <>
-      <Group gap="xs" justify="flex-end" wrap="nowrap">
+      <Group gap="xs" justify="flex-end" wrap={small === true ? 'nowrap' : 'wrap'}>
+        {small !== true && <JobChange job={job} order="limit" done={done} />}
+        {small !== true && job.phase === 'running' && <JobChange job={job} order="requeue" done={done} />}
         {job.phase === 'waiting' && (
           <Button
             variant="default"

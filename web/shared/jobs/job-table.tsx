@@ -2,11 +2,12 @@
 
 import type {ReactNode} from 'react';
 import {formatMoment, formatSeconds} from '../../../src/core/quantity.ts';
+import {waitingReason} from '../../../src/text/job-reasons.ts';
 import type {Job} from '../api/jobs.ts';
 import {localOffset} from '../events/local-time.ts';
 import {type Column, DataTable} from '../kit/data-table.tsx';
 import {Link} from '../route/router.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useWords} from '../words/use-words.tsx';
 import {JobState} from './job-state.tsx';
 import style from './job-table.module.css';
 
@@ -45,10 +46,16 @@ export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
 }
 
 function StateCell({job: {state, reason, phase}}: {readonly job: Job}): ReactNode {
+  const {language} = useWords();
   return (
     <>
       <JobState state={state} />
-      {reason !== null && phase === 'waiting' && <span className="quiet"> {reason}</span>}
+      {reason !== null && phase === 'waiting' && (
+        <span className="quiet" title={waitingReason(reason, language)}>
+          {' '}
+          {reason}
+        </span>
+      )}
     </>
   );
 }

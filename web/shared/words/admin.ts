@@ -153,4 +153,6 @@ export const adminTexts = {
   'config.filter': {en: 'Filter by key or value', ko: '키나 값으로 거르기'},
   'config.key': {en: 'Key', ko: '키'},
   'config.value': {en: 'Value', ko: '값'},
+  'nodes.reboot': {en: 'Reboot', ko: '재부팅'},
+  'nodes.reboot-of': {en: 'Reboot {name}', ko: '{name} 재부팅'},
 } as const satisfies Messages;

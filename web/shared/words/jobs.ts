@@ -131,4 +131,15 @@ export const jobTexts = {
     en: 'Tab leaves the editor; ctrl-enter submits.',
     ko: 'Tab은 다음 항목으로, Ctrl-Enter는 제출합니다.',
   },
+  'job.limit': {en: 'Limits', ko: '제한 변경'},
+  'job.limit-note': {
+    en: 'You can shorten the time. Only an operator can make it longer.',
+    ko: '시간은 줄일 수만 있습니다. 늘리는 것은 운영자만 할 수 있습니다.',
+  },
+  'job.requeue': {en: 'Requeue', ko: '재대기'},
+  'job.requeue-note': {
+    en: 'The job is stopped and starts again from its beginning. What it has not stored is lost.',
+    ko: '작업을 멈추고 처음부터 다시 실행합니다. 저장하지 않은 결과는 사라집니다.',
+  },
+  'job.usage': {en: 'Who uses what', ko: '사용자별 사용량'},
 } as const satisfies Messages;

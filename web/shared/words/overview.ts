@@ -25,4 +25,5 @@ export const glanceTexts = {
   'glance.monitoring': {en: 'Details in Monitoring', ko: '모니터링에서 자세히'},
   'glance.confirmed-lost': {en: 'lost, confirmed by its peers', ko: '손실됨, 다른 컨트롤러가 확인'},
   'glance.no-answer': {en: 'does not answer', ko: '응답 없음'},
+  'glance.gpus': {en: '{used} of {total} GPUs in use', ko: 'GPU {total}개 중 {used}개 사용 중'},
 } as const satisfies Messages;

@@ -74,6 +74,26 @@ export async function orderJob(run: SlurmRun, id: string, order: Order): Promise
   return asked.step === null ? settled(run, before, target.id, order) : askJob(run, id);
 }
 
+/** Resolves to the job as it is afterwards. Throws `job-foreign`, and Slurm's own refusal. */
+async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'>): Promise<Job> {
+  const {id} = request;
+  const asked = parseJobId(id);
+  if (asked === null || (await askJob(run, id)).user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  const target = jobToOrder(asked) ?? asked.job;
+  const words =
+    request.kind === 'requeue'
+      ? ['requeue', target.replace(/\+.*/, '')]
+      : [
+          'update',
+          `JobId=${target}`,
+          ...(request.timeLimit ? [`TimeLimit=${request.timeLimit}`] : []),
+          ...(request.partition ? [`Partition=${request.partition}`] : []),
+        ];
+  const output = await runSlurm(run, 'scontrol', words);
+  if (output.code !== 0) throw slurmRefusal(output);
+  return askJob(run, id);
+}
+
 type Target = {readonly id: SlurmJobId; readonly words: readonly string[]};
 
 /** What the order is for, in the words that every version of Slurm takes. */
@@ -191,7 +211,9 @@ function wholeCharacters(bytes: Buffer, more: boolean): Buffer {
   return bytes;
 }
 
-export type JobRequest = AsRequestOf<'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'tail' | 'stats'>;
+export type JobRequest = AsRequestOf<
+  'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'requeue' | 'limit' | 'tail' | 'stats'
+>;
 
 type Given = {
   readonly account: UnixAccount;
@@ -219,6 +241,9 @@ export async function carryOutJobs(request: JobRequest, given: Given): Promise<u
     case 'hold':
     case 'release':
       return orderJob(run, request.id, request.kind);
+    case 'requeue':
+    case 'limit':
+      return changeJob(run, request);
     case 'tail':
       return tailOutput(run, given.place, request);
     case 'stats':

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {listOrderFields} from '../../files/entry.ts';
-import {jobFilterSchema, jobIdSchema, submitOptionsSchema} from '../../jobs/job.ts';
+import {jobFilterSchema, jobIdSchema, limitSchema, submitOptionsSchema} from '../../jobs/job.ts';
 
 /** A path as a client writes it; what it may contain is the business of the path rules. */
 const path = z.string().min(1).max(8192);
@@ -54,6 +54,8 @@ const jobRequests = [
   z.strictObject({kind: z.literal('job'), id: jobIdSchema}),
   z.strictObject({kind: z.literal('cancel'), id: jobIdSchema}),
   z.strictObject({kind: z.literal('hold'), id: jobIdSchema}),
+  z.strictObject({kind: z.literal('requeue'), id: jobIdSchema}),
+  limitSchema.extend({kind: z.literal('limit'), id: jobIdSchema}),
   z.strictObject({kind: z.literal('release'), id: jobIdSchema}),
   z.strictObject({
     kind: z.literal('tail'),

@@ -1,0 +1,193 @@
+// Settings that somebody wrote into our files on the machines, and that a plan would overwrite.
+
+import {basename} from 'node:path';
+import type {ClusterConfig} from '../config/schema.ts';
+import {isAccountingOption, isSlurmOption} from '../config/slurm-options.ts';
+import {slurmTime} from '../config/spellings.ts';
+import type {SurveyFacts} from '../core/facts/host.ts';
+import type {Finding} from '../core/finding.ts';
+import type {ManagedFile} from '../core/operation.ts';
+import type {Plan, Step} from '../core/plan.ts';
+import {fewOf} from '../core/quantity.ts';
+import {unquoted, withoutComment} from '../core/quoting.ts';
+import {maskText} from '../core/secret.ts';
+import type {HostName} from '../core/service.ts';
+import type {SlurmLine} from '../core/slurm-conf.ts';
+import {
+  expandHosts,
+  sameKey,
+  slurmEntities,
+  slurmGlobals,
+  slurmLineText,
+  slurmSetting,
+  slurmValue,
+} from '../core/slurm-conf.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import {editableFiles, nginxSiteFile, serverSettingsFile, writtenFolder} from '../core/written-files.ts';
+import {surveyOf} from './platform.ts';
+import {step, succeeds} from './step.ts';
+
+type Setting = {
+  /** As people know it from the file. */
+  readonly text: string;
+  /** Its key in the configuration; the name of a node or partition stands for its place in the list. Absent: no key can hold it. */
+  readonly key?: readonly string[];
+  readonly value?: string;
+};
+export type HandEdit = Setting & {readonly path: string; readonly hosts: readonly HostName[]};
+type Edited = NonNullable<SurveyFacts['edited']>[number];
+
+function filesOf({operation}: Step): readonly ManagedFile[] {
+  return operation.kind === 'files' ? operation.files : operation.kind === 'file' ? [operation] : [];
+}
+
+/** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
+export function withCopiesKept(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
+  const editable = editableFiles(config.slurm.prefix);
+  return steps.flatMap((each) => [
+    each,
+    ...filesOf(each)
+      .filter(({path}) => editable.includes(path))
+      .map(({path}) => {
+        const copy = `${writtenFolder}/${basename(path)}`;
+        return step({
+          stage: each.stage,
+          on: each.on,
+          title: `keep a copy of ${path}`,
+          operation: {
+            kind: 'exec',
+            argv: ['install', '-D', '-m', '0600', path, copy],
+            unless: succeeds(['cmp', '-s', path, copy]),
+          },
+        });
+      }),
+  ]);
+}
+
+/** Each once, with the machines that have it. What the plan itself writes is none. */
+export function handEdits({steps}: Plan, snapshot: Snapshot): readonly HandEdit[] {
+  const siteFiles = Object.values(snapshot.siteFiles ?? {})
+    .map(({text = ''}) => text)
+    .join('');
+  const found = steps.flatMap((each) =>
+    filesOf(each).flatMap(({path, content}) => {
+      const edited = surveyOf(snapshot, each.on)?.edited?.find((file) => file.path === path);
+      return edited === undefined
+        ? []
+        : lostSettings(edited, maskText(content) + siteFiles).map((setting) => ({...setting, path, hosts: [each.on]}));
+    }),
+  );
+  return [...Map.groupBy(found, ({path, text}) => `${path} ${text}`).values()].flatMap((same) =>
+    same.slice(0, 1).map((first) => ({...first, hosts: [...new Set(same.flatMap(({hosts}) => hosts))]})),
+  );
+}
+
+export function handEditFindings(edits: readonly HandEdit[]): readonly Finding[] {
+  return [...Map.groupBy(edits, ({path}) => path)].map(([path, own]) => ({
+    code: 'SettingsByHand',
+    level: 'critical',
+    where: 'cluster',
+    overridable: true,
+    params: {
+      path,
+      hosts: fewOf([...new Set(own.flatMap(({hosts}) => hosts))], 5),
+      list: fewOf(
+        own.map(({text}) => text),
+        20,
+      ),
+    },
+  }));
+}
+
+function lostSettings(edited: Edited, wanted: string): readonly Setting[] {
+  const under = (section: readonly string[], read: (text: string) => SlurmLine) =>
+    differing(edited, read(edited.text), read(wanted), section);
+  if (edited.path === nginxSiteFile) return nginxLines(edited, wanted);
+  if (edited.path === serverSettingsFile) return under(['database', 'options'], databaseSettings);
+  if (edited.path.endsWith('/cgroup.conf')) return under(['slurm', 'cgroup'], slurmGlobals);
+  if (edited.path.endsWith('/slurmdbd.conf'))
+    return under(['slurm', 'accounting_options'], slurmGlobals).filter(
+      ({key}) => edited.isCompared || isAccountingOption(key?.at(-1) ?? ''),
+    );
+  return [
+    ...under(['slurm', 'options'], slurmGlobals).filter(
+      ({key}) => edited.isCompared || isSlurmOption(key?.at(-1) ?? ''),
+    ),
+    ...slurmEntityEdits(edited, wanted),
+  ];
+}
+
+/** Without a copy another value of one of our own keys may come from an earlier configuration, so only further keys count. */
+function differing(
+  {isCompared}: Edited,
+  found: SlurmLine,
+  wanted: SlurmLine,
+  section: readonly string[],
+  of = '',
+): readonly Setting[] {
+  return found.flatMap(([key, value], index) => {
+    const ours = wanted.filter(([name]) => sameKey(name, key));
+    const isKept = ours.some(([, each]) => !isCompared || slurmMeaning(key, each) === slurmMeaning(key, value));
+    return isKept || slurmValue(found.slice(index + 1), key) !== undefined
+      ? []
+      : [{text: of + slurmSetting(key, value), key: [...section, key], value}];
+  });
+}
+
+function slurmEntityEdits(edited: Edited, wanted: string): readonly Setting[] {
+  const wholeLine = (text: string): Setting => ({text, key: ['slurm', 'lines'], value: text});
+  const others = (text: string) =>
+    text
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => /^(Include\s|(NodeSet|DownNodes)\s*=)/i.test(line));
+  const [nodes, partitions] = [slurmEntities(wanted, 'NodeName'), slurmEntities(wanted, 'PartitionName')];
+  return [
+    ...[...slurmEntities(edited.text, 'NodeName')].flatMap(([name, settings]) => {
+      const ours = nodes.get(name);
+      if (ours !== undefined)
+        return differing(edited, settings, ours, ['nodes', 'compute_nodes', name, 'options'], `${name} `);
+      // In the form in which we write them: a node that was taken out of the configuration.
+      return !edited.isCompared && settings[0]?.[0] === 'NodeAddr'
+        ? []
+        : [wholeLine(slurmLineText([['NodeName', name], ...settings]))];
+    }),
+    ...[...slurmEntities(edited.text, 'PartitionName')].flatMap(([name, settings]) =>
+      differing(
+        edited,
+        [['Nodes', ''] as const, ...settings].slice(partitions.has(name) ? 1 : 0),
+        partitions.get(name) ?? [],
+        ['slurm', 'partitions', name, 'options'],
+        `${name} `,
+      ),
+    ),
+    ...others(edited.text)
+      .filter((line) => !others(wanted).includes(line))
+      .map(wholeLine),
+  ];
+}
+
+function databaseSettings(text: string): SlurmLine {
+  return text.split('\n').flatMap((line) => {
+    const [, key, value = 'ON'] = /^([\w-]+)\s*(?:=\s*(.*))?$/.exec(withoutComment(line, '#', `"'`).trim()) ?? [];
+    return key === undefined ? [] : [[key.replaceAll('-', '_'), unquoted(value)] as const];
+  });
+}
+
+/** What a line means there depends on its block: none is taken over by itself. */
+function nginxLines({text, isCompared}: Edited, wanted: string): readonly Setting[] {
+  const gist = (line: string): string =>
+    isCompared || /^\s*location/.test(line) ? line.trim() : (line.trim().split(' ')[0] ?? '');
+  const ours = new Set(wanted.split('\n').map(gist));
+  return text
+    .split('\n')
+    .filter((line) => !ours.has(gist(line)))
+    .map((line) => ({text: line.trim()}));
+}
+
+/** The same for two values that mean the same to Slurm. */
+export function slurmMeaning(key: string, value: string): string {
+  if (sameKey(key, 'Nodes')) return expandHosts(value).toSorted().join();
+  if (sameKey(key, 'MaxTime')) return slurmTime(value) ?? value;
+  return sameKey(key, 'Default') && value === '' ? 'no' : value.toLowerCase();
+}

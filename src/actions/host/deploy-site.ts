@@ -1,0 +1,88 @@
+// What a site wants on its machines: users with the same numbers everywhere, packages, copies of files.
+
+import {crc32} from 'node:zlib';
+import {userNames} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {copyTimeoutMs} from '../mariadb/backup.ts';
+import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
+import {converge, packageStep, step} from '../step.ts';
+
+/** As programs/host/users.sh takes them. A group without a number gets one from its name, so the same on a machine that comes later. */
+function userWords({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {
+  const group = (name: string): string => `${name}=${groups[name] ?? 70_000 + (crc32(name) % 30_000)}`;
+  const words = users.flatMap(({name, uid, gid = uid, groups: more = []}) =>
+    uid === undefined ? [] : `${name}:${uid}:${gid}:${more.map(group).join()}`,
+  );
+  return words.length === 0 ? [] : [`${storage.gluster.mount_point}/home`, ...words];
+}
+
+function userHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+  return plannedHosts(snapshot, config)
+    .map(({hostname}) => hostname)
+    .filter((host) => host !== config.nodes.witness?.hostname);
+}
+
+export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const words = userWords(config);
+  const users = converge('host/users', 'add', ...words);
+  const hosts = userHosts(snapshot, config);
+  const nodes = plannedComputeNodes(snapshot, config);
+  const names = (some: readonly {readonly hostname: HostName}[]) => some.map(({hostname}) => hostname);
+  const groups = {
+    all: hosts,
+    compute: names(nodes),
+    viz: names(nodes.filter(({node_type}) => node_type === 'viz')),
+    controllers: names(config.nodes.controllers),
+  };
+  const packages = config.packages?.nodes ?? [];
+  return [
+    ...(words.length === 0 ? [] : hosts.map((on) => step({stage, on, title: 'make the users', operation: users}))),
+    ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
+    ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}, index) => {
+      const chosen = new Set(typeof where === 'string' ? groups[where] : where);
+      return hosts
+        .filter((on) => chosen.has(on))
+        .map((on) => ({
+          ...step({
+            stage,
+            on,
+            title: `copy files to ${path}`,
+            operation: {kind: 'upload', source, path, mode, optional},
+            timeoutMs: copyTimeoutMs,
+          }),
+          id: `${stage}/${on}/files-${index}`,
+        }));
+    }),
+  ];
+}
+
+/** On one controller, once the volume is mounted there. */
+export function homeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const words = userWords(config);
+  return words.length === 0
+    ? []
+    : [step({stage, on, title: 'make the homes of the users', operation: converge('host/homes', 'add', ...words)})];
+}
+
+/** Other numbers than the file's are refused; users of a directory are only compared. */
+export function userFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const hosts = userHosts(snapshot, config);
+  return userNames(config).flatMap((user): readonly Finding[] => {
+    const {uid, gid = uid} = config.users?.find(({name}) => name === user) ?? {};
+    const found = Map.groupBy(hosts, (host) => surveyOf(snapshot, host)?.users?.[user] ?? '-');
+    const wanted = `${uid}:${gid}`;
+    const numbers = [...found].map(([each, on]) => `${foldHosts(on)} ${each}`).join('; ');
+    if (uid === undefined)
+      return found.size === 1 && !found.has('-')
+        ? []
+        : [{code: 'UserDiffers', level: 'warning', where: 'cluster', params: {user, numbers}}];
+    return [...found.keys()].every((each) => each === '-' || each === wanted)
+      ? []
+      : [{code: 'UserNumbersTaken', level: 'critical', where: 'cluster', params: {user, numbers, wanted}}];
+  });
+}

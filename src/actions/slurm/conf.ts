@@ -1,0 +1,164 @@
+// The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
+
+import {basename} from 'node:path';
+import {controllersOf, hasGpus} from '../../config/order.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {allCan, surveyOf} from '../platform.ts';
+import {renderPlain} from '../render.ts';
+import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
+
+export type Tracking = 'cgroup' | 'linuxproc';
+
+/**
+ * How slurmd follows a job's processes. `auto`: by control groups where every compute node that was seen can delegate them,
+ * otherwise by the process tree. Nodes that are down have no say; where none was seen, the controllers speak for them.
+ */
+export function processTracking(snapshot: Snapshot, config: ClusterConfig): Tracking {
+  const wanted = config.slurm.process_tracking;
+  if (wanted === 'linuxproc' || cannotConfine(snapshot, config)) return 'linuxproc';
+  if (wanted === 'cgroup') return wanted;
+  const votes = jobHosts(snapshot, config).map((host) => hasUnifiedCgroups(snapshot, host));
+  return votes.length > 0 && votes.every((vote) => vote) ? 'cgroup' : 'linuxproc';
+}
+
+/** Some machine has control groups of version 2, and a Slurm that only knows version 1: its slurmd would not start with them. */
+export function cannotConfine(snapshot: Snapshot, config: ClusterConfig): boolean {
+  const unified = jobHosts(snapshot, config).filter((host) => hasUnifiedCgroups(snapshot, host));
+  return !allCan(snapshot, unified, 'unifiedCgroups');
+}
+
+function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+  const seen = (hosts: readonly {readonly hostname: HostName}[]) =>
+    hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
+  const nodes = seen(config.nodes.compute_nodes);
+  return nodes.length > 0 ? nodes : seen(controllersOf(config, 'slurm'));
+}
+
+function hasUnifiedCgroups(snapshot: Snapshot, host: HostName): boolean {
+  return surveyOf(snapshot, host)?.cgroupControllersDelegated === true;
+}
+
+const plugins = {
+  cgroup: {proctrack: 'proctrack/cgroup', task: 'task/affinity,task/cgroup', gather: 'jobacct_gather/cgroup'},
+  linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},
+} as const;
+
+export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
+  const {lines = [], include = [], options} = config.slurm;
+  const rendered = renderPlain('slurm/slurm.conf', {
+    clusterName: slurmClusterName(config),
+    controllers: controllersOf(config, 'slurm').map(({hostname, ip_address}) => ({
+      name: hostname,
+      address: ip_address,
+    })),
+    controllerTimeout: config.slurm.controller_timeout,
+    slurmdTimeout: config.slurm.slurmd_timeout,
+    places: slurmPlaces(config),
+    tracking: plugins[tracking],
+    // Elsewhere a node that has less than the YAML says must not get jobs: slurmctld marks it invalid and says why.
+    configOverrides: config.lab,
+    accounting: accountingHosts(config).map(({hostname}) => hostname),
+    gresTypes: gresTypes(config),
+    nodes: config.nodes.compute_nodes
+      .map((node) =>
+        withOptions(
+          nodeLine(node),
+          ' ',
+          {Feature: node.features?.join(), Weight: node.weight, TmpDisk: node.tmp_disk},
+          node.options,
+        ),
+      )
+      .concat(lines.filter((line) => /^Node/i.test(line))),
+    partitions: config.slurm.partitions.map((each) =>
+      withOptions(
+        partitionLine(each),
+        ' ',
+        {
+          MaxNodes: each.max_nodes,
+          QOS: each.qos,
+          PriorityTier: each.priority_tier,
+          State: each.state,
+          OverSubscribe: each.exclusive ? 'EXCLUSIVE' : undefined,
+        },
+        each.options,
+      ),
+    ),
+  });
+  const last = [
+    ...lines.filter((line) => !/^Node/i.test(line)),
+    ...include.map((path) => `Include ${includedPath(config, path)}`),
+  ];
+  return [`${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), options), ...last].join('\n')}\n`];
+}
+
+/** Under a name of its own, so that it can be none of Slurm's other files. */
+export function includedPath(config: ClusterConfig, local: string): string {
+  return `${slurmPlaces(config).etc}/site-${basename(local).replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
+}
+
+function impliedOptions(config: ClusterConfig): Options {
+  const {prolog, epilog, job_submit, topology} = config.slurm;
+  const {etc} = slurmPlaces(config);
+  return {
+    Prolog: prolog && `${etc}/prolog`,
+    Epilog: epilog && `${etc}/epilog`,
+    JobSubmitPlugins: job_submit && 'lua',
+    TopologyPlugin: topology && 'topology/tree',
+    AccountingStorageTRES:
+      accountingHosts(config).length > 0 && config.nodes.compute_nodes.some(hasGpus) ? 'gres/gpu' : undefined,
+  };
+}
+
+/** Undefined where none is needed; and who chooses the plugin keeps the file that goes with it, until `slurm.cgroup` describes that. */
+export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): Text | undefined {
+  const chosenBySite = Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
+  if (chosenBySite ? slurm.cgroup === undefined : tracking !== 'cgroup') return undefined;
+  const devices = {ConstrainDevices: nodes.compute_nodes.some(hasGpus) ? 'yes' : undefined};
+  return [`${withOptions(renderPlain('slurm/cgroup.conf', {}).trimEnd(), '\n', devices, slurm.cgroup)}\n`];
+}
+
+type Options = Readonly<Record<string, string | number | undefined>>;
+
+/** Each layer after those before it, and instead of their settings of the same name. An empty value only takes those away. */
+export function withOptions(ours: string, between: string, ...layers: readonly (Options | undefined)[]): string {
+  let settings = ours.split(between);
+  for (const [key, value] of layers.flatMap((layer) => Object.entries(layer ?? {}))) {
+    if (value === undefined) continue;
+    settings = settings.filter((setting) => !sameKey(key, setting.split('=', 1)[0] ?? ''));
+    if (value !== '') settings.push(slurmSetting(key, String(value)));
+  }
+  return settings.join(between);
+}
+
+function nodeLine(node: ComputeNodeConfig): string {
+  const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
+  const place = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
+  return `${place} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
+}
+
+/** Without sockets or threads in the YAML slurmd reports what it finds and only the number of CPUs has to agree. */
+function topology(node: ComputeNodeConfig): string {
+  if (node.sockets === undefined && node.threads_per_core === undefined) return '';
+  const sockets = node.sockets ?? 1;
+  const threads = node.threads_per_core ?? 1;
+  const cores = Math.max(1, Math.floor(node.cpus / (sockets * threads)));
+  return ` Sockets=${sockets} CoresPerSocket=${cores} ThreadsPerCore=${threads}`;
+}
+
+function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]): string {
+  const nodes = partition.nodes === 'ALL' ? 'ALL' : partition.nodes.join(',');
+  const standard = partition.default ? ' Default=YES' : '';
+  return `PartitionName=${partition.name} Nodes=${nodes}${standard} MaxTime=${partition.max_time} State=UP`;
+}
+
+/** The names before the first colon of every `gres`: `gpu:a100:4,nic:1` → gpu, nic. */
+function gresTypes(config: ClusterConfig): string {
+  const names = config.nodes.compute_nodes.flatMap(({gres}) =>
+    (gres ?? '').split(',').flatMap((item) => item.split(':')[0]?.trim() || []),
+  );
+  return [...new Set(names)].sort().join(',');
+}

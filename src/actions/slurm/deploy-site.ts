@@ -1,0 +1,161 @@
+// What is a site's own in phase 4: its files beside slurm.conf, its settings tried before they are written, its accounts and QOS.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {isSlurmOption} from '../../config/slurm-options.ts';
+import {goneSlurmWords} from '../../core/capabilities.ts';
+import type {Finding} from '../../core/finding.ts';
+import {shownVersion} from '../../core/package-version.ts';
+import type {Step} from '../../core/plan.ts';
+import type {Text} from '../../core/secret.ts';
+import {maskText} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import type {SlurmLine} from '../../core/slurm-conf.ts';
+import {slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {distributionOn, siteText, unreadableFiles} from '../platform.ts';
+import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
+import {includedPath} from './conf.ts';
+import {accountStep, chosenAccounts} from './deploy-accounts.ts';
+import {accountingHosts, slurmPlaces} from './paths.ts';
+
+function ownLines(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
+  return slurmGlobals([...lines, ...include.map((path) => siteText(snapshot, path))].join('\n'));
+}
+
+/** Settings that a Slurm of that version would end on. */
+export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version: string): readonly Finding[] {
+  const settings = [
+    ...ownLines(snapshot, config),
+    ...Object.entries({...config.slurm.options, ...config.slurm.cgroup}),
+  ];
+  const list = goneSlurmWords(settings.flat().map(String), version).join(', ');
+  return list === ''
+    ? []
+    : [
+        {
+          code: 'SlurmSettingGone',
+          level: 'critical',
+          where: 'cluster',
+          service: 'slurm',
+          params: {list, version: shownVersion(version)},
+        },
+      ];
+}
+
+export function siteRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
+  const list = slurmLineText(ownLines(snapshot, config).filter(([key, value]) => !isSlurmOption(key, value)));
+  const versions = new Set(
+    controllersOf(config, 'slurm').flatMap(({hostname}) => distributionOn(snapshot, hostname)?.versions.slurm ?? []),
+  );
+  return [
+    ...unreadableFiles(snapshot, [...include, prolog, epilog, job_submit, topology]),
+    ...[...versions].flatMap((version) => goneSettings(snapshot, config, version)),
+    ...(list === ''
+      ? []
+      : [{code: 'SlurmSettingOurs', level: 'critical', where: 'cluster', service: 'slurm', params: {list}} as const]),
+  ];
+}
+
+/** On one controller, where the site has any setting of its own. */
+export function trySteps(stage: string, conf: Text, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const {options, lines, include = [], partitions, prefix} = config.slurm;
+  const on = controllersOf(config, 'slurm')[0]?.hostname;
+  if (
+    on === undefined ||
+    !(
+      options ||
+      lines ||
+      include.length > 0 ||
+      [...partitions, ...config.nodes.compute_nodes].some((each) => each.options)
+    )
+  )
+    return [];
+  const whole = include.reduce(
+    (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteText(snapshot, path)),
+    maskText(conf),
+  );
+  const {bin, etc} = slurmPlaces(config);
+  // The file that is tried lies elsewhere.
+  const stdin = whole.replaceAll(/^(Include\s+)(?=\w)/gim, `$1${etc}/`);
+  return [
+    ...chosenAccounts(snapshot, config).map((each) => accountStep(stage, on, each)),
+    packageStep(
+      stage,
+      on,
+      distributionOn(snapshot, on)?.packages[prefix === undefined ? 'slurmController' : 'munge'] ?? [],
+    ),
+    step({
+      stage,
+      on,
+      title: 'let Slurm read the new slurm.conf',
+      operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/try-conf', `${bin}scontrol`), stdin}},
+    }),
+  ];
+}
+
+/** Scripts are read anew for each job; the other files when the daemons start. */
+export function siteFileSteps(
+  stage: string,
+  on: HostName,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  daemons: readonly string[],
+): readonly Step[] {
+  const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
+  const {etc} = slurmPlaces(config);
+  const write = (local: string | undefined, path: string, marks: readonly string[], mode?: string) =>
+    local === undefined ? [] : [writeStep(stage, on, path, [siteText(snapshot, local)], marks, mode)];
+  return [
+    ...include.flatMap((local) => write(local, includedPath(config, local), daemons)),
+    ...write(topology, `${etc}/topology.conf`, daemons),
+    ...write(job_submit, `${etc}/job_submit.lua`, []),
+    ...write(prolog, `${etc}/prolog`, [], '0755'),
+    ...write(epilog, `${etc}/epilog`, [], '0755'),
+  ];
+}
+
+/** Before slurmctld starts: it ends on a partition whose QOS does not exist. */
+export function associationSteps(stage: string, config: ClusterConfig): readonly Step[] {
+  const on = accountingHosts(config)[0]?.hostname;
+  if (on === undefined) return [];
+  const {slurm, users = []} = config;
+  const entity = (
+    title: string,
+    which: readonly [kind: string, name: string, account: string],
+    settings: object = {},
+  ): Step => {
+    const words = Object.entries(settings).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
+    return step({
+      stage,
+      on,
+      title,
+      operation: converge('slurm/converge-entity', 'set', `${slurmPlaces(config).bin}sacctmgr`, ...which, ...words),
+    });
+  };
+  const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
+  const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
+  return [
+    ...[...qos].map((name) => entity(`set the QOS ${name}`, ['qos', name, ''], slurm.qos?.[name])),
+    ...accounts.flatMap((name) => {
+      const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
+      const own = users.filter(({account}) => account === name).map((user) => user.name);
+      return [
+        entity(`set the Slurm account ${name}`, ['account', name, ''], {
+          parent,
+          fairshare,
+          'qos+': allowed?.join(),
+          ...limits,
+        }),
+        ...[...new Set([...own, ...members])].map((user) =>
+          entity(
+            `let ${user} use the Slurm account ${name}`,
+            ['user', user, name],
+            own.includes(user) ? {DefaultAccount: name} : {},
+          ),
+        ),
+      ];
+    }),
+  ];
+}

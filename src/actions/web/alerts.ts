@@ -1,0 +1,67 @@
+// test-alerts and silence: what an operator does about the messages that the controllers send.
+
+import {controllerNamed, observersOf} from '../../config/order.ts';
+import type {ActionInput} from '../../core/action-offer.ts';
+import {script} from '../../core/argv.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import {silencesFolder} from '../../core/web/services.ts';
+import type {ActionContext} from '../action.ts';
+import {wrongInput} from '../action.ts';
+import type {StepSpec} from '../step.ts';
+import {check, never, step} from '../step.ts';
+import {program} from './paths.ts';
+
+export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
+  return onObservers(context, 'test-alerts', 'send a test alert', {
+    operation: {kind: 'verify', act: {via: 'exec', argv: [program, 'send-test-alert']}},
+    timeoutMs: 90_000,
+  });
+}
+
+/** Throws HpchaError `usage`. */
+export function planSilence(context: ActionContext<ActionInput>): PlanResult {
+  const {hours, host} = context.input;
+  if (typeof hours !== 'number' || hours < 0 || hours > 720)
+    throw wrongInput('silence', `--hours ${String(hours)}: 0 to 720`);
+  const about = host ? controllerNamed(context.config, String(host))?.hostname : 'all';
+  if (about === undefined) throw wrongInput('silence', `there is no controller ${host}`);
+  const path = `${silencesFolder}/${about}`;
+  const argv = script(
+    'hpcha-silence',
+    'install -d -m 0755 "${1%/*}" && touch -d "+$2 seconds" "$1"',
+    path,
+    String(Math.round(hours * 3600)),
+  );
+  return onObservers(context, 'silence', `no alerts about ${about} for ${hours} h`, {
+    operation: {kind: 'exec', argv, unless: never},
+    after: [check('path-exists', {path})],
+  });
+}
+
+function onObservers(
+  {snapshot, config}: ActionContext<ActionInput>,
+  action: string,
+  title: string,
+  work: Omit<StepSpec, 'stage' | 'on' | 'title'>,
+): PlanResult {
+  const hosts = observersOf(config)
+    .map(({hostname}) => hostname)
+    .filter((host) => readingOf(snapshot, 'reach', host).kind === 'seen');
+  if (hosts.length === 0 || !config.alerts?.channels.length)
+    return {kind: 'refusal', findings: [{code: 'AlertsNowhere', level: 'critical', where: 'cluster', params: {}}]};
+  return {
+    kind: 'plan',
+    plan: {
+      action,
+      title,
+      danger: 'safe',
+      target: config.cluster.name,
+      stages: [{id: action, title, mode: 'parallel'}],
+      steps: hosts.map((on) => step({stage: action, on, title, ...work})),
+      mayLose: 'Nothing.',
+      notes: [],
+      decidedBy: {},
+    },
+  };
+}

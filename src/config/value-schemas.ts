@@ -1,0 +1,70 @@
+// Kinds of values that several sections of the configuration have.
+
+import {z} from 'zod';
+import {Secret} from '../core/secret.ts';
+
+export const hostname = z
+  .string()
+  .regex(/^[A-Za-z0-9]([A-Za-z0-9.-]{0,62}[A-Za-z0-9])?$/, 'a host name: letters, digits, dots and dashes, at most 64')
+  .describe('Host name as the machine itself has it (short form).');
+
+export const ipv4 = z.ipv4('an IPv4 address such as 192.168.1.101');
+
+export const secret = z
+  .string()
+  .min(1, 'a non-empty password or ${VARIABLE}')
+  .transform((value) => new Secret(value))
+  .describe('A password, or ${VARIABLE} filled from the environment section or the real environment.');
+
+/** As the kernel's table of mounts writes it, with which it is compared: no slash at the end, none twice. */
+export const absolutePath = z
+  .string()
+  .regex(/^\/+[^/\p{Cc}\uE000\uE001][^\p{Cc}\uE000\uE001]*$/u, 'an absolute path below /')
+  .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
+
+/**
+ * For paths that fstab, Slurm, Gluster and systemd all read, each with quotes of its own or none: what none of them takes for
+ * anything but a letter of the name. Letters are those of any script.
+ */
+export const sharedPath = z
+  .string()
+  .regex(
+    /^(?!.*\/\.{1,2}(\/|$))\/+[\p{L}\p{M}\p{N}._+@=,:~-][\p{L}\p{M}\p{N}._+@=,:~/-]*$/u,
+    'an absolute path below / of letters, digits and . _ - + @ = , : ~',
+  )
+  .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
+
+export const port = z.int().min(1).max(65535);
+
+/** Names that end up in SQL, in file names and in service configurations: nothing that needs quoting anywhere. */
+export const plainName = z
+  .string()
+  .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
+
+/** 0 is root; 65534 and 65535 stand for nobody. */
+export const accountNumber = z
+  .int()
+  .min(1)
+  .max(4_294_967_293)
+  .refine((number) => number !== 65534 && number !== 65535, 'the number of an account, not that of nobody');
+
+/** On the machine that runs this program, from the configuration file on. */
+export const localPath = z.string().min(1);
+
+/** The value of a service's own setting. */
+export const settingValue = z.union([
+  z.string().regex(/^[^"\\\p{Cc}\uE000\uE001]*$/u, 'one line without " and \\'),
+  z.number(),
+]);
+
+/** Settings under the service's own names; `isAllowed` keeps out those that follow from other keys, or that redundancy rests on. */
+export function ownSettings(isAllowed: (key: string, value: string) => boolean, expected: string) {
+  return z
+    .record(z.string(), settingValue)
+    .superRefine((options, context) => {
+      for (const [key, value] of Object.entries(options))
+        if (!/^[A-Za-z][\w-]*$/.test(key) || !isAllowed(key, String(value)))
+          context.addIssue({code: 'custom', path: [key], message: expected});
+    })
+    .optional();
+}

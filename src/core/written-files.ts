@@ -1,0 +1,17 @@
+// The configuration files that people edit by hand, and where a machine keeps what this program last wrote into them.
+
+export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
+export const nginxSiteFile = '/etc/nginx/conf.d/hpcha-site.conf';
+export const writtenFolder = '/var/lib/hpcha/written';
+
+export function slurmFolder(prefix: string | undefined): string {
+  return prefix === undefined ? '/etc/slurm' : `${prefix}/etc`;
+}
+
+export function editableFiles(slurmPrefix: string | undefined): readonly string[] {
+  return [
+    ...['slurm', 'cgroup', 'gres', 'slurmdbd'].map((name) => `${slurmFolder(slurmPrefix)}/${name}.conf`),
+    serverSettingsFile,
+    nginxSiteFile,
+  ];
+}

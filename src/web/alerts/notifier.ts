@@ -1,0 +1,200 @@
+// Tells each incident once and its end once, whichever controller is left to do it. Needs neither Redis nor the volume: they may be the news.
+// Controllers pass on what was told with their readings. The first sends at once; each further one waits a turn, and sends what is still untold.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import {remedyCommand} from '../../core/finding.ts';
+import type {Incident} from '../../core/incident.ts';
+import {currentStage, isAlarming, isOrdered} from '../../core/incident.ts';
+import {formatClock, formatDuration} from '../../core/quantity.ts';
+import type {Instant} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import type {Voice} from '../../incidents/story.ts';
+import {consequencesOf, incidentJson, storyLine} from '../../incidents/story.ts';
+import {alertText} from '../../text/alerts.ts';
+import {uiText} from '../../text/console.ts';
+import {findingText} from '../../text/findings.ts';
+import type {Alert} from './channels.ts';
+
+/** `at`: when somebody last saw the incident, or told its end. */
+export type Notice = {
+  readonly channel: number;
+  readonly key: string;
+  readonly what: string;
+  readonly since: Instant;
+  readonly at: Instant;
+  readonly state: 'told' | 'told-critical' | 'over';
+};
+
+export type NotifierDeps = {
+  readonly config: ClusterConfig;
+  readonly node: HostName;
+  readonly now: () => Instant;
+  readonly zoneOffsetMinutes: () => number;
+  readonly isSilenced: (about: string) => boolean;
+  readonly send: (channel: number, alert: Alert) => Promise<void>;
+  readonly failed: (channel: number, thrown: unknown) => void;
+};
+
+/** Longer than a channel takes to answer. */
+const turnMs = 10_000;
+/** A controller that starts sees its peers start. */
+const warmUpMs = 60_000;
+const retryMs = 30_000;
+const keptMs = 24 * 3_600_000;
+
+/** The same on all controllers, unlike an incident's id. */
+function keyOf({kind, cause}: Incident): string {
+  if (kind === 'controller' || kind === 'path') return cause.where;
+  return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
+}
+
+export class Notifier {
+  readonly #deps: NotifierDeps;
+  readonly #startedAt: Instant;
+  readonly #notices = new Map<string, Notice>();
+  /** Since when each message is owed. */
+  #owed = new Map<string, Instant>();
+  readonly #notBefore = new Map<number, Instant>();
+
+  constructor(deps: NotifierDeps) {
+    this.#deps = deps;
+    this.#startedAt = deps.now();
+  }
+
+  notices(): readonly Notice[] {
+    return [...this.#notices.values()];
+  }
+
+  hear(notices: readonly Notice[]): void {
+    for (const notice of notices) {
+      const id = `${notice.channel} ${notice.key}`;
+      const own = this.#notices.get(id) ?? notice;
+      const newer = own.at > notice.at ? own : notice;
+      const isCritical =
+        newer.state === 'told' &&
+        own.since === notice.since &&
+        [own, notice].some(({state}) => state === 'told-critical');
+      if (this.#deps.now() - newer.at > keptMs) this.#notices.delete(id);
+      else this.#notices.set(id, isCritical ? {...newer, state: 'told-critical'} : newer);
+    }
+  }
+
+  /** About once a second. `reached`: the observers that answer, in their order. */
+  follow(judgement: Judgement, reached: readonly HostName[]): void {
+    const {now, node, config} = this.#deps;
+    const open = (judgement.incidents ?? []).filter((each) => currentStage(each) !== 'over' && !isOrdered(each));
+    const told = this.notices().filter(({state}) => state !== 'over');
+    this.hear(
+      told.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
+    );
+    // A controller on its way back has troubles that the others know the cause of.
+    const speakers = reached.filter((host) => !told.some(({key, at}) => key === host && now() - at < turnMs));
+    const turn = speakers.length === 0 ? 0 : speakers.indexOf(node);
+    const channels = turn < 0 || now() - this.#startedAt < warmUpMs ? [] : (config.alerts?.channels ?? []);
+    const owed = new Map<string, Instant>();
+    for (const [notice, alert] of channels.flatMap((_, channel) => [
+      ...this.#beginnings(channel, open, judgement),
+      ...this.#ends(channel),
+    ])) {
+      const id = `${notice.channel} ${notice.key} ${notice.state}`;
+      const since = this.#owed.get(id) ?? now();
+      owed.set(id, since);
+      if (now() - since >= turn * turnMs) this.#send(notice, alert);
+    }
+    this.#owed = owed;
+  }
+
+  #beginnings(channel: number, open: readonly Incident[], judgement: Judgement): readonly (readonly [Notice, Alert])[] {
+    const voice = this.#voice();
+    return open.filter(isAlarming).flatMap((incident) => {
+      const {cause, level} = incident;
+      const key = keyOf(incident);
+      const known = this.#notices.get(`${channel} ${key}`);
+      const before = known?.state === 'over' ? undefined : known;
+      const state = level === 'critical' ? 'told-critical' : 'told';
+      const isNews =
+        before === undefined
+          ? currentStage(incident) === 'holds' || level === 'critical'
+          : before.state === 'told' && level === 'critical';
+      if (!isNews || this.#deps.isSilenced(cause.where) || (level !== 'critical' && this.#isQuiet())) return [];
+      const what = findingText(cause, voice.language);
+      const head = judgement.findings.find(({heads}) => heads === incident.id) ?? cause;
+      const remedy =
+        consequencesOf(incident.id, judgement).find((each) => each.level === 'critical')?.remedy ??
+        cause.remedy ??
+        'status';
+      const text = `${storyLine(head, judgement, voice)}\n${alertText(voice.language, 'remedy', {command: remedyCommand(remedy)})}`;
+      const notice: Notice = {channel, key, what, state, since: before?.since ?? incident.since, at: 0};
+      return [
+        [
+          notice,
+          {...this.#alert(notice, uiText(voice.language, `level.${level}`), text), incident: incidentJson(incident)},
+        ] as const,
+      ];
+    });
+  }
+
+  /** Over when no controller has seen it for a turn. */
+  #ends(channel: number): readonly (readonly [Notice, Alert])[] {
+    const {language} = this.#voice();
+    return this.notices()
+      .filter(
+        (each) =>
+          each.channel === channel &&
+          each.state !== 'over' &&
+          this.#deps.now() - each.at > turnMs &&
+          !(each.state === 'told' && this.#isQuiet()),
+      )
+      .map((each) => {
+        const notice: Notice = {...each, state: 'over'};
+        return [
+          notice,
+          this.#alert(
+            notice,
+            alertText(language, 'over'),
+            alertText(language, 'ended', {what: each.what, time: formatDuration(each.at - each.since)}),
+          ),
+        ];
+      });
+  }
+
+  #alert({key, what, state}: Notice, word: string, text: string): Alert {
+    const {
+      config: {cluster},
+      node,
+    } = this.#deps;
+    return {
+      cluster: cluster.name,
+      sender: node,
+      key,
+      state: state === 'over' ? 'resolved' : 'firing',
+      subject: `[${cluster.name}] ${word}: ${what}`.slice(0, 160),
+      text: `${text}\n\n${alertText(this.#voice().language, 'from', {host: node})}`,
+    };
+  }
+
+  #send(notice: Notice, alert: Alert): void {
+    const {now, send, failed} = this.#deps;
+    if (now() < (this.#notBefore.get(notice.channel) ?? 0)) return;
+    this.#notBefore.set(notice.channel, now() + retryMs);
+    send(notice.channel, alert).then(
+      () => {
+        this.hear([{...notice, at: now()}]);
+        this.#notBefore.delete(notice.channel);
+      },
+      (thrown: unknown) => failed(notice.channel, thrown),
+    );
+  }
+
+  #voice(): Voice {
+    return {language: this.#deps.config.alerts?.language ?? 'en', zoneOffsetMinutes: this.#deps.zoneOffsetMinutes()};
+  }
+
+  #isQuiet(): boolean {
+    const [from, to] = this.#deps.config.alerts?.quiet_hours?.split('-') ?? [];
+    if (from === undefined || to === undefined) return false;
+    const clock = formatClock(this.#deps.now(), this.#deps.zoneOffsetMinutes());
+    return from <= to ? clock >= from && clock < to : clock >= from || clock < to;
+  }
+}

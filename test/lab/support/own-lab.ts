@@ -1,0 +1,112 @@
+// A lab that one long test has for itself, with a configuration that the test changes, and a load of writes to every store.
+
+import {existsSync, readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {setTimeout as pause} from 'node:timers/promises';
+import {expect} from 'vitest';
+import {type Document, parseDocument} from 'yaml';
+import {openLab} from '../../../src/lab/handle.ts';
+import {cli, statusOf} from './cli.ts';
+
+export type OwnLab = Awaited<ReturnType<typeof ownLab>>;
+
+/** With HPCHA_TEST_LAB that lab is used as it is, and stays. */
+export async function ownLab(usual: string, ...kind: readonly string[]) {
+  const kept = process.env['HPCHA_TEST_LAB'];
+  const name = kept ?? usual;
+  const end = async () => kept ?? cli(['lab', 'down', '--wipe', '--name', name]);
+  await end();
+  const up = await cli(['lab', 'up', '--install-host-packages', '--name', name, ...kind], {timeoutMs: 1_800_000});
+  expect(up.exitCode, up.stderr).toBe(0);
+  const lab = await openLab(name);
+  const config = join(lab.paths.dir, 'own.yaml');
+  const isNew = !existsSync(config);
+  if (isNew) writeFileSync(config, readFileSync(lab.config), {mode: 0o600});
+  const net = /vip: ([\d.]+)\.100/.exec(readFileSync(config, 'utf8'))?.[1] ?? '';
+  const attempt = (words: string, target = name) =>
+    cli([...words.split(' '), '--config', config, '--yes', '--confirm', target, '--reason', 'a long test'], {
+      timeoutMs: 3_000_000,
+    });
+  return {
+    lab,
+    name,
+    config,
+    net,
+    isNew,
+    end,
+    attempt,
+    edit(change: (document: Document) => void) {
+      const document = parseDocument(readFileSync(config, 'utf8'));
+      change(document);
+      writeFileSync(config, String(document));
+    },
+    async on(host: string, command: string, input?: string) {
+      const {exitCode, stdout, stderr} = await lab.ssh(host, command, {timeoutMs: 300_000, ...(input && {input})});
+      expect(exitCode, `${host}: ${command}\n${stdout}${stderr}`).toBe(0);
+      return stdout.trim();
+    },
+    async run(words: string, target = name) {
+      const {exitCode, stdout, stderr, tookMs} = await attempt(words, target);
+      expect(exitCode, `${words}\n${stdout.slice(-2500)}${stderr.slice(-2500)}`).toBe(0);
+      process.stdout.write(`${words}: ${Math.round(tookMs / 1000)} s\n`);
+      return stdout;
+    },
+    /** Until nothing is wrong but that the address has moved often. */
+    calm: (...but: readonly string[]) =>
+      expect
+        .poll(
+          async () =>
+            (await statusOf(config)).status.findings
+              .filter(({level, code}) => level !== 'info' && !['VipFlapping', ...but].includes(code))
+              .map(({code, what}) => `${code}: ${what}`),
+          {timeout: 300_000, interval: 4000},
+        )
+        .toEqual([]),
+  };
+}
+
+/** Rows, keys and files through each of these hosts, until `end`: that expects on one host all that was acknowledged. */
+export async function startLoad({lab, on, config}: OwnLab, hosts: readonly string[]) {
+  const redis = `REDISCLI_AUTH='${/REDIS_PASSWORD: "(.*)"/.exec(readFileSync(config, 'utf8'))?.[1]}' timeout 3 redis-cli`;
+  await on(
+    hosts[0] ?? '',
+    `mariadb -e 'CREATE DATABASE IF NOT EXISTS shop; CREATE TABLE IF NOT EXISTS shop.sold (id BIGINT PRIMARY KEY)'; mkdir -p /mnt/glusterfs/work`,
+  );
+  const acknowledged: string[] = [];
+  let next = Date.now();
+  let goesOn = true;
+  const write = (id: number) => `timeout 5 mariadb -e 'INSERT INTO shop.sold VALUES (${id})' && echo row${id}
+master=$(${redis} -p 26379 sentinel get-master-addr-by-name hpcha | head -n 1); [ "$(${redis} -h $master sadd sold key${id})" = 1 ] && echo key${id}
+echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work/${id} && echo file${id}`;
+  const loops = hosts.map(async (host) => {
+    while (goesOn) {
+      const said = await lab.ssh(host, write(next++), {timeoutMs: 20_000}).then(
+        ({stdout}) => stdout,
+        () => '',
+      );
+      acknowledged.push(...(said.match(/^(row|key|file)\d+$/gm) ?? []));
+      await pause(1500);
+    }
+  });
+  return {
+    /** Resolves when every store has taken another write. */
+    async serves() {
+      const from = acknowledged.length;
+      await expect.poll(() => new Set(acknowledged.slice(from).map((each) => each[0])).size, {timeout: 60_000}).toBe(3);
+    },
+    async end(host: string) {
+      goesOn = false;
+      await Promise.all(loops);
+      const there = new Set(
+        (
+          await on(
+            host,
+            `mariadb -Ne "SET wsrep_sync_wait=1; SELECT CONCAT('row', id) FROM shop.sold"; ${redis} smembers sold; cat /mnt/glusterfs/work/*`,
+          )
+        ).split('\n'),
+      );
+      expect(acknowledged.filter((each) => !there.has(each))).toEqual([]);
+      process.stdout.write(`0 of ${acknowledged.length} acknowledged writes lost\n`);
+    },
+  };
+}

@@ -1,0 +1,230 @@
+// A small site of its own: two head nodes and a witness, its slurm.conf, GPUs, users, files and alarms.
+
+import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {SMTPServer} from 'smtp-server';
+import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
+import {cli, statusOf} from '../lab/support/cli.ts';
+import type {OwnLab} from '../lab/support/own-lab.ts';
+import {ownLab, startLoad} from '../lab/support/own-lab.ts';
+import {openSite, signInOn} from '../lab/support/web-browser.ts';
+import {administrator, person} from '../lab/support/web-people.ts';
+
+let site: OwnLab;
+const mails: {at: number; text: string}[] = [];
+const mailServer = new SMTPServer({
+  authOptional: true,
+  disableReverseLookup: true,
+  closeTimeout: 100,
+  onData: async (stream, _session, done) => {
+    mails.push({
+      text: Buffer.concat(await stream.toArray())
+        .toString()
+        .replaceAll(/=\r\n|\r\n(?= )/g, ''),
+      at: Date.now(),
+    });
+    done();
+  },
+});
+const subjects = () => mails.map(({text}) => /^Subject: (.*)/m.exec(text)?.[1]);
+const asKim = (command: string) => site.on('server1', 'runuser -l kim', command);
+const soon = {timeout: 90_000, interval: 1000};
+
+beforeAll(async () => {
+  site = await ownLab('site');
+  mailServer.listen(2525, `${site.net}.1`);
+  if (!site.isNew) return;
+  const {dir} = site.lab.paths;
+  mkdirSync(join(dir, 'images'));
+  const files = {
+    'prolog.sh': '\uFEFF#!/bin/sh\r\necho $SLURM_JOB_USER >/run/prolog\r\n',
+    'topology.conf': 'SwitchName=s1 Nodes=node001',
+    'more.conf': 'MessageTimeout=11',
+    'own.nginx': 'location = /own { return 200 "ours"; }',
+    'images/a b.sif': 'x'.repeat(3_000_000),
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
+  site.edit((file) => {
+    file.deleteIn(['nodes', 'controllers', 2]);
+    const keys = {
+      'nodes.witness': {hostname: 'server3', ip_address: `${site.net}.103`},
+      'nodes.compute_nodes.0.gres': 'gpu:a100:2',
+      'nodes.compute_nodes.0.features': ['a100'],
+      'nodes.compute_nodes.0.weight': 5,
+      slurm: {
+        process_tracking: 'cgroup',
+        prolog: 'prolog.sh',
+        topology: 'topology.conf',
+        include: ['more.conf'],
+        options: {AccountingStorageEnforce: 'limits,qos'},
+        qos: {high: {Priority: 10, MaxWall: '1-0', MaxTRESPerUser: 'mem=65536'}},
+        accounts: {science: {}, physics: {parent: 'science', fairshare: 20, qos: ['high'], limits: {MaxJobs: 9}}},
+      },
+      users: [{name: 'kim', uid: 2001, groups: ['users', 'hpc'], account: 'physics'}],
+      files: [{source: 'images', to: '/opt/apptainers'}],
+      alerts: {channels: [{type: 'email', smtp_host: `${site.net}.1`, smtp_port: 2525, to: 'admin@site.test'}]},
+      'database.options': {max_connections: 321},
+      'redis.options': {'repl-backlog-size': '4mb'},
+      'web.nginx_include': 'own.nginx',
+    };
+    for (const [key, value] of Object.entries(keys)) file.setIn(key.split('.'), file.createNode(value));
+  });
+});
+
+afterAll(async () => {
+  mailServer.close();
+  await site.end();
+});
+
+it('is built with all that is its own', async () => {
+  await site.run('setup');
+  expect(await site.on('server2', 'mariadb -Ne "SELECT @@max_connections"; curl -sk https://localhost/own')).toBe(
+    '321\nours',
+  );
+  expect(await site.on('node001', 'id -Gn kim; wc -c <"/opt/apptainers/a b.sif"')).toBe('kim users hpc\n3000000');
+  expect(
+    await site.on('server1', 'sacctmgr -nP show assoc account=physics format=parentname,user,fairshare,maxjobs,qos'),
+  ).toBe('science||20|9|high,normal\n|kim|1|9|high,normal');
+});
+
+it('gives a job exactly its GPUs, once the driver has made their files', async () => {
+  // The numbers of /dev/full and /dev/random: they can be opened, and no job needs them.
+  await site.on(
+    'node001',
+    'cat >/etc/tmpfiles.d/gpus.conf; systemd-tmpfiles --create gpus.conf',
+    'c /dev/nvidia0 0666 - - - 1:7\nc /dev/nvidia2 0666 - - - 1:8\n',
+  );
+  await site.run('start --phase 4');
+  const opened = (gres: string) =>
+    asKim(`srun ${gres} sh -c 'for each in /dev/nvidia?; do head -c1 $each >/dev/null 2>&1 && echo $each; done; true'`);
+  expect([await opened(''), await opened('--gres=gpu:1'), await opened('--gres=gpu:a100:2')]).toEqual([
+    '',
+    '/dev/nvidia0',
+    '/dev/nvidia0\n/dev/nvidia2',
+  ]);
+  expect(await site.on('node001', 'cat /run/prolog')).toBe('kim');
+  expect(await site.run('setup')).toMatch(/^0 changed/m);
+});
+
+it('keeps what was written into slurm.conf by hand', async () => {
+  const lines = readFileSync(join(import.meta.dirname, '../fixtures/site-slurm.conf'), 'utf8');
+  for (const host of ['server1', 'server2', 'node001'])
+    await site.on(host, 'grep -q ansys /etc/slurm/slurm.conf || cat >>/etc/slurm/slurm.conf', lines);
+  await site.on('server1', 'systemctl restart slurmctld');
+  const meaning = async () =>
+    (
+      await site.lab.ssh(
+        'server1',
+        'scontrol show config | grep -vE "^(Configuration data|BOOT_TIME|NEXT_JOB_ID|HASH_VAL)"; scontrol -a show partition; scontrol show topology',
+      )
+    ).stdout;
+  await expect.poll(meaning, soon).toContain('ansys');
+  const before = await meaning();
+  expect(await site.attempt('start --phase 4')).toMatchObject({
+    exitCode: 77,
+    stderr: expect.stringContaining('config absorb'),
+  });
+  const absorbed = await cli(['config', 'absorb', '--config', site.config]);
+  expect(absorbed.exitCode, absorbed.stdout + absorbed.stderr).toBe(0);
+  await site.run('start --phase 4');
+  await expect.poll(meaning, soon).toBe(before);
+});
+
+it.each([
+  ['slurm', 4],
+  ['database', 2],
+])('changes nothing for a key that %s does not know', async (section, phase) => {
+  site.edit((file) => file.setIn([section, 'options', 'NoSuchKey'], 1));
+  const {stdout} = await site.attempt(`start --phase ${phase}`);
+  site.edit((file) => file.deleteIn([section, 'options', 'NoSuchKey']));
+  expect(stdout).toMatch(/NoSuchKey[\s\S]*^0 changed, \d+ unchanged, [12] failed/m);
+});
+
+it('orders jobs and nodes from the terminal', async () => {
+  const job = await asKim('sbatch --parsable --array=1-4%1 --gres=gpu:1 --wrap "sleep 600"');
+  const shown = (format: string) => site.on('server1', `squeue -h -j ${job} -S i -o ${format} | sort | xargs`);
+  await expect.poll(() => shown('%T'), soon).toBe('PENDING RUNNING');
+  expect((await statusOf(site.config)).status.services['slurm']?.facts).toMatchObject({gpusUsed: 1, gpusTotal: 2});
+  for (const order of ['hold', 'release', 'limit --time 2h'])
+    await site.run(`slurm-job --job ${job} --mode ${order}`, job);
+  expect(await shown('%l')).toBe('2:00:00 2:00:00');
+  await site.run(`slurm-job --job ${job}_1 --mode requeue`, `${job}_1`);
+  await site.run(`slurm-job --job ${job} --mode cancel`, job);
+  for (const order of ['drain --why fan', 'resume']) await site.run(`slurm-node --nodes node001 --mode ${order}`);
+  for (const order of ['create --nodes node001 --time 1h --start now+1hours', 'delete'])
+    await site.run(`slurm-reservation --name fans --mode ${order}`);
+});
+
+it('holds, releases, shortens and cancels an array in a browser', async () => {
+  const kim = await person(await administrator(site.config, `${site.net}.100`), {
+    name: 'kim',
+    role: 'user',
+    unix: 'kim',
+  });
+  const job = await asKim('sbatch --parsable --array=1-4 --begin=now+1hour --time=60 --wrap true');
+  const browser = await openSite(`${site.net}.100`);
+  onTestFinished(() => browser.close());
+  const {page} = await browser.page();
+  await signInOn(page, `${browser.origin}/jobs/${job}`, kim.name, kim.password);
+  const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
+  await press('Hold');
+  await page.getByText('its owner holds it').waitFor();
+  await press('Release');
+  await press('Limits');
+  await page.locator('input[name=timeLimit]').fill('10m');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => site.on('server1', `squeue -h -j ${job} -o %l,%r`), soon).toBe('10:00,BeginTime');
+  await press('Cancel');
+  await page.getByRole('dialog').getByRole('button').last().click();
+  await expect.poll(() => site.on('server1', `squeue -h -t pending -j ${job}`), soon).toBe('');
+});
+
+it('survives each loss, and tells of it once', async () => {
+  await site.calm();
+  expect((await statusOf(site.config)).status.tolerance['cluster']).toBe(1);
+  await site.run('test-alerts');
+  expect(subjects().filter((each) => each?.includes('test from'))).toHaveLength(3);
+  const load = await startLoad(site, ['server1', 'server2']);
+  const {poweroff, poweron, cut, mend} = site.lab;
+  for (const [host, lose, regain] of [
+    ['server1', poweroff, poweron],
+    ['server2', poweroff, poweron],
+    ['server3', poweroff, poweron],
+    ['server1', cut, mend],
+    ['server3', cut, mend],
+  ] as const) {
+    mails.length = 0;
+    const since = Date.now();
+    await lose(host);
+    await expect.poll(() => mails.length, soon).toBeGreaterThan(0);
+    const tookMs = (mails[0]?.at ?? 0) - since;
+    await load.serves();
+    expect.soft(tookMs).toBeLessThan(30_000);
+    await expect
+      .poll(async () => {
+        const {status} = await statusOf(site.config);
+        return [
+          status.verdict,
+          status.tolerance['cluster'],
+          status.findings.filter(({level}) => level === 'critical' || level === 'unknown').map(({what}) => what),
+        ];
+      }, soon)
+      .toEqual(['warning', 0, []]);
+    await regain(host);
+    await site.calm();
+    await expect.poll(() => subjects().join(), {timeout: 180_000}).toContain(`over: ${host}`);
+    process.stdout.write(
+      `${host} ${lose === cut ? 'cut' : 'off'}: mail after ${tookMs} ms, over after ${Date.now() - since} ms: ${subjects().join(' | ')}\n`,
+    );
+    expect.soft(subjects()).toHaveLength(2);
+    for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
+  }
+  for (const host of ['server1', 'server2']) await cut(host);
+  await expect.poll(async () => (await statusOf(site.config)).status.verdict, soon).toBe('critical');
+  for (const host of ['server1', 'server2']) await mend(host);
+  await site.calm();
+  await site.lab.save('cut');
+  await site.calm();
+  await load.serves();
+  await load.end('server2');
+});

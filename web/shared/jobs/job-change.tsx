@@ -1,0 +1,52 @@
+// A job's owner starts it anew or changes its limits.
+
+import {Button, Group, Stack, TextInput} from '@mantine/core';
+import {type ReactNode, useState} from 'react';
+import {ask} from '../api/ask.ts';
+import type {Failure} from '../api/failure.ts';
+import {type Job, orderJob} from '../api/jobs.ts';
+import {Dialog} from '../kit/dialog.tsx';
+import {FailureNote} from '../kit/failure-note.tsx';
+import {useSay} from '../words/use-words.tsx';
+
+type JobChangeProps = {readonly job: Job; readonly order: 'requeue' | 'limit'; readonly done: () => void};
+
+export function JobChange({job, order, done}: JobChangeProps): ReactNode {
+  const say = useSay();
+  const [open, setOpen] = useState(false);
+  const [failure, setFailure] = useState<Failure | null>(null);
+  const send = async (form: FormData): Promise<void> => {
+    const answer = await ask(
+      orderJob(job.id, order, Object.fromEntries([...form].filter(([, value]) => value !== ''))),
+    );
+    setFailure(answer.kind === 'failed' ? answer.failure : null);
+    setOpen(answer.kind === 'failed');
+    done();
+  };
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpen(true)}>
+        {say(`job.${order}`)}
+      </Button>
+      {open && (
+        <Dialog title={say(`job.${order}`)} close={() => setOpen(false)}>
+          <form action={send}>
+            <Stack>
+              <p>{say(`job.${order}-note`)}</p>
+              {order === 'limit' && (
+                <TextInput name="timeLimit" label={say('job.time-limit')} placeholder="2h" data-autofocus />
+              )}
+              {order === 'limit' && job.phase === 'waiting' && (
+                <TextInput name="partition" label={say('job.partition')} placeholder={job.partition ?? ''} />
+              )}
+              {failure !== null && <FailureNote failure={failure} />}
+              <Group justify="flex-end">
+                <Button type="submit">{say(`job.${order}`)}</Button>
+              </Group>
+            </Stack>
+          </form>
+        </Dialog>
+      )}
+    </>
+  );
+}
