@@ -1,12 +1,14 @@
 // What an action and a phase are: pure functions from a snapshot and the configuration to a plan, or to a refusal that may be overridden.
 
+import {hostOf, hostsOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
 import type {Reading} from '../core/reading.ts';
 import type {PastOperation, RunProgress} from '../core/run-event.ts';
-import type {ServiceId} from '../core/service.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 
 export type ActionContext<Input> = {
@@ -67,4 +69,16 @@ export function wrongInput(action: string, what: string, hint?: string): HpchaEr
 export function textOf(action: string, field: string, value: unknown): string {
   if (typeof value === 'string' && value.trim() !== '') return value.trim();
   throw wrongInput(action, `--${field} is needed`);
+}
+
+/** The names of a list such as `node[01-08],gpu1`. HpchaError `usage` where the file lacks one. */
+export function knownHosts(config: ClusterConfig, list: string, action: string): readonly HostName[] {
+  const names = expandHosts(list);
+  const unknown = names.length === 0 ? list : names.find((name) => hostOf(config, name) === undefined);
+  if (unknown === undefined) return names;
+  throw wrongInput(
+    action,
+    `the file has no machine "${unknown}"`,
+    `one of: ${foldHosts(hostsOf(config).map(({hostname}) => hostname))}`,
+  );
 }

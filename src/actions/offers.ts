@@ -102,11 +102,23 @@ export const backupOffers = [
       {
         name: 'from',
         kind: 'text',
-        title: {en: 'name of the copy; else the newest', ko: '백업 이름, 없으면 최신'},
+        title: {en: 'copy or snapshot; else the newest', ko: '백업 이름, 없으면 최신'},
         required: false,
       },
       {name: 'database', kind: 'text', title: {en: 'this database alone', ko: '이 데이터베이스만'}, required: false},
       {name: 'host', kind: 'controller', title: {en: 'whose copy', ko: '백업을 가진 컨트롤러'}, required: false},
+      {
+        name: 'path',
+        kind: 'text',
+        title: {en: 'a file or folder of the volume', ko: '볼륨의 파일 또는 폴더'},
+        required: false,
+      },
+      {
+        name: 'service',
+        kind: 'text',
+        title: {en: 'mariadb, redis or slurm', ko: 'mariadb, redis 또는 slurm'},
+        required: false,
+      },
     ],
   },
 ] as const satisfies readonly ActionOffer[];

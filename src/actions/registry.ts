@@ -8,6 +8,8 @@ import type {ActionContext} from './action.ts';
 import {textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
+import {planEverything} from './archive/backup.ts';
+import {isOfSnapshot, planClusterRestore, planFromSnapshot} from './archive/restore.ts';
 import {type DrillInput, drillNeeds, planDrill} from './drill.ts';
 import {planHeal} from './glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from './glusterfs/replace-brick.ts';
@@ -17,11 +19,12 @@ import {firstContactNeeds, planFirstContact, readFirstContact} from './host/firs
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
 import {planRepairVip, repairVipNeeds} from './keepalived/repair-vip.ts';
 import {type MaintenanceInput, maintenanceNeeds, planMaintenance} from './maintenance.ts';
-import {backupName, backupNeeds, planBackup} from './mariadb/backup.ts';
+import {backupName, backupNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
 import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
 import {planRestore, type RestoreInput, restoreNeeds} from './mariadb/restore.ts';
+import {planMembers, readMembers} from './members/plan.ts';
 import type {ActionId} from './offers.ts';
 import {acknowledgeNeeds, guarded, planAcknowledge} from './past-runs.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
@@ -34,6 +37,7 @@ import {testNames} from './test/scenario.ts';
 import {planTest, type TestInput, testNeeds} from './test.ts';
 import {planUndo, undoNeeds} from './undo.ts';
 import type {StopInput} from './unit-steps.ts';
+import {planUpgrade, readUpgrade} from './upgrade/plan.ts';
 import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {isUserName, planResetPassword, type ResetInput, resetNeeds} from './web/reset-web-password.ts';
 
@@ -54,8 +58,8 @@ export function planner<Input>(
   return {needs, plan: (context) => plan({...context, input: read(context.input)})};
 }
 
-/** Besides those that are offered: what `setup` does by itself before its own plan can be made. */
-const planners: Readonly<Record<ActionId | 'first-contact', Planner>> = {
+/** Besides those that are offered: what only a command can lead through, because it takes several runs or changes the file. */
+const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' | 'restore-cluster', Planner>> = {
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
@@ -82,8 +86,17 @@ const planners: Readonly<Record<ActionId | 'first-contact', Planner>> = {
   silence: {needs: ['reach'], plan: planSilence},
   'repair-vip': planner(repairVipNeeds, () => ({}), planRepairVip),
   'reset-web-password': planner(resetNeeds, readUser, planResetPassword),
-  backup: planner(backupNeeds, () => ({}), planBackup),
-  restore: planner(restoreNeeds, readRestore, planRestore),
+  backup: {needs: backupNeeds, plan: planEverything},
+  restore: {
+    needs: restoreNeeds,
+    plan: (context) =>
+      isOfSnapshot(context.input)
+        ? planFromSnapshot(context, readRestore({...context.input, from: ''}).database)
+        : planRestore({...context, input: readRestore(context.input)}),
+  },
+  'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
+  node: planner([...setupNeeds, 'slurmCluster'], readMembers, planMembers),
+  upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
 };
 
 /** The planner of that action; HpchaError `usage` where there is none. */

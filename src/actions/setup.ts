@@ -1,11 +1,13 @@
 // Setup and start: composes the phases of a range into one plan, or refuses with everything that stands against it.
 
 import {isBuiltByOthers} from '../cluster/ownership.ts';
+import {isController} from '../config/order.ts';
 import {type Finding, isOverridden, sortFindings, weigh} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionContext, Phase, PhasePart} from './action.ts';
+import {hostnames, unfinished} from './compose.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {handEditFindings, handEdits, withCopiesKept} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
@@ -34,6 +36,8 @@ export const phases: readonly Phase[] = [
 
 /** `skip`: phases within the range that are left out. */
 export type PhaseRange = {readonly from: number; readonly to: number; readonly skip?: readonly number[]};
+
+export const allPhases: PhaseRange = {from: 0, to: 7};
 
 /** What must be known, fresh, before a plan of phases is made. */
 export const setupNeeds: readonly ProbeId[] = [
@@ -71,7 +75,9 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
 }
 
 /** The same, but never on a cluster that others built: its keepalived and Slurm would be changed in an order that they do not survive. */
-export function planSetup(context: ActionContext<PhaseRange>): PlanResult {
+export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string): PlanResult {
+  const findings = unfinished(context.snapshot, context.config, ownWork);
+  if (findings.length > 0) return {kind: 'refusal', findings};
   if (!isBuiltByOthers(context.snapshot)) return keepingHandEdits(planPhases(context), context);
   return {
     kind: 'refusal',
@@ -106,6 +112,7 @@ function compose(
     title: whole ? `set up ${config.cluster.name}` : `converge ${rangeTitle(planned)} of ${config.cluster.name}`,
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
+    failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
     stages: planned.flatMap((each) => stagesOf(each, sideBySide)).filter(({id}) => used.has(id)),
     steps,
     mayLose: 'Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.',

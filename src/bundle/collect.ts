@@ -22,6 +22,8 @@ export type Collection = {
   readonly groups: readonly (readonly string[])[];
   /** dpkg's status file of the machines, where it is known; else they are taken to have nothing. */
   readonly installed?: string;
+  /** Also the newer versions of all that is installed. */
+  readonly upgrade?: true;
   readonly progress?: (doneBytes: number, totalBytes: number) => void;
   readonly signal?: AbortSignal | undefined;
 };
@@ -44,7 +46,7 @@ export async function collectPackages(wanted: Collection): Promise<Manifest> {
   await writeFile(join(work, 'status'), '');
   const apt = privateApt(wanted, work);
   await apt('apt-get', 'update');
-  const entries = await closure(apt, wanted.groups);
+  const entries = await closure(apt, wanted);
   await download(apt, entries, wanted, work);
   const index = Buffer.from(
     entries.map(({stanza, file}) => `${stanza.replace(/^Filename: .*/m, `Filename: ./${file}`)}\n\n`).join(''),
@@ -63,7 +65,7 @@ export async function collectPackages(wanted: Collection): Promise<Manifest> {
   return manifest;
 }
 
-async function closure(apt: Apt, groups: Collection['groups']): Promise<readonly Entry[]> {
+async function closure(apt: Apt, {groups, upgrade}: Collection): Promise<readonly Entry[]> {
   const known = new Set((await apt('apt-cache', 'pkgnames')).split('\n'));
   const lacking = [...new Set(groups.flat())].filter((name) => !known.has(name) && !isOptionalPackage(name));
   if (lacking.length > 0)
@@ -74,7 +76,13 @@ async function closure(apt: Apt, groups: Collection['groups']): Promise<readonly
       hint: 'correct the names, or give a complete archive with --mirror',
     });
   const simulate = (names: readonly string[]) =>
-    apt('apt-get', 'install', '--simulate', '--no-install-recommends', ...names.filter((name) => known.has(name)));
+    apt(
+      'apt-get',
+      upgrade ? 'dist-upgrade' : 'install',
+      '--simulate',
+      '--no-install-recommends',
+      ...names.filter((name) => known.has(name)),
+    );
   const chosen = (await Promise.all(groups.map(simulate))).flatMap((text) =>
     [...text.matchAll(/^Inst (\S+) (?:\[\S+\] )?\((\S+)/gm)].map(([, name, version]) => `${name}=${version}`),
   );

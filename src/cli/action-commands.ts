@@ -6,20 +6,73 @@ import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionInput, ActionOffer, ActionValue} from '../core/action-offer.ts';
 import {flagOf} from '../core/action-offer.ts';
 import {HpchaError} from '../core/error.ts';
+import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
 
+async function runAction(io: CliIo, options: CommandOptions, action: string, input: ActionInput): Promise<number> {
+  const {planAndRun} = await import('./run/plan-and-run.ts');
+  const flags = runFlags(options);
+  return planAndRun(io, {request: {action, input, overrides: flags.overrides}, options, flags, rolling: false});
+}
+
+function addLifeCommands(program: Command, bind: Bind): void {
+  const node = program
+    .command('node')
+    .description('add, replace or remove a controller or compute nodes, while the cluster serves');
+  const commands = [
+    [
+      'add',
+      node
+        .command('add <hosts>')
+        .description('from the bare machine to a full member')
+        .option('--address <ip>', 'of the first one, if the file lacks them')
+        .option('--like <host>', 'whose role and settings they get'),
+    ],
+    [
+      'replace',
+      node
+        .command('replace <host>')
+        .description('a bare machine takes the place of a dead one')
+        .option('--with <name>', 'its name, if it is another')
+        .option('--address <ip>', 'its address, if it is another'),
+    ],
+    ['remove', node.command('remove <hosts>').description('out of every service and of the file; its data stay on it')],
+  ] as const;
+  for (const [verb, command] of commands)
+    bind(addRunFlags(command), async (io, options, [hosts = '']) =>
+      (await import('./node.ts')).runNode(io, options, verb, hosts),
+    );
+  bind(
+    addRunFlags(program.command('upgrade'))
+      .description('newer packages, one controller after the other; or the next release')
+      .option('--to <release>', 'the next release of the distribution; stops all services for a while')
+      .option('--empty-queue', 'where Slurm cannot make that step: keep its accounts, export its history'),
+    (io, options) =>
+      runAction(io, options, 'upgrade', {
+        emptyQueue: options['emptyQueue'] === true,
+        ...(typeof options['to'] === 'string' && {to: options['to']}),
+      }),
+  );
+}
+
 export function addActionCommands(program: Command, bind: Bind): void {
+  addLifeCommands(program, bind);
   const generated: readonly ActionOffer[] = offers;
   for (const offer of generated) {
     if (offer.command === 'own') continue;
     const command = addRunFlags(program.command(offer.id)).description(offer.explain.en);
     for (const field of offer.fields) command.option(flagWords(field), field.title.en);
-    bind(command, async (io, options) => {
-      const {planAndRun} = await import('./run/plan-and-run.ts');
+    if (offer.id === 'backup')
+      command.argument('[verify|list]', 'prove the newest snapshot of backup.repository, or list them');
+    if (offer.id === 'restore') command.option('--cluster', 'everything, onto bare machines');
+    bind(command, async (io, options, [mode]) => {
+      const input = {...inputOf(offer, options), ...(mode !== undefined && {mode})};
+      if (options['cluster'] !== true)
+        return runAction(io, mode === 'list' ? {...options, yes: true} : options, offer.id, input);
       const flags = runFlags(options);
-      const request = {action: offer.id, input: inputOf(offer, options), overrides: flags.overrides};
-      return planAndRun(io, {request, options, flags, rolling: false});
+      const request = {action: 'restore-cluster', input, overrides: flags.overrides};
+      return (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: false});
     });
   }
 }

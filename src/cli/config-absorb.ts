@@ -1,14 +1,10 @@
 // `config absorb`: takes settings that were added by hand on the machines into the configuration file. Changes no machine.
 
-import {copyFile, readFile, realpath} from 'node:fs/promises';
 import {handEdits} from '../actions/hand-edits.ts';
 import {absorb} from '../config/absorb.ts';
-import {reviewConfig} from '../config/load.ts';
-import {decodeFile} from '../config/yaml-source.ts';
-import {HpchaError} from '../core/error.ts';
 import {fewOf} from '../core/quantity.ts';
 import {absorbText} from '../text/absorb.ts';
-import {writePrivate} from './config.ts';
+import {editableConfig} from './edit-config.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
 import {languageOf} from './options.ts';
@@ -19,15 +15,7 @@ import {withSession} from './run/session.ts';
 export function runConfigAbsorb(io: CliIo, options: CommandOptions): Promise<number> {
   const language = languageOf(options, io.env);
   return withSession(io, options, async ({loaded, plan}) => {
-    const file = await realpath(loaded.path);
-    const {text} = decodeFile(await readFile(file));
-    if (reviewConfig(file, text, io.env).translation !== undefined)
-      throw new HpchaError({
-        code: 'refused',
-        where: file,
-        what: absorbText(language, 'old'),
-        hint: `hpcha-tui config import ${file}`,
-      });
+    const {file, text, before, write} = await editableConfig(io, loaded.path, language);
     const {answer, snapshot} = await plan({
       action: 'phases',
       input: {from: 2, to: 6, skip: '3 5'},
@@ -41,11 +29,7 @@ export function runConfigAbsorb(io: CliIo, options: CommandOptions): Promise<num
     const {text: next, left} = absorb(text, edits, io.env);
     const taken = edits.filter((each) => !left.includes(each));
     const writes = taken.length > 0 && options['dryRun'] !== true;
-    const before = `${file}.before`;
-    if (writes) {
-      await copyFile(file, before);
-      await writePrivate(file, next, true);
-    }
+    if (writes) await write(next);
     const lines = [
       ...taken.map(({key = [], value}) => `+ ${key.join('.')}: ${value}`),
       ...left.map((each) =>

@@ -79,9 +79,9 @@ const tries = 3;
  * Carries out `wish`. Where machines refuse our keys, their password is asked for first (or taken from a file of the replaced scripts),
  * and the key is brought there by a plan of its own. The password goes to sshd and sudo through their channels, and nowhere else.
  */
-export async function runWithFirstContact(io: CliIo, wish: Wish): Promise<number> {
+export async function runWithFirstContact(io: CliIo, wish: Wish, known: Known = {}): Promise<number> {
   const contact = new FirstContact(io, wish);
-  const done = await withSession(io, wish.options, (session) => contact.orElse(session));
+  const done = await withSession(io, wish.options, (session) => contact.orElse(session), known);
   return typeof done === 'number' ? done : contact.make(done);
 }
 

@@ -1,5 +1,6 @@
 // Checks what no single key can tell: duplicates, the VIP's place, replica counts, quorums, references between sections.
 
+import {expandHosts} from '../core/slurm-conf.ts';
 import {checkDataServices, checkSlurm, checkWeb} from './check-services.ts';
 import {checkSite} from './check-site.ts';
 import type {ConfigMessage, KeyPath, Places, Report} from './message.ts';
@@ -171,8 +172,12 @@ function placesOf(source: YamlSource): Places {
     return Array.isArray(nodes) ? nodes.map((node: unknown) => (isRecord(node) ? node['hostname'] : undefined)) : [];
   };
   const finder = (section: 'controllers' | 'compute_nodes') => {
-    const list = names(section);
-    return (name: string): KeyPath => ['nodes', section, Math.max(0, list.indexOf(name))];
+    const places = new Map(
+      names(section)
+        .flatMap((written, index) => expandHosts(String(written)).map((name) => [name, index] as const))
+        .reverse(),
+    );
+    return (name: string): KeyPath => ['nodes', section, places.get(name) ?? 0];
   };
   return {controller: finder('controllers'), compute: finder('compute_nodes')};
 }

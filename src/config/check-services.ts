@@ -1,7 +1,9 @@
 // Checks of the data services: copies and quorums that the controllers can really hold.
 
+import {fewOf} from '../core/quantity.ts';
 import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../core/quoting.ts';
 import {majorityOf} from '../core/service.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
 import type {Places, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import {controllersOf} from './order.ts';
@@ -186,14 +188,16 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
       );
     }
     if (partition.nodes === 'ALL') return;
-    partition.nodes.forEach((name, place) => {
-      if (nodes.includes(name)) return;
+    const known = new Set(nodes);
+    partition.nodes.forEach((range, place) => {
+      const name = expandHosts(range).find((each) => !known.has(each));
+      if (name === undefined) return;
       const near = nearestWord(name, nodes);
       report(
         'error',
         ['slurm', 'partitions', index, 'nodes', place],
         `no compute node is called "${name}"`,
-        near === undefined ? `known: ${nodes.join(', ') || 'none'}` : `did you mean "${near}"?`,
+        near === undefined ? `known: ${fewOf(nodes, 20) || 'none'}` : `did you mean "${near}"?`,
       );
     });
   });

@@ -43,10 +43,10 @@ export type GoodReview = ConfigReview & {readonly config: ClusterConfig; readonl
 
 /**
  * Reads and checks the file. Throws HpchaError 'config' naming every error with line, key and fix (exit code 78).
- * `env` is the real environment, which wins over the file's own section.
+ * `env` is the real environment, which wins over the file's own section. `edited` is read in the place of its text.
  */
-export async function loadConfig(path: string, env: Variables): Promise<LoadedConfig> {
-  const {config, messages, source, translation, sshPassword} = await reviewFile(path, env);
+export async function loadConfig(path: string, env: Variables, edited?: string): Promise<LoadedConfig> {
+  const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, false, edited);
   const decisions = translation?.messages ?? [];
   const others = messages.filter((message) => !decisions.includes(message));
   return {
@@ -59,9 +59,9 @@ export async function loadConfig(path: string, env: Variables): Promise<LoadedCo
 }
 
 /** As `loadConfig`, with everything that a check shows. `all`: errors that are alike one by one. */
-export async function reviewFile(path: string, env: Variables, all = false): Promise<GoodReview> {
+export async function reviewFile(path: string, env: Variables, all = false, edited?: string): Promise<GoodReview> {
   const {text, encoding} = await readPrivateFile(path);
-  const review = reviewConfig(path, text, env);
+  const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
   const letters = source === undefined ? [] : letterMessages(path, encoding, source);
   const messages = [...letters, ...review.messages];
@@ -177,7 +177,8 @@ async function readPrivateFile(path: string): Promise<FileText> {
       hint: `chmod 600 ${path}`,
     });
   }
-  if (facts.size > 1024 * 1024) throw new HpchaError({code: 'config', where: path, what: 'it is larger than 1 MiB'});
+  if (facts.size > 8 * 1024 * 1024)
+    throw new HpchaError({code: 'config', where: path, what: 'it is larger than 8 MiB'});
   await access(path, constants.R_OK).catch((cause: unknown) => {
     throw new HpchaError({
       code: 'config',

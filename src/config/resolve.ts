@@ -1,7 +1,9 @@
 // Fills in what may be left out: priorities by order, ssh settings a host, passwords from the environment section.
 
 import type * as z from 'zod';
+import {addressAfter} from '../core/address-blocks.ts';
 import {Secret} from '../core/secret.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
 import {isSameMachine} from './order.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';
@@ -49,7 +51,7 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       controllers,
       ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),
       // A node that is a controller too is reached as the controller is.
-      compute_nodes: nodes.compute_nodes.map((node) => ({
+      compute_nodes: nodes.compute_nodes.flatMap(eachOfRange).map((node) => ({
         ...node,
         ssh: controllers.find((each) => isSameMachine(each, node))?.ssh ?? mergeSsh(rest.ssh, node.ssh),
       })),
@@ -99,4 +101,14 @@ function mergeSsh(
   if (own === undefined) return base;
   const given = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
   return {...base, ...given};
+}
+
+export function eachOfRange<T extends {readonly hostname: string; readonly ip_address: string}>(
+  entry: T,
+): readonly T[] {
+  return expandHosts(entry.hostname).map((hostname, index) => ({
+    ...entry,
+    hostname,
+    ip_address: addressAfter(entry.ip_address, index),
+  }));
 }

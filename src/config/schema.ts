@@ -9,6 +9,7 @@ import {
   absolutePath,
   accountNumber,
   hostname,
+  hostRange,
   ipv4,
   ownSettings,
   plainName,
@@ -70,7 +71,7 @@ const slurmOptions = ownSettings(
 ).describe("Further settings, named as in slurm.conf. An empty value: Slurm's own default.");
 
 const computeNodeSchema = z.strictObject({
-  hostname,
+  hostname: hostRange,
   ip_address: ipv4,
   cpus: z.int().min(1),
   memory: z.int().min(1).describe('MB that Slurm may give to jobs.'),
@@ -125,7 +126,7 @@ const timeForms = 'a time such as 7-00:00:00, 24h, 7 days or INFINITE';
 
 const partitionSchema = z.strictObject({
   name: plainName.refine((name) => !/^default$/i.test(name), 'a name other than DEFAULT, which Slurm uses itself'),
-  nodes: z.union([z.literal('ALL'), z.array(hostname).min(1)]).default('ALL'),
+  nodes: z.union([z.literal('ALL'), z.array(hostRange).min(1)]).default('ALL'),
   default: z.boolean().default(false),
   options: slurmOptions,
   max_nodes: z.int().min(1).optional(),

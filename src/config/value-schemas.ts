@@ -2,6 +2,7 @@
 
 import {z} from 'zod';
 import {Secret} from '../core/secret.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
 
 export const hostname = z
   .string()
@@ -68,3 +69,16 @@ export function ownSettings(isAllowed: (key: string, value: string) => boolean, 
     })
     .optional();
 }
+
+/** A name, or many as Slurm writes them. */
+export const hostRange = z
+  .string()
+  .superRefine((text, context) => {
+    const names = /^[^,[]*\[\d+(-\d+)?(,\d+(-\d+)?)*\][^,]*$/.test(text) ? expandHosts(text) : [text];
+    const message =
+      names.length === 0 || names.length > 50_000
+        ? 'a range that ascends, of at most 50,000 names'
+        : hostname.safeParse(names.at(-1)).error?.issues[0]?.message;
+    if (message !== undefined) context.addIssue({code: 'custom', message});
+  })
+  .describe('Host name, or a range such as node[001-128]; their addresses count up from ip_address.');

@@ -59,7 +59,7 @@ export type ActionOffer = {
 };
 
 /** The flag of a field on the command line: `--to`, `--dry-node`. */
-export function flagOf(field: ActionField): string {
+export function flagOf(field: Pick<ActionField, 'name'>): string {
   return `--${field.name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 

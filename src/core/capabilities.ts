@@ -148,3 +148,32 @@ export function goneSlurmWords(words: readonly string[], version: string): reado
       .map((word) => `${word} (${since})`),
   );
 }
+
+const slurmReleases = [
+  '19.05',
+  '20.02',
+  '20.11',
+  '21.08',
+  '22.05',
+  '23.02',
+  '23.11',
+  '24.05',
+  '24.11',
+  '25.05',
+  '25.11',
+  '26.05',
+  '26.11',
+];
+
+export function slurmSeries(version: string): string {
+  return shownVersion(version).split('.').slice(0, 2).join('.');
+}
+
+/** Releases that read the state and database of this one, itself first: the next two, from 24.11 on three (Slurm's upgrade guide). */
+export function slurmSuccessors(version: string): readonly string[] {
+  const own = slurmSeries(version);
+  const place = slurmReleases.indexOf(own);
+  return place < 0
+    ? [own]
+    : slurmReleases.slice(place, place + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
+}

@@ -278,3 +278,13 @@ export function debianArch(name: string): string {
 export function isPackageName(name: string): boolean {
   return /^[a-z0-9][a-z0-9+.-]+$/.test(name);
 }
+
+const successions = [
+  ['bullseye', 'bookworm', 'trixie', 'forky'],
+  ['focal', 'jammy', 'noble', 'resolute'],
+];
+
+/** The code name of the only release from which that one can be reached. */
+export function releaseBefore(codename: string): string | undefined {
+  return successions.map((line) => line[line.indexOf(codename) - 1]).find((each) => each !== undefined);
+}

@@ -85,6 +85,8 @@ export type PackageOperation = {
   readonly names: readonly string[];
   /** A folder on the Runner's machine that is the only source. */
   readonly bundle?: string;
+  /** Instead of `names`: all that is installed, to the versions of the sources. */
+  readonly upgrade?: true;
 };
 
 export type UnitOperation = {

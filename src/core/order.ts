@@ -25,9 +25,11 @@ export function serviceNamedIn(name: string): ServiceId | undefined {
 
 /** What a step orders when it finds work; undefined where no service can notice it. A drill's fault is a real one. */
 export function orderOf({action}: Pick<Plan, 'action'>, {operation, stage}: Step): Order | undefined {
-  if (['drill', 'test', 'backup', 'slurm-job'].includes(action)) return undefined;
+  if (['drill', 'test', 'backup', 'slurm-job', 'slurm-reservation', 'silence', 'test-alerts'].includes(action))
+    return undefined;
+  if (action === 'node' || action === 'upgrade') return {service: 'host', action};
   if (action.startsWith('maintenance')) return {service: 'host', action: 'maintenance'};
-  if (['file', 'files', 'directory', 'block', 'user', 'program'].includes(operation.kind)) return undefined;
+  if (['file', 'files', 'directory', 'block', 'user', 'program', 'upload'].includes(operation.kind)) return undefined;
   if (operation.kind === 'verify' && ['setup', 'start', 'adopt'].includes(action)) return undefined;
   if (operation.kind === 'package') return {service: 'host', action};
   const unit = 'unit' in operation ? operation.unit : '';

@@ -79,6 +79,10 @@ export type Plan = {
   readonly evidence?: EvidenceTable;
   /** Controllers that the operator attested to be off: the lock is not asked for there, and its majority is counted without them. */
   readonly without?: readonly HostName[];
+  /** What is to be done next depends on what this leaves: the action is asked again, under the same confirmation. */
+  readonly continues?: true;
+  /** Compute nodes: a failure there ends only the steps of that machine. */
+  readonly failAlone?: readonly HostName[];
   /** The facts that decided the steps, for the hash: not ids, not times, not numbers that move and change nothing. */
   readonly decidedBy: Readonly<Record<string, string | number | boolean>>;
 };

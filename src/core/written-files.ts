@@ -15,3 +15,6 @@ export function editableFiles(slurmPrefix: string | undefined): readonly string[
     nginxSiteFile,
   ];
 }
+
+/** One empty file for each part that is done of an upgrade or a restore of several runs. */
+export const underWayFolder = '/var/lib/hpcha/under-way';

@@ -7,6 +7,7 @@ import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/
 import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
 import {hostMessages} from './findings/host.ts';
 import {keepalivedMessages, moveVipMessages} from './findings/keepalived.ts';
+import {lifecycleMessages} from './findings/lifecycle.ts';
 import {phaseMessages, phaseServiceMessages} from './findings/phases.ts';
 import {redisMessages} from './findings/redis.ts';
 import {drillMessages, runMessages} from './findings/runs.ts';
@@ -35,6 +36,7 @@ export const catalogue: Messages = {
   ...backupMessages,
   ...adoptMessages,
   ...siteMessages,
+  ...lifecycleMessages,
 };
 
 /** Holes that an action fills with words of its own, not with names or numbers. */

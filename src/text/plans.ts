@@ -5,6 +5,7 @@ import {fillTemplate, type Language, type PlanTexts} from '../core/message.ts';
 import {adoptTexts} from './plans/adopt.ts';
 import {cellTexts, conditionTexts, unseenTexts} from './plans/cells.ts';
 import {configurationFileTexts, configurationTexts} from './plans/configuration.ts';
+import {lifecycleTexts} from './plans/lifecycle.ts';
 import {loginTexts} from './plans/login.ts';
 import {oldLineTexts} from './plans/old-lines.ts';
 import {backupTexts, lossTexts, operationTexts} from './plans/operations.ts';
@@ -31,6 +32,7 @@ export const planTexts: PlanTexts = {
   ...loginTexts,
   ...adoptTexts,
   ...siteTexts,
+  ...lifecycleTexts,
   ...packageTexts,
 };
 

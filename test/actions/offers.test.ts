@@ -38,7 +38,6 @@ describe('the list of actions', () => {
   });
 
   it('writes a flag as the command line does', () => {
-    const title = {en: 'x', ko: 'x'};
-    expect(flagOf({name: 'fromHost', kind: 'text', title, required: false})).toBe('--from-host');
+    expect(flagOf({name: 'fromHost'})).toBe('--from-host');
   });
 });

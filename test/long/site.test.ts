@@ -52,7 +52,6 @@ beforeAll(async () => {
       'nodes.compute_nodes.0.features': ['a100'],
       'nodes.compute_nodes.0.weight': 5,
       slurm: {
-        process_tracking: 'cgroup',
         prolog: 'prolog.sh',
         topology: 'topology.conf',
         include: ['more.conf'],
@@ -94,6 +93,26 @@ it('gives a job exactly its GPUs, once the driver has made their files', async (
     'cat >/etc/tmpfiles.d/gpus.conf; systemd-tmpfiles --create gpus.conf',
     'c /dev/nvidia0 0666 - - - 1:7\nc /dev/nvidia2 0666 - - - 1:8\n',
   );
+  // On a host with cgroup v1 machines get its controllers read-only: this one is given a group of its own in two of them.
+  const inBoth = (command: string) =>
+    site.on(
+      'node001',
+      `set -e; for each in freezer devices; do [ -d /sys/fs/cgroup/$each ] || continue; own=/run/$each/hpcha-lab-gpus; ${command}; done`,
+    );
+  await inBoth(
+    'mkdir -p /run/$each; mount -t cgroup -o $each cgroup /run/$each; mkdir -p $own; mount --bind $own /sys/fs/cgroup/$each',
+  );
+  const track = (how: string) => site.edit((file) => file.setIn(['slurm', 'process_tracking'], how));
+  onTestFinished(async () => {
+    track('auto');
+    await inBoth('umount /sys/fs/cgroup/$each; find $own -depth -type d -delete; umount /run/$each');
+    await site.run('start --phase 4');
+  }, 300_000);
+  track('cgroup');
+  site.edit((file) => {
+    file.setIn(['slurm', 'cgroup'], {ConstrainCores: 'no', ConstrainRAMSpace: 'no'});
+    file.setIn(['slurm', 'options', 'JobAcctGatherType'], 'jobacct_gather/linux');
+  });
   await site.run('start --phase 4');
   const opened = (gres: string) =>
     asKim(`srun ${gres} sh -c 'for each in /dev/nvidia?; do head -c1 $each >/dev/null 2>&1 && echo $each; done; true'`);

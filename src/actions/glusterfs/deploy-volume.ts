@@ -226,7 +226,7 @@ function silentPeerOptions(seconds: number): readonly (readonly [string, string]
   ];
 }
 
-function optionStep(stage: string, on: HostName, config: ClusterConfig): Step {
+export function optionStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const volume = config.storage.gluster.volume_name;
   const options = volumeOptions(config);
   return step({

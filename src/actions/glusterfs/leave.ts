@@ -44,7 +44,7 @@ function stillUsed(snapshot: Snapshot, config: ClusterConfig): readonly Finding[
   });
 }
 
-function unmountStep(on: HostName, config: ClusterConfig): Step {
+export function unmountStep(on: HostName, config: ClusterConfig): Step {
   const path = config.storage.gluster.mount_point;
   return step({
     stage: unmount.id,

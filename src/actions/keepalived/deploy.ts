@@ -6,14 +6,18 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
+import {seenValue} from '../../core/reading.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
+import {hostnames} from '../compose.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
 import {inService} from '../web/paths.ts';
+import {vipView} from './candidates.ts';
 
 // What one controller's keepalived is told: pure data for its template, refused where it cannot be known.
 
@@ -184,6 +188,7 @@ const unit = 'keepalived.service';
 
 const stages: readonly Stage[] = [
   {id: 'vip-files', title: 'Keepalived: packages and configuration', mode: 'parallel'},
+  {id: 'vip-peers', title: 'Keepalived: reload where the configuration changed', mode: 'rolling'},
   {id: 'vip-first', title: 'Keepalived: the first owner of the address', mode: 'parallel'},
   {id: 'vip-others', title: 'Keepalived: the other controllers', mode: 'parallel'},
   {id: 'vip-reload', title: 'Keepalived: reload where the configuration changed', mode: 'rolling'},
@@ -204,11 +209,17 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (against.length > 0) return {kind: 'refusal', findings: against};
   // A reload keeps the address where it is; should one fail, then not first where it most likely is.
   const rolling = [...controllers].reverse();
+  // One that the owner sends no adverts to would take the address too: those that run learn of it before it starts.
+  const runs = (host: HostName): boolean =>
+    seenValue(readingOf(snapshot, 'keepalived', host))?.unit.active === 'active';
+  const isJoined = !hostnames(controllers).every(runs) && vipView(snapshot, config).owners.length === 1;
+  const early = isJoined ? hostnames(rolling).filter(runs) : [];
   return {
     kind: 'part',
     stages,
     steps: [
       ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
+      ...early.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'})),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
       ...rolling.map(({hostname}) => reloadStep(config, hostname)),
     ],

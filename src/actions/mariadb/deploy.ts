@@ -11,6 +11,7 @@ import {isReservedDatabaseUser} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
+import {archiveSetup} from '../archive/deploy.ts';
 import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
@@ -215,9 +216,10 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const up = decision.kind === 'join' ? decision.primary : [];
   const first = up[0] ?? (decision.kind === 'join' ? undefined : decision.on);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
+  const archive = archiveSetup(config);
   return {
     kind: 'part',
-    stages: Object.values(stages),
+    stages: [...Object.values(stages), ...archive.stages],
     steps: [
       ...controllers.flatMap((controller) => [
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
@@ -228,6 +230,7 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...joinSteps(stages.join.id, first, up, config, decision.kind === 'first-bootstrap'),
       ...arbitratorSteps(stages.arbitrator.id, first, snapshot, config),
       ...restartSteps(stages.restart.id, up, config),
+      ...archive.steps,
     ],
     notes: galeraNotes(config),
     decidedBy: {...decidedBy(decision), size: galeraSize(config), arbitrator: arbitratorOf(config)?.hostname ?? 'none'},

@@ -55,15 +55,27 @@ exit 1`;
 
 /** Empty for a controller that is no compute node. Jobs would lose the volume and their daemon with the rest. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
-  if (!isComputeNode(config, on)) return [];
+  return isComputeNode(config, on)
+    ? [...drainSteps(on, on, 'maintenance of the controller', config), down(leaveNodeStage.id, on, 'slurmd.service')]
+    : [];
+}
+
+/** Asked of the controller `on`. */
+export function drainSteps(on: HostName, nodes: string, reason: string, config: ClusterConfig): readonly Step[] {
   const stage = leaveNodeStage.id;
   const states = '--states=running,suspended,completing';
-  const jobs = [`${slurmPlaces(config).bin}squeue`, '--noheader', `--nodelist=${on}`, states, '--format=%i'] as const;
+  const jobs = [
+    `${slurmPlaces(config).bin}squeue`,
+    '--noheader',
+    `--nodelist=${nodes}`,
+    states,
+    '--format=%i',
+  ] as const;
   return [
     step({
       ...{stage, on, title: 'let it take no new jobs'},
-      operation: nodeOperation(config, on, 'drain', 'maintenance of the controller'),
-      undo: nodeOperation(config, on, 'resume', ''),
+      operation: nodeOperation(config, nodes, 'drain', reason),
+      undo: nodeOperation(config, nodes, 'resume', ''),
     }),
     step({
       ...{stage, on, title: 'wait until its jobs have ended'},
@@ -74,7 +86,6 @@ export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] 
       },
       timeoutMs: (patience + 60) * 1000,
     }),
-    down(stage, on, 'slurmd.service'),
   ];
 }
 

@@ -246,13 +246,16 @@ export const oldScripts: readonly OldScript[] = [
   {names: ['parser.py', 'validate_config.py'], means: {becomes: ['config', 'check']}, exits: '0 or 1'},
   {
     names: ['node_add.sh'],
-    means: {answer: 'a node is added by writing it into the file, under nodes', type: 'hpcha-tui setup'},
+    means: {
+      answer: 'the command node changes the file and the cluster together',
+      type: 'hpcha-tui node add HOST --address IP --like OTHER',
+    },
   },
   {
     names: ['node_remove.sh'],
     means: {
-      answer: 'a compute node goes by taking it out of the file; a controller cannot be taken out for good',
-      type: 'hpcha-tui start --phase 4; for a controller: hpcha-tui maintenance on HOST',
+      answer: 'the command node changes the file and the cluster together',
+      type: 'hpcha-tui node remove HOST',
     },
   },
   {names: ['backup.sh', 'db_backup.sh'], means: {becomes: ['backup']}},
@@ -260,8 +263,8 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['redis_backup.sh', 'redis_restore.sh'],
     means: {
-      answer: 'hpcha-tui copies no data of Redis; Redis itself can',
-      type: 'redis-cli -h HOST --askpass --rdb FILE',
+      answer: 'Redis is part of every snapshot in backup.repository',
+      type: 'hpcha-tui backup; hpcha-tui restore --service redis',
     },
   },
   ...phaseScripts.map(

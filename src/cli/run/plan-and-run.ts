@@ -10,8 +10,10 @@ import type {ActionRequest} from '../../operate/plan-action.ts';
 import {startRun} from '../../operate/start-run.ts';
 import {lockedError} from '../../runner/lock/see-locks.ts';
 import {previewPlan} from '../../runner/preview.ts';
+import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
 import {runWords} from '../../text/runs.ts';
+import {pauseUnlessAborted} from '../../transport/deadline.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
 import {freshProgram} from '../own-program.ts';
@@ -142,8 +144,31 @@ export async function carryOut(session: Session, wish: Wish, run: typeof runPlan
     // Said before anybody is asked to confirm; the Runner finds out again, under the lock itself.
     if (holders.length > 0) throw lockedError(holders);
     const exitCode = await run(session, answer, wish, language);
+    if (exitCode === 0 && answer.plan.continues) return goOn(session, wish, answer.plan, run);
     if (answer.kind === 'plan' || exitCode !== 0) return exitCode;
   }
+}
+
+/** Services that have just come back need a moment before the next one may go. */
+const settleMs = 180_000;
+
+async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPlan): Promise<number> {
+  const {signal} = session.io;
+  const until = performance.now() + settleMs;
+  for (let said = ''; performance.now() < until && !signal.aborted; await pauseUnlessAborted(3000, signal)) {
+    const {answer} = await session.plan(wish.request);
+    if (answer.kind !== 'refusal') break;
+    const [first] = answer.findings;
+    if (first !== undefined && first.code !== said)
+      session.io.stderr(`… ${findingText(first, languageOf(wish.options, session.io.env))}\n`);
+    said = first?.code ?? '';
+  }
+  if (signal.aborted) return 130;
+  return carryOut(
+    session,
+    {...wish, flags: {...wish.flags, yes: true, confirm: done.target, reason: wish.flags.reason ?? done.title}},
+    run,
+  );
 }
 
 /** All that ran has ended well, but what was asked for has not been done: that is no 0. */
@@ -225,7 +250,7 @@ export async function runPlan(session: Session, answer: Planned, wish: Wish, lan
   const {json, verbose} = wish.options;
   const summary = wish.summary === undefined ? {} : {summary: wish.summary};
   const ended = (progress: RunProgress): void => io.stderr(firstPasswordText(progress, once, language));
-  const prelude = answer.kind === 'needs-evidence' || wish.prelude === true;
+  const prelude = answer.kind === 'needs-evidence' || wish.prelude === true || plan.continues === true;
   return attachRun(io, runId, {json, verbose, language, cancelOnInterrupt: true, prelude, ended, ...summary});
 }
 

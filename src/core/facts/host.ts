@@ -113,6 +113,9 @@ export type SurveyFacts = {
   /** `uid:gid` of the users whom the configuration names. */
   readonly users?: Readonly<Record<string, string>>;
   readonly gpuDevices?: readonly string[];
+  /** Names in `underWayFolder`. */
+  readonly underWay?: readonly string[];
+  readonly glusterOpVersion?: string;
   /** The site's own firewall, where one is switched on. */
   readonly firewall?: 'ufw' | 'firewalld';
   /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */

@@ -5,11 +5,13 @@ import {userNames} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv, Look} from '../../core/argv.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
-import {editableFiles, writtenFolder} from '../../core/written-files.ts';
+import {editableFiles, underWayFolder, writtenFolder} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {defineLook} from '../read-kit.ts';
 
-type SiteFacts = Pick<SurveyFacts, 'edited' | 'users' | 'gpuDevices'>;
+type SiteFacts = Pick<SurveyFacts, 'edited' | 'users' | 'gpuDevices' | 'underWay' | 'glusterOpVersion'>;
+
+const glusterInfo = '/var/lib/glusterd/glusterd.info';
 
 const passwords = '^[[:space:]]*[a-z_-]*(pass|password|_auth)[[:space:]]*=';
 
@@ -27,9 +29,20 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
     (await reader.look(defineLook(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
   const files = editableFiles(config.slurm.prefix);
   const names = userNames(config);
-  const there = (await ask('site-files', 'find', ...files, writtenFolder, '/dev', '/dev/dri', '-maxdepth', '1')).split(
-    '\n',
-  );
+  const there = (
+    await ask(
+      'site-files',
+      'find',
+      ...files,
+      writtenFolder,
+      underWayFolder,
+      glusterInfo,
+      '/dev',
+      '/dev/dri',
+      '-maxdepth',
+      '1',
+    )
+  ).split('\n');
   const edited = await Promise.all(
     files
       .filter((path) => there.includes(path))
@@ -48,6 +61,10 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
   const passwd = names.length === 0 ? '' : await ask('users', 'getent', 'passwd', ...names);
   return {
     edited: edited.flat(),
+    underWay: there.filter((path) => path.startsWith(`${underWayFolder}/`)).map((path) => basename(path)),
+    ...(there.includes(glusterInfo) && {
+      glusterOpVersion: (await ask('op-version', 'grep', '^operating-version=', glusterInfo)).replaceAll(/\D/g, ''),
+    }),
     gpuDevices: nvidia.length > 0 || !there.includes('/dev/kfd') ? nvidia : devices(/^\/dev\/dri\/renderD\d+$/),
     users: Object.fromEntries(
       [...passwd.matchAll(/^([^:\n]+):[^:]*:(\d+:\d+):/gm)].map(([, name, numbers]) => [name, numbers]),

@@ -65,7 +65,7 @@ const inner = `
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
 wait="-o DPkg::Lock::Timeout=300 $source"
 keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
-install() { apt-get $wait $keep install -y -q --no-install-recommends "$@" 2>&1; }
+install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
 update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
 if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
   n=0
@@ -89,13 +89,16 @@ if [ $code -ne 0 ] && grep -Eq 'dpkg was interrupted|fix-broken|unmet dependenci
   apt-get $wait $keep install -y -q -f && { install "$@"; code=$?; }
 fi
 rm -f "$log"
+# An old sshd cannot start the sessions of a new one. Those that are open stay.
+[ "$verb" = install ] || { systemctl daemon-reload; systemctl try-restart ssh.service; sync -f /var/lib/dpkg; }
 exit $code
 `;
 
-/** Names must already be known to be package names: they go into a script. */
+/** Names must already be known to be package names: they go into a script. Without any, everything is upgraded. */
 export function installScript(names: readonly string[], fromBundle = false): string {
   return `mkdir -p /run/hpcha
 cat > /run/hpcha/install.sh <<'END_OF_INSTALL'
+verb=${names.length === 0 ? 'dist-upgrade' : 'install'}
 source='${fromBundle ? `-c ${bundlePlace}/apt.conf` : ''}'
 ${inner}
 END_OF_INSTALL
@@ -200,14 +203,26 @@ function pause(ms: number, signal: AbortSignal): Promise<void> {
 
 export const packageKind: OperationKind<PackageOperation> = {
   async inspect(wanted, {inspector}, signal) {
+    if (wanted.upgrade) {
+      const {stdout, exitCode} = await inspector.inspect(
+        ['apt-get', '--simulate', '--no-install-recommends', 'dist-upgrade'],
+        {timeoutMs: 60_000},
+        signal,
+      );
+      const changes = stdout.match(/^(Conf|Remv) \S+ \S+/gm) ?? [];
+      return {
+        needed: exitCode !== 0 || changes.length > 0,
+        diff: changes.map((line) => `${line.replace(/[[\]()]/g, '')}\n`).join(''),
+      };
+    }
     const missing = await missingOf(wanted.names, inspector, signal);
     if (missing.length === 0) return {needed: false};
     return {needed: true, diff: `install ${missing.join(' ')}\n`};
   },
 
   async apply(wanted, context, signal) {
-    const missing = await missingOf(wanted.names, context.inspector, signal);
-    if (missing.length === 0) return {};
+    const missing = wanted.upgrade ? [] : await missingOf(wanted.names, context.inspector, signal);
+    if (missing.length === 0 && !wanted.upgrade) return {};
     const {bundle} = wanted;
     if (bundle !== undefined) await bringPackages(bundle, missing, context, signal);
     const result = await runJob(installScript(missing, bundle !== undefined), context, signal);

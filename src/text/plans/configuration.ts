@@ -204,7 +204,7 @@ const file: PlanTexts = {
   'this is not a file': '파일이 아님',
   'others can read it (mode {mode}), and it holds passwords':
     '비밀번호가 든 파일을 다른 사용자가 읽을 수 있음(모드 {mode})',
-  'it is larger than 1 MiB': '1 MiB보다 큼',
+  'it is larger than 8 MiB': '8 MiB보다 큼',
   'it cannot be read': '읽을 수 없음',
   '{*path}: good. {*cluster}: {controllers} controllers, 1 compute node, VIP {vip}':
     '{path}: 올바름. {cluster}: 컨트롤러 {controllers}대, 계산 노드 1대, VIP {vip}',

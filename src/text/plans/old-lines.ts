@@ -55,11 +55,7 @@ const file: PlanTexts = {
   'which controllers run a service stands beside each controller in the file':
     '서비스별 컨트롤러는 설정 파일의 각 컨트롤러 항목에 있습니다',
   'it makes no difference on which controller hpcha-tui runs': 'hpcha-tui는 어느 컨트롤러에서 실행해도 결과가 같습니다',
-  'a node is added by writing it into the file, under nodes': '노드는 설정 파일의 nodes에 적어서 추가합니다',
-  'a compute node goes by taking it out of the file; a controller cannot be taken out for good':
-    '계산 노드는 설정 파일에서 지워서 제거합니다. 컨트롤러는 영구히 제거할 수 없습니다',
-  'hpcha-tui start --phase 4; for a controller: hpcha-tui maintenance on HOST':
-    'hpcha-tui start --phase 4, 컨트롤러는 hpcha-tui maintenance on HOST를 실행하십시오',
+
   'the certificate is a setting: web.domain, and web.tls with mode acme':
     '인증서는 설정 파일의 web.domain과 web.tls(mode acme)로 지정합니다',
   'the settings of the web services stand in the file, under web': '웹 서비스 설정은 설정 파일의 web에 있습니다',
@@ -80,8 +76,6 @@ const copies: PlanTexts = {
     '목록은 hpcha-tui restore --dry-run, 복원은 hpcha-tui restore --from NAME --host HOST를 실행하십시오',
   'only databases are put back, all or one': '데이터베이스만 복원할 수 있습니다(전체 또는 하나)',
   'every copy is a full one': '모든 백업은 전체 백업입니다',
-  'hpcha-tui copies no data of Redis; Redis itself can':
-    'hpcha-tui는 Redis 데이터를 백업하지 않습니다. Redis 자체 기능을 쓰십시오',
 };
 
 const others: PlanTexts = {

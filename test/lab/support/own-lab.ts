@@ -3,6 +3,7 @@
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {setTimeout as pause} from 'node:timers/promises';
+import {execa} from 'execa';
 import {expect} from 'vitest';
 import {type Document, parseDocument} from 'yaml';
 import {openLab} from '../../../src/lab/handle.ts';
@@ -35,6 +36,16 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
     isNew,
     end,
     attempt,
+    /** Its disk becomes that of the save `bare`. */
+    async reinstall(host: string) {
+      await lab.poweroff(host);
+      await execa('cp', [
+        '--sparse=always',
+        join(lab.paths.saves, 'bare', `${host}.img`),
+        join(lab.paths.dir, 'machines', host, 'disk.img'),
+      ]);
+      await lab.poweron(host);
+    },
     edit(change: (document: Document) => void) {
       const document = parseDocument(readFileSync(config, 'utf8'));
       change(document);

@@ -19,7 +19,7 @@ function flagsOf(offer: Offer, input: ActionInput): readonly string[] {
   return offer.fields.flatMap((field) => {
     const value = input[field.name];
     if (value === undefined) return [];
-    const flag = flagOf({...field, choices: field.choices ?? []});
+    const flag = flagOf(field);
     return value === true ? [flag] : [flag, quoted(String(value))];
   });
 }

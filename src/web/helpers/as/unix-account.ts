@@ -141,7 +141,9 @@ function checkDropped(account: UnixAccount): void {
     const all = (field: string, value: number): boolean =>
       ids(field).length === 4 && ids(field).every((id) => id === String(value));
     if (!all('Uid', account.uid) || !all('Gid', account.gid)) throw failed('a thread kept rights of root');
-    for (const field of ['CapPrm', 'CapEff', 'CapInh', 'CapAmb']) {
+    // Newer systemd leaves some inheritable. They count only at an execve that gains rights, and with no_new_privs none does.
+    const inheritable = ids('NoNewPrivs')[0] === '1' ? [] : ['CapInh'];
+    for (const field of ['CapPrm', 'CapEff', 'CapAmb', ...inheritable]) {
       if (!/^0+$/.test(ids(field)[0] ?? '')) throw failed(`a thread kept capabilities (${field})`);
     }
     if (ids('Groups').includes('0')) throw failed('a thread kept the group of root');

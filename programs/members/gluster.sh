@@ -1,0 +1,8 @@
+# A command of gluster, repeated while somebody else holds the pool's lock or a new member is still being introduced.
+for try in $(seq 30); do
+  said=$(gluster --mode=script "$@" 2>&1) && exit 0
+  echo "$said" | grep -qE 'Another transaction|Locking failed|Peer in Cluster|not befriended|not connected' || break
+  sleep 1
+done
+echo "$said" >&2
+exit 1

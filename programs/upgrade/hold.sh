@@ -1,0 +1,16 @@
+# Keeps units from starting, also at boot: a daemon that is half upgraded must not open its data.
+# usage: hold UNIT... | release
+set -eu
+cd /etc/systemd/system
+if [ "$1" = release ]; then
+  rm -f ./*.d/hpcha-upgrade.conf
+  systemctl reset-failed
+else
+  shift
+  for unit; do
+    mkdir -p "$unit.d"
+    printf '# hpcha-tui upgrade is under way.\n[Unit]\nConditionPathExists=!/\n' >"$unit.d/hpcha-upgrade.conf"
+  done
+fi
+sync -f .
+systemctl daemon-reload

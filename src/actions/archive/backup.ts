@@ -1,0 +1,74 @@
+// backup: the copies of the databases and, where there is a repository, a snapshot of everything; its list, and its proof.
+
+import type {ActionInput} from '../../core/action-offer.ts';
+import {script} from '../../core/argv.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ActionContext} from '../action.ts';
+import {wrongInput} from '../action.ts';
+import type {Part} from '../compose.ts';
+import {act, everyTime, inOrder, objection, part} from '../compose.ts';
+import {planBackup, upToDate} from '../mariadb/backup.ts';
+import {timeouts} from '../step.ts';
+import {archiveProgram, archivists} from './deploy.ts';
+
+/** Milliseconds: the first snapshot of a large volume. */
+export const snapshotTimeoutMs = 72 * 3_600_000;
+
+/** A controller that can work on the repository now, or why none can. */
+export function archivist({snapshot, config}: ActionContext<object>): HostName | Finding {
+  const hosts = archivists(config);
+  if (hosts.length === 0) return objection('BackupNoRepository');
+  return upToDate(snapshot, config).find((host) => hosts.includes(host)) ?? objection('BackupNowhere');
+}
+
+export function planEverything(context: ActionContext<ActionInput>): PlanResult {
+  const {
+    config,
+    input: {mode},
+  } = context;
+  if (mode !== undefined && mode !== 'verify' && mode !== 'list')
+    throw wrongInput('backup', `${mode}: one of verify, list`);
+  const copies = planBackup(context);
+  const on = archivist(context);
+  if (copies.kind !== 'plan') return copies;
+  if (typeof on !== 'string') return mode === undefined ? copies : {kind: 'refusal', findings: [on]};
+  const title =
+    mode === undefined
+      ? 'take a snapshot of everything'
+      : mode === 'list'
+        ? 'list the newest snapshots'
+        : 'prove the newest snapshot';
+  const work = part('archive-work', title, [
+    {
+      on,
+      title,
+      timeoutMs: snapshotTimeoutMs,
+      ...(mode === undefined
+        ? everyTime([archiveProgram, 'take'])
+        : {operation: act([archiveProgram, mode, 'latest'])}),
+    },
+  ]);
+  return {
+    kind: 'plan',
+    plan: {
+      ...copies.plan,
+      title,
+      ...(mode === undefined ? inOrder(copies.plan, repositoryOpens(on), work) : inOrder(repositoryOpens(on), work)),
+      decidedBy: {repository: config.backup.repository ?? ''},
+    },
+  };
+}
+
+/** Its keys are written by setup alone: a wrong one in some file must not end the nightly snapshots unnoticed. */
+export function repositoryOpens(on: HostName): Part {
+  const opens = script(
+    'hpcha-archive',
+    '[ -x "$1" ] || { echo "first: hpcha-tui start --phase 2" >&2; exit 1; }; "$1" open',
+    archiveProgram,
+  );
+  return part('archive-open', 'open the repository', [
+    {on, title: 'open the repository', operation: act(opens), timeoutMs: timeouts.unit},
+  ]);
+}

@@ -1,0 +1,118 @@
+// Steps that put restic, its keys and its timer on the database controllers.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {FilesOperation} from '../../core/operation.ts';
+import type {Text} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import {underWayFolder} from '../../core/written-files.ts';
+import type {Part} from '../compose.ts';
+import {hostnames, inOrder, part} from '../compose.ts';
+import {backupProgram} from '../mariadb/backup.ts';
+import {accountsOf} from '../mariadb/deploy-accounts.ts';
+import {redisPassword, render} from '../render.ts';
+import {slurmPlaces} from '../slurm/paths.ts';
+import {packageStep, succeeds} from '../step.ts';
+
+export const archiveProgram = '/usr/local/lib/hpcha/archive';
+export const restoreMark = 'restore+cluster';
+
+const keys = '/etc/hpcha/archive';
+const timer = 'hpcha-archive.timer';
+
+/** They have both the databases and the volume. None without a repository. */
+export function archivists(config: ClusterConfig): readonly HostName[] {
+  return config.backup.repository === undefined
+    ? []
+    : hostnames(controllersOf(config, 'mariadb').filter(({services}) => services.glusterfs));
+}
+
+export function archiveTools(
+  config: ClusterConfig,
+  hosts: readonly HostName[],
+  redisKey: Text = [redisPassword(config)],
+): Part {
+  return part(
+    'archive-tools',
+    'install restic',
+    hosts.flatMap((on) => [
+      packageStep('', on, ['restic']),
+      {
+        on,
+        title: 'write the program that takes snapshots',
+        operation: {kind: 'files', files: filesOn(on, config, redisKey)},
+      },
+    ]),
+  );
+}
+
+/** Only the first makes the repository: a path that is not shared shows by the others not finding it. */
+export function archiveSetup(config: ClusterConfig, hosts = archivists(config)): Part {
+  const wanted =
+    config.backup.at === false
+      ? ({state: 'stopped', enabled: false} as const)
+      : ({state: 'started', enabled: true} as const);
+  return inOrder(
+    archiveTools(config, hosts),
+    part(
+      'archive-open',
+      'open the repository',
+      hosts.flatMap((on, index) => [
+        {
+          on,
+          title: 'open the repository',
+          operation: {
+            kind: 'exec',
+            argv: [archiveProgram, index === 0 ? 'init' : 'open'],
+            unless: succeeds([archiveProgram, 'open']),
+          },
+        },
+        {on, title: 'set the timer of snapshots', operation: {kind: 'unit', unit: timer, ...wanted}},
+      ]),
+      {mode: 'rolling'},
+    ),
+  );
+}
+
+function filesOn(on: HostName, config: ClusterConfig, redisKey: Text): FilesOperation['files'] {
+  const {backup, redis, network} = config;
+  const hosts = archivists(config);
+  const holders = hostnames(controllersOf(config, 'keepalived'));
+  const byAddress = holders.length > 0 && holders.every((host) => hosts.includes(host));
+  const isHourly = backup.every === 'hourly';
+  const data = {
+    keys,
+    script: archiveProgram,
+    backup: backupProgram,
+    repository: backup.repository,
+    cluster: config.cluster.name,
+    mount: config.storage.gluster.mount_point,
+    state: slurmPlaces(config).state,
+    path: `${backup.path}/${on}`,
+    restoring: `${underWayFolder}/${restoreMark}`,
+    instances: controllersOf(config, 'redis').flatMap(({ip_address}) =>
+      (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${ip_address}:${port}`),
+    ),
+    keep: `--keep-last ${isHourly ? 24 : 3} --keep-daily ${backup.keep} --keep-weekly ${backup.keep_weekly ?? 4} --keep-monthly ${backup.keep_monthly ?? 12}`,
+    calendar: isHourly ? 'hourly' : `*-*-* ${backup.at || '02:30'}:00`,
+    isDue: byAddress ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
+    ourAccounts: ['root', 'mysql', 'mariadb.sys', ...accountsOf(config).map(({user}) => user)].join('|'),
+  };
+  const file = (path: string, content: Text, mode: string) => ({
+    path,
+    content,
+    mode,
+    owner: 'root',
+    group: 'root',
+    marks: [],
+  });
+  return [
+    file(archiveProgram, render('backup/archive.sh', data), '0700'),
+    file('/etc/systemd/system/hpcha-archive.service', render('backup/archive.service', data), '0644'),
+    file(`/etc/systemd/system/${timer}`, render('backup/archive.timer', data), '0644'),
+    file(`${keys}/redis`, redisKey, '0600'),
+    ...(['password', 'access_key', 'secret_key'] as const)
+      .filter((name) => backup[name] !== undefined)
+      .map((name) => file(`${keys}/${name}`, [{secret: `backup.${name}`}], '0600')),
+  ];
+}

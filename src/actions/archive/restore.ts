@@ -1,0 +1,175 @@
+// restore from a snapshot: a file, a database, a service, or the whole cluster onto bare machines.
+
+import {posix} from 'node:path';
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {ActionInput} from '../../core/action-offer.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {ActionContext} from '../action.ts';
+import {wrongInput} from '../action.ts';
+import type {Part} from '../compose.ts';
+import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, part} from '../compose.ts';
+import {knownVolume} from '../glusterfs/deploy-volume.ts';
+import {backupProgram} from '../mariadb/backup.ts';
+import {planRestore} from '../mariadb/restore.ts';
+import {fromBundle} from '../offline.ts';
+import {allPhases, planSetup} from '../setup.ts';
+import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
+import {stopSlurm} from '../slurm/leave.ts';
+import {slurmPlaces} from '../slurm/paths.ts';
+import {archivist, repositoryOpens, snapshotTimeoutMs} from './backup.ts';
+import {archiveProgram, archiveTools, archivists, restoreMark} from './deploy.ts';
+
+type Context = ActionContext<ActionInput>;
+
+/** Whether it is about the repository, not about a controller's own copy. */
+export function isOfSnapshot({from, path, service}: ActionInput): boolean {
+  return Boolean(path || service) || /^(latest|[0-9a-f]{8})$/.test(String(from));
+}
+
+function snapshotOf({from}: ActionInput): string {
+  if (!from || isOfSnapshot({from})) return String(from || 'latest');
+  throw wrongInput('restore', `--from ${from}: no id of a snapshot`, 'hpcha-tui backup list');
+}
+
+/** `database` has been seen to be a plain name. */
+export function planFromSnapshot(context: Context, database: string | undefined): PlanResult {
+  const {snapshot, config, input} = context;
+  const from = snapshotOf(input);
+  if ([input['path'], input['service'], database].filter(Boolean).length > 1)
+    throw wrongInput('restore', 'only one of --path, --service and --database');
+  const path = input['path'] ? pathOf(String(input['path']), config) : undefined;
+  const service = String(input['service'] || 'mariadb');
+  if (!['mariadb', 'redis', 'slurm'].includes(service))
+    throw wrongInput('restore', `--service ${service}: one of mariadb, redis, slurm`);
+  const on = archivist(context);
+  if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
+  const what = path ?? database ?? service;
+  const run = (id: string, title: string, ...words: readonly string[]): Part =>
+    part(id, title, [{on, title, ...everyTime([archiveProgram, ...words]), timeoutMs: snapshotTimeoutMs}]);
+  const load = run('archive-load', `bring back ${what}`, ...(path === undefined ? [service] : ['files', path]));
+  let work = load;
+  if (path === undefined && service === 'mariadb') {
+    const loaded = planRestore({
+      ...context,
+      input: {from: 'fetched', host: on, ...(database !== undefined && {database})},
+    });
+    if (loaded.kind !== 'plan') return loaded;
+    work = loaded.plan;
+  }
+  if (service === 'slurm')
+    work = inOrder(
+      part(
+        'restore-slurmctld',
+        'stop the Slurm controllers',
+        stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
+        {mode: 'rolling'},
+      ),
+      load,
+      part(
+        'restore-slurm',
+        'let the services start again',
+        controllerSteps(config, firstController(snapshot, config) === 'free' ? 'free' : 'needed'),
+        {mode: 'rolling', when: 'always'},
+      ),
+    );
+  const losses: Readonly<Record<string, string>> = {
+    slurm:
+      'Jobs that came after the snapshot are ended, and those that waited then run again. The present state stays beside it.',
+    redis: 'Newer values of the keys that the snapshot has. Other keys stay.',
+    mariadb: `What was written to ${what} after ${from}. What is there now is copied first and can be brought back the same way.`,
+  };
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'restore',
+      title: `bring back ${what} as of ${from}`,
+      danger: path === undefined ? 'destructive' : 'disruptive',
+      target: config.cluster.name,
+      ...inOrder(repositoryOpens(on), run('archive-fetch', 'fetch the snapshot', 'fetch', from), work),
+      mayLose:
+        (path === undefined ? losses[service] : undefined) ??
+        'Nothing: what is there stays beside it under another name.',
+      notes: [],
+      decidedBy: {from, what},
+    },
+  };
+}
+
+function pathOf(given: string, config: ClusterConfig): string {
+  const mount = config.storage.gluster.mount_point;
+  const path = posix.resolve('/', given);
+  if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
+    throw wrongInput('restore', `--path ${given}: a file or folder below ${mount}`);
+  if (`${slurmPlaces(config).state}/`.startsWith(`${path}/`))
+    throw wrongInput('restore', `--path ${given}: Slurm keeps its state there`, '--service slurm');
+  return path;
+}
+
+/** Two runs: the cluster's secrets have to be back before setup would make new ones. */
+export function planClusterRestore(context: Context): PlanResult {
+  const {snapshot, config, input} = context;
+  const from = snapshotOf(input);
+  const hosts = archivists(config);
+  const [first] = hosts;
+  if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository')]};
+  const setup = planSetup({...context, input: allPhases}, restoreMark);
+  if (setup.kind !== 'plan') return setup;
+  const head = {
+    ...setup.plan,
+    action: 'restore',
+    title: `bring back ${config.cluster.name} as of ${from}`,
+    danger: 'disruptive',
+    mayLose: 'Nothing on these bare machines. Jobs that waited at the time of the snapshot will run.',
+  } as const;
+  const back = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
+    on,
+    title: `bring back ${what}`,
+    operation: once(what, argv),
+    timeoutMs: snapshotTimeoutMs,
+  });
+  if (hosts.every((host) => marksOn(snapshot, host).includes(restoreMark))) {
+    const data = part('restore-data', 'bring the data back', [
+      back(first, 'files'),
+      back(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
+      back(first, 'accounts'),
+      ...(['redis', 'slurm'] as const)
+        .filter((service) => controllersOf(config, service).length > 0)
+        .map((service) => back(first, service)),
+    ]);
+    return {
+      kind: 'plan',
+      plan: {...head, ...inOrder(insertBefore(setup.plan, /^(slurm-state|vip-|web-)/, data), marksCleared(hosts))},
+    };
+  }
+  if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
+    return {kind: 'refusal', findings: [objection('RestoreNotBare')]};
+  return fromBundle(
+    {
+      ...head,
+      continues: true,
+      ...inOrder(
+        archiveTools(config, hosts, []),
+        part(
+          'archive-fetch',
+          'fetch the snapshot',
+          hosts.map((on) => ({
+            on,
+            title: 'fetch the snapshot',
+            ...everyTime([archiveProgram, 'fetch', from]),
+            timeoutMs: snapshotTimeoutMs,
+          })),
+        ),
+        part(
+          'restore-secrets',
+          'bring back secrets',
+          hosts.map((on) => ({...back(on, 'secrets'), operation: once(restoreMark, [archiveProgram, 'secrets'])})),
+        ),
+      ),
+    },
+    snapshot,
+    config,
+  );
+}

@@ -1,0 +1,41 @@
+// The configuration file, for commands that write into it.
+
+import {copyFile, readFile, realpath} from 'node:fs/promises';
+import {reviewConfig} from '../config/load.ts';
+import {decodeFile} from '../config/yaml-source.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {absorbText} from '../text/absorb.ts';
+import {writePrivate} from './config.ts';
+import type {CliIo} from './io.ts';
+
+export type EditableConfig = {
+  readonly file: string;
+  readonly text: string;
+  /** Where `write` keeps what was there. */
+  readonly before: string;
+  write(text: string): Promise<void>;
+};
+
+/** Rejects with `refused` for a file of the old scripts. */
+export async function editableConfig(io: CliIo, path: string, language: Language): Promise<EditableConfig> {
+  const file = await realpath(path);
+  const {text} = decodeFile(await readFile(file));
+  if (reviewConfig(file, text, io.env).translation !== undefined)
+    throw new HpchaError({
+      code: 'refused',
+      where: file,
+      what: absorbText(language, 'old'),
+      hint: `hpcha-tui config import ${file}`,
+    });
+  const before = `${file}.before`;
+  return {
+    file,
+    text,
+    before,
+    async write(next) {
+      await copyFile(file, before);
+      await writePrivate(file, next, true);
+    },
+  };
+}

@@ -1,0 +1,83 @@
+// `node add|replace|remove`: changes the list of machines in the file and on the cluster together.
+
+import {knownHosts, textOf, wrongInput} from '../actions/action.ts';
+import {findConfig} from '../config/find-config.ts';
+import {loadConfig} from '../config/load.ts';
+import {textWith, textWithout, textWithSuccessor} from '../config/members.ts';
+import {controllerNamed, hostOf} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {HostName} from '../core/service.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
+import {editableConfig} from './edit-config.ts';
+import {runWithFirstContact} from './first-contact.ts';
+import type {CliIo} from './io.ts';
+import type {CommandOptions} from './options.ts';
+import {languageOf, oneConfig} from './options.ts';
+import {planAndRun} from './run/plan-and-run.ts';
+import {runFlags} from './run/run-flags.ts';
+
+/** `edit` is absent where the file says so already, as after a run that failed. */
+type Change = {readonly comes: string; readonly goes: string; readonly edit?: (text: string) => string};
+
+/** The file gains a machine when the plan is confirmed, and loses one when the run has ended well: so the same can be run again. */
+export async function runNode(
+  io: CliIo,
+  options: CommandOptions,
+  verb: 'add' | 'replace' | 'remove',
+  hosts: string,
+): Promise<number> {
+  const now = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
+  const {edit, ...input} = {add, replace, remove}[verb](now.config, hosts, options);
+  const file = edit && (await editableConfig(io, now.path, languageOf(options, io.env)));
+  const text = file && edit?.(file.text);
+  const next = await loadConfig(now.path, io.env, text);
+  const has = (host: HostName): boolean => hostOf(next.config, host) !== undefined;
+  if (!expandHosts(input.comes).every(has) || expandHosts(input.goes).some(has))
+    throw wrongInput('node', `${hosts} has no plain entry of its own in the file`, `change ${now.path} by hand`);
+  const write = async (): Promise<void> => (text === undefined ? undefined : file?.write(text));
+  const flags = runFlags(options);
+  const wish = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};
+  if (verb !== 'remove') return runWithFirstContact(io, {...wish, confirmed: write}, {loaded: next});
+  const exitCode = await planAndRun(io, {...wish, rolling: false});
+  if (exitCode === 0 && !flags.dryRun) await write();
+  return exitCode;
+}
+
+function add(config: ClusterConfig, hostname: string, options: CommandOptions): Change {
+  const [first = '', ...more] = expandHosts(hostname);
+  if (hostOf(config, first) !== undefined) return {comes: known(config, hostname), goes: ''};
+  const ip_address = textOf('node', 'address', options['address']);
+  const like = known(config, textOf('node', 'like', options['like']));
+  if (more.length > 0 && controllerNamed(config, like) !== undefined)
+    throw wrongInput('node', 'one controller at a time');
+  return {comes: hostname, goes: '', edit: (text) => textWith(text, config, {hostname, ip_address}, like)};
+}
+
+function replace(config: ClusterConfig, old: string, options: CommandOptions): Change {
+  const hostname = String(options['with'] ?? old);
+  if (hostname === old && options['address'] !== undefined)
+    throw wrongInput('node', 'another address needs another name', '--with NAME');
+  if (hostname === old) return {comes: known(config, old), goes: ''};
+  if (hostOf(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
+    return {comes: hostname, goes: old};
+  const controller = controllerNamed(config, known(config, old));
+  if (controller === undefined)
+    throw wrongInput(
+      'node',
+      `${old} is no controller`,
+      `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
+    );
+  const ip_address = String(options['address'] ?? controller.ip_address);
+  return {comes: hostname, goes: old, edit: (text) => textWithSuccessor(text, old, {hostname, ip_address})};
+}
+
+function remove(config: ClusterConfig, hosts: string): Change {
+  return {comes: '', goes: known(config, hosts), edit: (text) => textWithout(text, config, expandHosts(hosts))};
+}
+
+function known(config: ClusterConfig, hosts: string): string {
+  const names = knownHosts(config, hosts, 'node');
+  if (names.length > 1 && names.some((name) => controllerNamed(config, name) !== undefined))
+    throw wrongInput('node', 'one controller at a time');
+  return hosts;
+}

@@ -1,0 +1,111 @@
+// Machines come into the configuration and go out of it: in its text, with the comments kept, and in its values. Pure.
+
+import {type Document, isMap, isSeq, parseDocument, type YAMLMap} from 'yaml';
+import type {HostName} from '../core/service.ts';
+import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
+import {controllerNamed, hostOf} from './order.ts';
+import type {ClusterConfig} from './schema.ts';
+
+type Machine = {readonly hostname: HostName; readonly ip_address: string};
+
+export function withoutHosts(config: ClusterConfig, hosts: readonly HostName[]): ClusterConfig {
+  const gone = new Set(hosts);
+  const stays = ({hostname}: Machine): boolean => !gone.has(hostname);
+  const {nodes, slurm} = config;
+  return {
+    ...config,
+    nodes: {...nodes, controllers: nodes.controllers.filter(stays), compute_nodes: nodes.compute_nodes.filter(stays)},
+    slurm: {
+      ...slurm,
+      partitions: slurm.partitions.map((each) =>
+        each.nodes === 'ALL' ? each : {...each, nodes: rangesWithout(each.nodes, gone)},
+      ),
+    },
+  };
+}
+
+function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostName>): string[] {
+  return ranges.flatMap((range) => {
+    const names = expandHosts(range);
+    return names.some((name) => gone.has(name))
+      ? foldHosts(names.filter((name) => !gone.has(name)))
+          .split(',')
+          .filter(Boolean)
+      : [range];
+  });
+}
+
+/** A copy of the entry of `like`; a controller comes last in priority. */
+export function textWith(text: string, config: ClusterConfig, machine: Machine, like: HostName): string {
+  const document = parseDocument(text);
+  const list = controllerNamed(config, like) === undefined ? 'compute_nodes' : 'controllers';
+  const model = entries(document, list).find((each) => namesIn(each).includes(like));
+  const {
+    aliases: _aliases,
+    vip_owner: _owner,
+    ssh: _ssh,
+    ...shared
+  }: Readonly<Record<string, unknown>> = model?.toJS(document) ?? {};
+  const lowest = config.nodes.controllers.at(-1)?.priority ?? 0;
+  document.addIn(
+    ['nodes', list],
+    document.createNode({
+      ...shared,
+      ...machine,
+      ...(list === 'controllers' && {priority: lowest - (lowest > 10 ? 10 : 1)}),
+    }),
+  );
+  return document.toString({lineWidth: 0});
+}
+
+export function textWithSuccessor(text: string, old: HostName, {hostname, ip_address}: Machine): string {
+  const document = parseDocument(text);
+  for (const entry of [
+    ...entries(document, 'controllers'),
+    ...entries(document, 'compute_nodes'),
+    document.getIn(['nodes', 'witness']),
+  ]) {
+    if (!isMap(entry) || entry.get('hostname') !== old) continue;
+    entry.set('hostname', hostname);
+    entry.set('ip_address', ip_address);
+    entry.delete('aliases');
+  }
+  return document.toString({lineWidth: 0});
+}
+
+/** Those that stay keep their priorities and addresses, also where these followed from their places. */
+export function textWithout(text: string, config: ClusterConfig, hosts: readonly HostName[]): string {
+  const document = parseDocument(text);
+  const gone = new Set(hosts);
+  for (const list of ['controllers', 'compute_nodes'] as const) {
+    const items = document.getIn(['nodes', list]);
+    if (!isSeq(items) || !config.nodes[list].some(({hostname}) => gone.has(hostname))) continue;
+    items.items = entries(document, list).flatMap((entry) => {
+      const written = String(entry.get('hostname'));
+      if (list === 'controllers' && !entry.has('priority'))
+        entry.set('priority', controllerNamed(config, written)?.priority);
+      return rangesWithout([written], gone).map((hostname) =>
+        hostname === written
+          ? entry
+          : document.createNode({
+              ...entry.toJS(document),
+              hostname,
+              ip_address: hostOf(config, expandHosts(hostname)[0] ?? '')?.ip_address,
+            }),
+      );
+    });
+  }
+  for (const [index, {nodes}] of withoutHosts(config, hosts).slurm.partitions.entries())
+    if (String(nodes) !== String(config.slurm.partitions[index]?.nodes))
+      document.setIn(['slurm', 'partitions', index, 'nodes'], nodes);
+  return document.toString({lineWidth: 0});
+}
+
+function entries(document: Document, list: string): readonly YAMLMap[] {
+  const items = document.getIn(['nodes', list]);
+  return isSeq(items) ? items.items.filter(isMap) : [];
+}
+
+function namesIn(entry: YAMLMap): readonly HostName[] {
+  return expandHosts(String(entry.get('hostname')));
+}

@@ -1,0 +1,62 @@
+// Sentences about adding and removing machines, upgrades and snapshots.
+
+import type {Messages} from '../../core/message.ts';
+
+export const lifecycleMessages: Messages = {
+  WorkUnfinished: {
+    en: 'Something was begun and is not finished. Go on with it first: hpcha-tui {command}',
+    ko: '시작한 뒤 끝나지 않은 작업이 있습니다. 먼저 이어서 실행하십시오: hpcha-tui {command}',
+  },
+  MembersVolumeUnfit: {
+    en: '{whole} of {count} bricks would stay and are whole. All that stay have to be, they have to be the majority, and only one may go at a time. See hpcha-tui status.',
+    ko: '브릭 {count}개 중 정상으로 남는 것은 {whole}개입니다. 남는 브릭은 모두 정상이고 과반이어야 하며, 한 번에 하나만 뺄 수 있습니다. hpcha-tui status를 확인하십시오.',
+  },
+  MembersNotServing: {
+    en: '{service} does not serve as it should. Bring it back first: hpcha-tui status says how.',
+    ko: '{service}이(가) 정상적으로 동작하지 않습니다. 먼저 복구하십시오. 방법은 hpcha-tui status에 나옵니다.',
+  },
+  MembersRedisCluster: {
+    en: 'The slots of a Redis cluster are not moved by this program. Write the new controller into the file with redis: false, or replace a dead one under its own name.',
+    ko: '이 프로그램은 Redis 클러스터의 슬롯을 옮기지 않습니다. 새 컨트롤러를 redis: false로 파일에 적거나, 고장 난 서버를 같은 이름으로 교체하십시오.',
+  },
+  MembersStillAlive: {
+    en: 'The others still hear from {where}, and its services cannot be stopped from here. Switch it off, or make it reachable and use node remove.',
+    ko: '다른 컨트롤러가 아직 {where}와(과) 통신 중이며 여기서는 그 서비스를 멈출 수 없습니다. 전원을 끄거나, 접속되게 한 뒤 node remove를 사용하십시오.',
+  },
+  MembersTooFew: {
+    en: '{service} would be left with {left} members, and lose its quorum with any one of them. Add another controller first.',
+    ko: '{service} 구성원이 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다. 먼저 다른 컨트롤러를 추가하십시오.',
+  },
+  MembersKeepOff: {
+    en: '{where} does not learn that it is out, and would claim the virtual address and Slurm. Never start it on this network with its old disk.',
+    ko: '{where}은(는) 자신이 제외된 것을 모르므로 가상 주소와 Slurm을 차지하려 합니다. 기존 디스크로 이 네트워크에서 다시 켜지 마십시오.',
+  },
+  UpgradeThere: {
+    en: 'All machines run {to} already. For newer packages of it: hpcha-tui upgrade',
+    ko: '모든 서버가 이미 {to}입니다. 패키지만 갱신하려면: hpcha-tui upgrade',
+  },
+  UpgradeSkipsRelease: {
+    en: 'Only {from} leads to {to}, and {hosts} run something else. Go one release at a time.',
+    ko: '{to}(으)로는 {from}에서만 올릴 수 있는데 {hosts}은(는) 다른 릴리스입니다. 한 릴리스씩 올리십시오.',
+  },
+  UpgradeJobs: {
+    en: '{count} jobs would not survive it (squeue -t {states}). Let them end: slurm-reservation keeps new ones from beginning.',
+    ko: '작업 {count}개가 유실됩니다(squeue -t {states}). 끝날 때까지 기다리십시오. slurm-reservation으로 새 작업의 시작을 막을 수 있습니다.',
+  },
+  UpgradeSlurmTooFar: {
+    en: 'Slurm {wanted} reads neither the queue nor the accounting of {now}. Install and run {between} first; or keep the accounts and export the history: hpcha-tui upgrade --to {to} --empty-queue',
+    ko: 'Slurm {wanted}은(는) {now}의 대기열과 회계 DB를 읽지 못합니다. 먼저 {between}을(를) 설치해 실행하거나, 계정은 유지하고 이력은 내보내십시오: hpcha-tui upgrade --to {to} --empty-queue',
+  },
+  UpgradeForgets: {
+    en: 'Slurm begins anew with its accounts and QOS: without usage, reservations and drained nodes, and with job 1 unless slurm.options has FirstJobId. Its history is kept in {folder} on {where}.',
+    ko: 'Slurm이 계정과 QOS만 가지고 새로 시작합니다. 사용량, 예약, drain 상태는 사라지고, slurm.options에 FirstJobId가 없으면 작업 번호는 1부터입니다. 이력은 {where}의 {folder}에 보관합니다.',
+  },
+  BackupNoRepository: {
+    en: 'There are no snapshots without backup.repository and backup.password. Write them into the file, then: hpcha-tui start --phase 2',
+    ko: '스냅샷에는 backup.repository와 backup.password가 필요합니다. 파일에 적은 뒤 실행하십시오: hpcha-tui start --phase 2',
+  },
+  RestoreNotBare: {
+    en: 'These machines have a database or a volume already. Bring back what is missing with restore --service, --database or --path.',
+    ko: '이 서버들에는 이미 데이터베이스나 볼륨이 있습니다. restore --service, --database, --path로 필요한 것만 복원하십시오.',
+  },
+};
