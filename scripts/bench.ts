@@ -22,6 +22,7 @@ const {values: flags} = parseArgs({
     console: {type: 'boolean', default: false},
     /** Only the web services under load; needs the same. */
     web: {type: 'boolean', default: false},
+    scale: {type: 'boolean', default: false},
     /** How often the load is repeated. */
     rounds: {type: 'string', default: '3'},
     /** Of the web load: requests a second, each measured in turn, and sockets that listen. */
@@ -138,6 +139,10 @@ async function looks(config: string): Promise<void> {
 process.stdout.write(
   `${new Date().toISOString()}  ${cpus().length} cores, ${cpus()[0]?.model ?? 'unknown'}, node ${process.version}\n`,
 );
+if (flags.scale) {
+  await import('./bench/scale.ts');
+  process.exit(0);
+}
 const ready = flags.deployed || flags.console || flags.web;
 const config = ready ? (await hpcha('lab', 'config', '--name', flags.name)).stdout.trim() : await deployment();
 const given = {lab: await openLab(flags.name), figure, node: process.execPath};

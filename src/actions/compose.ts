@@ -84,7 +84,7 @@ export function marksCleared(hosts: readonly HostName[]): Part {
   );
 }
 
-/** Against everything but `own`, the mark of that work itself: `upgrade`, `upgrade+to_trixie+empty-queue`, `restore+cluster`. */
+/** Against everything but `own`, the mark of that work itself: `upgrade`, `upgrade+to_trixie+empty-queue`, `restore+all`. */
 export function unfinished(snapshot: Snapshot, config: ClusterConfig, own = ''): readonly Finding[] {
   const mark = config.nodes.controllers
     .flatMap(({hostname}) => marksOn(snapshot, hostname))

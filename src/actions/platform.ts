@@ -6,6 +6,7 @@ import {type Capability, can, tooOld} from '../core/capabilities.ts';
 import {type Distribution, distributionOf, supportedTitles} from '../core/distribution.ts';
 import type {SurveyFacts} from '../core/facts.ts';
 import type {Finding} from '../core/finding.ts';
+import {memoized} from '../core/many.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
@@ -18,8 +19,10 @@ export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | unde
 /** The distribution's row for a host; undefined where the host was not seen or runs something else. */
 export function distributionOn(snapshot: Snapshot, host: HostName): Distribution | undefined {
   const survey = surveyOf(snapshot, host);
-  return survey === undefined ? undefined : distributionOf(survey);
+  return survey === undefined ? undefined : rowOf(survey).row;
 }
+
+const rowOf = memoized((survey: SurveyFacts) => ({row: distributionOf(survey)}));
 
 /** Whether all of these machines that were seen have, or will get, a version that can do that. */
 export function allCan(snapshot: Snapshot, hosts: readonly HostName[], capability: Capability): boolean {
@@ -68,7 +71,7 @@ export function platformRefusals(
 /** Notes: compute nodes that are left out of this run. */
 export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return config.nodes.compute_nodes
-    .filter((node) => distributionOn(snapshot, node.hostname) === undefined)
+    .filter(({hostname}) => hostname in snapshot.hosts.survey && distributionOn(snapshot, hostname) === undefined)
     .map((node) => {
       const survey = surveyOf(snapshot, node.hostname);
       const why =

@@ -1,5 +1,6 @@
 // Renders a template into a Text: everything plain stays text, every secret stays a reference, by the names that stand here.
 
+import {isDeepStrictEqual} from 'node:util';
 import {Eta} from 'eta/core';
 import {templateText} from '../assets.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -19,8 +20,15 @@ const eta = new Eta({autoEscape: false, autoTrim: false, autoFilter: true, filte
  * Text. Throws a plain Error for a hole that has no value: an `undefined` in a configuration file is never what was meant.
  */
 export function render(name: string, data: object): Text {
-  return splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote}));
+  const last = lastRendered.get(name);
+  if (last !== undefined && isDeepStrictEqual(last.data, data)) return last.text;
+  const text = splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote}));
+  lastRendered.set(name, {data, text});
+  return text;
 }
+
+/** One machine after the other gets the same. */
+const lastRendered = new Map<string, {readonly data: object; readonly text: Text}>();
 
 /** A template without secrets as one string; throws if it has any. */
 export function renderPlain(name: string, data: object): string {

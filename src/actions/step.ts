@@ -26,6 +26,8 @@ export const awaitsTransfer = {timeoutMs: timeouts.transfer, receives: '/var/lib
 /** The `unless` of a command that every run needs: nothing that is there already does instead. */
 export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
 
+const noChecks: readonly Check[] = [];
+
 export type StepSpec = {
   readonly stage: string;
   readonly on: HostName;
@@ -47,8 +49,8 @@ export function step(spec: StepSpec): Step {
     on: spec.on,
     title: spec.title,
     operation: spec.operation,
-    before: spec.before ?? [],
-    after: spec.after ?? [],
+    before: spec.before ?? noChecks,
+    after: spec.after ?? noChecks,
     ...(spec.undo === undefined ? {} : {undo: spec.undo}),
     ...(spec.undoAfter === undefined ? {} : {undoAfter: spec.undoAfter}),
     timeoutMs: spec.timeoutMs ?? defaultTimeout(spec.operation),

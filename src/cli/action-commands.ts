@@ -65,10 +65,10 @@ export function addActionCommands(program: Command, bind: Bind): void {
     for (const field of offer.fields) command.option(flagWords(field), field.title.en);
     if (offer.id === 'backup')
       command.argument('[verify|list]', 'prove the newest snapshot of backup.repository, or list them');
-    if (offer.id === 'restore') command.option('--cluster', 'everything, onto bare machines');
+    if (offer.id === 'restore') command.option('--all', 'everything, onto bare machines');
     bind(command, async (io, options, [mode]) => {
       const input = {...inputOf(offer, options), ...(mode !== undefined && {mode})};
-      if (options['cluster'] !== true)
+      if (options['all'] !== true)
         return runAction(io, mode === 'list' ? {...options, yes: true} : options, offer.id, input);
       const flags = runFlags(options);
       const request = {action: 'restore-cluster', input, overrides: flags.overrides};

@@ -1,11 +1,15 @@
 // Before `setup` or `start` can look at machines that take no key yet: the password once, the key there, and from then on keys alone.
 
 import {setTimeout as delay} from 'node:timers/promises';
+import {hostnames} from '../actions/compose.ts';
 import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
+import {hostsOf} from '../config/order.ts';
 import {type HpchaError as Failure, HpchaError, isHpchaError} from '../core/error.ts';
+import {fewAtATime, hostsAtOnce} from '../core/many.ts';
 import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {narrowed} from '../operate/plan-action.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
 import {type OwnKey, ownKey} from '../transport/own-key.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
@@ -44,14 +48,12 @@ export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<
 
 /** The same of machines that have refused us before: whether they do now. Throws where one gives no answer at all. */
 export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
-  const errors = await Promise.all(
-    hosts.map(async (host) => {
-      let error = await loginError(host, ping);
-      for (let look = 1; look < looks && error !== null && !isRefusal(error); look += 1)
-        error = await loginError(host, ping);
-      return error;
-    }),
-  );
+  const errors = await fewAtATime(hosts, async (host) => {
+    let error = await loginError(host, ping);
+    for (let look = 1; look < looks && error !== null && !isRefusal(error); look += 1)
+      error = await loginError(host, ping);
+    return error;
+  });
   const found = errors.filter((error) => error !== null);
   const silent = found.find((error) => !isRefusal(error));
   if (silent !== undefined) throw silent;
@@ -108,7 +110,10 @@ class FirstContact {
 
   /** The exit code of the wish, where every machine that answers lets us in; else those that do not. */
   async orElse(session: Session, known: Known = {}): Promise<number | Strangers> {
-    const failures = await refusals(allHosts(session), pingOf(session));
+    const failures: HpchaError[] = [];
+    const hosts = hostnames(hostsOf(narrowed(session.loaded.config, this.#wish.request)));
+    for (let at = 0; at < hosts.length; at += hostsAtOnce)
+      failures.push(...(await refusals(hosts.slice(at, at + hostsAtOnce), pingOf(session))));
     const unseen = failures.filter(isFirstSight);
     const refusing = failures.filter((error) => error.code === 'auth');
     const mayAsk = !this.#options.watch && (this.#io.stdinIsTty || this.#canGoOn(session));
@@ -211,11 +216,6 @@ class FirstContact {
       hint: 'look there at AuthorizedKeysFile and PubkeyAuthentication (sshd -T), and at journalctl -u ssh',
     });
   }
-}
-
-function allHosts({loaded}: Session): readonly HostName[] {
-  const {controllers, compute_nodes} = loaded.config.nodes;
-  return [...controllers, ...compute_nodes].map(({hostname}) => hostname);
 }
 
 function pingOf({transport, io}: Session): (host: HostName) => Promise<unknown> {

@@ -6,6 +6,7 @@ import {loadConfig} from '../config/load.ts';
 import {textWith, textWithout, textWithSuccessor} from '../config/members.ts';
 import {controllerNamed, hostOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {HostName} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
 import {editableConfig} from './edit-config.ts';
@@ -30,7 +31,15 @@ export async function runNode(
   const {edit, ...input} = {add, replace, remove}[verb](now.config, hosts, options);
   const file = edit && (await editableConfig(io, now.path, languageOf(options, io.env)));
   const text = file && edit?.(file.text);
-  const next = await loadConfig(now.path, io.env, text);
+  const next = await loadConfig(now.path, io.env, text).catch((cause: unknown) => {
+    if (!isHpchaError(cause)) throw cause;
+    throw new HpchaError({
+      code: 'refused',
+      where: 'node',
+      what: `nothing was changed, because the file would have this afterwards:\n${cause.what}`,
+      cause,
+    });
+  });
   const has = (host: HostName): boolean => hostOf(next.config, host) !== undefined;
   if (!expandHosts(input.comes).every(has) || expandHosts(input.goes).some(has))
     throw wrongInput('node', `${hosts} has no plain entry of its own in the file`, `change ${now.path} by hand`);

@@ -1,6 +1,7 @@
 // The command line: words and flags to functions. Everything heavy is imported only by the command that needs it.
 
 import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
+import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import {planWords} from '../text/plans.ts';
@@ -64,6 +65,7 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
       collect,
       [],
     )
+    .option('--cluster <name>', 'the file ~/.config/hpcha/clusters/NAME.yaml; console: also all', collect, [])
     .option('--json', 'machine-readable answer on stdout')
     .option('--no-color', 'no colours (NO_COLOR works too)')
     .option('--timeout <seconds>', 'give up a look after this long', seconds)
@@ -79,6 +81,9 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
     .addHelpText('after', `\n${exitCodeHelp}`)
     .configureOutput({writeOut: io.stdout, writeErr: io.stderr})
     .exitOverride();
+  program.on('option:cluster', (name: string) =>
+    program.setOptionValue('config', [...program.getOptionValue('config'), ...clusterFiles(name, io.env)]),
+  );
   const bind = makeBind(io, done);
   addLookCommands(program, bind);
   addRunCommands(program, bind);

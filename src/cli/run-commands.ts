@@ -7,6 +7,7 @@ import {addRunFlags} from './run/run-flags.ts';
 export function addRunCommands(program: Command, bind: Bind): void {
   bind(
     addRunFlags(program.command('setup'))
+      .option('--nodes <list>', 'of the compute nodes only these, such as node[001-064]')
       .description('all phases on all controllers; running it again changes nothing')
       .option('--skip-base', 'leave out phase 0 (prepare)')
       .option('--skip-multihead', 'phase 0 alone')

@@ -9,7 +9,11 @@ import {type PhasesInput, phaseNumber, runFlags, withoutSkipped} from './run/run
 export async function runSetup(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
   return runWithFirstContact(io, {
-    request: {action: 'phases', input: setupRange(options), overrides: flags.overrides},
+    request: {
+      action: 'phases',
+      input: {...setupRange(options), ...(typeof options['nodes'] === 'string' && {nodes: options['nodes']})},
+      overrides: flags.overrides,
+    },
     options,
     flags,
     rolling: true,

@@ -1,5 +1,6 @@
 // Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
 
+import {memoized} from '../core/many.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {Gpus} from '../core/slurm-conf.ts';
 import {parseGpus, sameKey} from '../core/slurm-conf.ts';
@@ -29,13 +30,23 @@ export function isComputeNode({nodes}: ClusterConfig, host: HostName): boolean {
 }
 
 /** All machines, each once: controllers in column order, then the compute nodes that are none. */
-export function hostsOf(config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] {
-  return [...config.nodes.controllers, ...config.nodes.compute_nodes.filter((node) => !isController(config, node))];
-}
+export const hostsOf = memoized((config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] => [
+  ...config.nodes.controllers,
+  ...config.nodes.compute_nodes.filter((node) => !isController(config, node)),
+]);
+
+const hostsByName = memoized(
+  (config: ClusterConfig) =>
+    new Map(
+      hostsOf(config)
+        .toReversed()
+        .map((host) => [host.hostname, host]),
+    ),
+);
 
 /** The host of that name, controller or compute node. */
 export function hostOf(config: ClusterConfig, name: HostName): ControllerConfig | ComputeNodeConfig | undefined {
-  return hostsOf(config).find((host) => host.hostname === name);
+  return hostsByName(config).get(name);
 }
 
 /** Hosts of the Gluster bricks: the first `replica_count` (and the arbiter's) by priority. */

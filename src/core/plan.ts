@@ -2,6 +2,7 @@
 
 import {createHash} from 'node:crypto';
 import type {Finding} from './finding.ts';
+import {memoized} from './many.ts';
 import type {Check, Operation} from './operation.ts';
 import type {HostName} from './service.ts';
 
@@ -22,7 +23,7 @@ export type Stage = {
    * each other: a database's state transfer has its script's fixed 10 s of sleep, in which Redis can be built.
    */
   readonly lane?: string;
-  /** At most so many hosts at once (parallel only); default: all. */
+  /** At most so many hosts at once (parallel only); default: `hostsAtOnce`. */
   readonly atOnce?: number;
   /**
    * Absent: done while all goes well. `always`: also after a failure or a wish to stop (flags that must not be left behind).
@@ -95,7 +96,12 @@ export type PlanResult =
 
 /** Covers the steps and the facts that decided them; compared again with fresh evidence just before a run. */
 export function planHash(plan: Plan): string {
-  const basis = {action: plan.action, stages: plan.stages, steps: plan.steps, decidedBy: plan.decidedBy};
+  const basis = {
+    action: plan.action,
+    stages: plan.stages,
+    steps: packPlan(plan).packed ?? plan.steps,
+    decidedBy: plan.decidedBy,
+  };
   return createHash('sha256').update(canonicalJson(basis)).digest('hex').slice(0, 16);
 }
 
@@ -108,4 +114,70 @@ function canonicalJson(value: unknown): string {
     return `{${entries.map(([key, inner]) => `${JSON.stringify(key)}:${canonicalJson(inner)}`).join(',')}}`;
   }
   return JSON.stringify(value) ?? 'null';
+}
+
+// A large plan as it is hashed, sent and journaled: what many machines get stands in it once (docs/formats.md).
+
+/** Some 150 machines. */
+export function isLarge({steps}: Plan): boolean {
+  return steps.length > 5000;
+}
+
+/** `order`: for each step the place of its model and the place of its host. */
+type Packed = {
+  readonly format: 2;
+  readonly models: readonly Step[];
+  readonly hosts: readonly HostName[];
+  readonly order: readonly (readonly [number, number])[];
+};
+export type PackedPlan = Plan & {readonly packed?: Packed};
+
+export const packPlan = memoized((plan: Plan): PackedPlan => {
+  if (!isLarge(plan)) return plan;
+  const models: Step[] = [];
+  const hosts = new Map<HostName, number>();
+  const newest = new Map<string, number>();
+  const order = plan.steps.map((step) => {
+    const kind = step.stage + step.title;
+    let place = newest.get(kind) ?? -1;
+    const model = models[place];
+    if (model === undefined || !isSame(copyFor(model, step.on), step)) place = models.push(step) - 1;
+    newest.set(kind, place);
+    const host = hosts.get(step.on) ?? hosts.size;
+    hosts.set(step.on, host);
+    return [place, host] as const;
+  });
+  return {...plan, steps: [], packed: {format: 2, models, hosts: [...hosts.keys()], order}};
+});
+
+export function unpackPlan({packed, ...plan}: PackedPlan): Plan {
+  if (packed === undefined) return plan;
+  return {
+    ...plan,
+    steps: packed.order.flatMap(([place, host]) => {
+      const model = packed.models[place];
+      return model === undefined ? [] : copyFor(model, packed.hosts[host] ?? '');
+    }),
+  };
+}
+
+/** For `--json`. From some thousand machines on, all operations would not fit into one text: each names the first step that has it. */
+export function operationJson(plan: Plan, step: Step, index: number): object {
+  const {packed} = packPlan(plan);
+  const model = plan.steps.length > 35_000 ? packed?.models[packed.order[index]?.[0] ?? -1] : undefined;
+  return model === undefined || model.id === step.id ? step.operation : {kind: step.operation.kind, sameAs: model.id};
+}
+
+function copyFor(model: Step, on: HostName): Step {
+  return {...model, on, id: model.id.replace(`/${model.on}/`, `/${on}/`)};
+}
+
+function isSame(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
+  const keys = Object.keys(one);
+  return (
+    keys.length === Object.keys(other).length &&
+    keys.every((key) => isSame(Reflect.get(one, key), Reflect.get(other, key)))
+  );
 }

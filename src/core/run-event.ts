@@ -4,7 +4,9 @@ import type {DrillState} from './drill/drill.ts';
 import type {StreamTick} from './drill/timeline.ts';
 import type {ErrorCode} from './error.ts';
 import type {Finding} from './finding.ts';
+import {memoized} from './many.ts';
 import type {Plan, Stage, Step} from './plan.ts';
+import {isLarge, operationJson} from './plan.ts';
 import type {Instant} from './reading.ts';
 import type {HostName} from './service.ts';
 
@@ -173,8 +175,22 @@ export function countsLine(counts: RunCounts): string {
   return [`${counts.changed} changed, ${counts.unchanged} unchanged, ${counts.failed} failed`, ...rest].join(', ');
 }
 
+const stepsById = memoized(({steps}: Plan) => new Map(steps.map((step) => [step.id, step])));
+
 export function stepOf(plan: Plan, id: string): Step | undefined {
-  return plan.steps.find((step) => step.id === id);
+  return stepsById(plan).get(id);
+}
+
+/** Of a large plan in place: a copy for each event would take hours. */
+export function withEntry<T>(
+  plan: Plan | null | undefined,
+  steps: Readonly<Record<string, T>>,
+  id: string,
+  value: T,
+): Readonly<Record<string, T>> {
+  const next: Record<string, T> = plan != null && isLarge(plan) ? steps : {...steps};
+  next[id] = value;
+  return next;
 }
 
 export function stageOf(plan: Plan, id: string): Stage | undefined {
@@ -182,7 +198,7 @@ export function stageOf(plan: Plan, id: string): Stage | undefined {
 }
 
 function withStep(now: RunProgress, id: string, change: Partial<StepProgress>): RunProgress {
-  return {...now, steps: {...now.steps, [id]: {...(now.steps[id] ?? waiting), ...change}}};
+  return {...now, steps: withEntry(now.started?.plan, now.steps, id, {...(now.steps[id] ?? waiting), ...change})};
 }
 
 function finishStep(now: RunProgress, event: RunEventOf<'step-finished'>): RunProgress {
@@ -242,7 +258,9 @@ export function runJson(runId: string, progress: RunProgress, gone: boolean): ob
     title: started?.plan.title ?? null,
     result: finished?.result ?? (gone ? 'unknown' : null),
     counts,
-    steps: (started?.plan.steps ?? []).map(({id, on, title, stage, operation}) => {
+    steps: (started?.plan.steps ?? []).map((step, index) => {
+      const {id, on, title, stage} = step;
+      const operation = started && operationJson(started.plan, step, index);
       const {state, tookMs, diff, saw} = steps[id] ?? {state: 'waiting', tookMs: null, diff: null, saw: null};
       return {id, on, title, stage, operation, result: state, tookMs, diff, saw};
     }),

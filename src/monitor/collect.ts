@@ -3,6 +3,7 @@
 import {isController} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
+import {fewAtATime, hostsAtOnce} from '../core/many.ts';
 import {type Instant, notAsked, type Reading, withLast} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {
@@ -108,6 +109,8 @@ export type CollectDeps = {
   readonly afterLossUntilMs?: number;
   /** false: peers are not asked about silent controllers again (the second of two quick looks). */
   readonly askPeers?: boolean;
+  /** Where compute nodes are so many that they are looked at in turns. */
+  readonly progress?: ((done: number, total: number) => void) | undefined;
 };
 
 /** Once one host answered, the others have this long: `status` must answer within 6 s while a controller is powered off. */
@@ -124,7 +127,39 @@ type Target =
  * loses its other readings at the same moment and with the same error, so that it costs one timeout, not seven.
  */
 export async function collect(probes: readonly ProbeId[], deps: CollectDeps, signal: AbortSignal): Promise<Snapshot> {
-  const run = new Collection(new Set(probes), deps, signal);
+  const nodes = probes.some(isOfAllHosts) ? deps.config.nodes.compute_nodes : [];
+  // A machine that is a controller too is read as one.
+  const asked = nodes
+    .filter((node) => !isController(deps.config, node))
+    .map((host): Target => ({kind: 'compute', host}));
+  const controllers = deps.config.nodes.controllers.map((host): Target => ({kind: 'controller', host}));
+  if (asked.length <= hostsAtOnce) return collectFrom([...controllers, ...asked], probes, deps, signal);
+  // Each with a time of its own; the controllers last, because plans need their readings fresh.
+  const own = probes.filter((id) => id === 'reach' || isOfAllHosts(id));
+  let done = 0;
+  const seen = await fewAtATime(asked, async (node) => {
+    const {hosts} = await collectFrom([node], own, deps, AbortSignal.any([signal]));
+    done += 1;
+    deps.progress?.(done, asked.length);
+    return hosts;
+  });
+  const snapshot = await collectFrom(controllers, probes, deps, signal);
+  for (const id of ['reach', 'survey', 'inventory'] as const)
+    for (const hosts of seen) Object.assign(snapshot.hosts[id], hosts[id]);
+  return snapshot;
+}
+
+function isOfAllHosts(id: ProbeId): boolean {
+  return id === 'survey' || id === 'inventory';
+}
+
+async function collectFrom(
+  targets: readonly Target[],
+  probes: readonly ProbeId[],
+  deps: CollectDeps,
+  signal: AbortSignal,
+): Promise<Snapshot> {
+  const run = new Collection(targets, new Set(probes), deps, signal);
   try {
     return await run.snapshot();
   } finally {
@@ -142,17 +177,11 @@ class Collection {
   readonly #readers = new Map<HostName, HostReader>();
   #ownGluster: Promise<OwnWords> | undefined;
 
-  constructor(wanted: ReadonlySet<ProbeId>, deps: CollectDeps, signal: AbortSignal) {
+  constructor(targets: readonly Target[], wanted: ReadonlySet<ProbeId>, deps: CollectDeps, signal: AbortSignal) {
     this.#wanted = wanted;
     this.#deps = deps;
     this.#signal = signal;
-    this.#targets = [
-      ...deps.config.nodes.controllers.map((host): Target => ({kind: 'controller', host})),
-      // A machine that is a controller too is read as one.
-      ...deps.config.nodes.compute_nodes
-        .filter((host) => !isController(deps.config, host))
-        .map((host): Target => ({kind: 'compute', host})),
-    ];
+    this.#targets = targets;
     const hosts = this.#targets.map((target) => target.host.hostname);
     this.#pings = new PeerPings(
       deps.config,
@@ -242,7 +271,7 @@ class Collection {
 
   /** A survey is for all hosts; whether a compute node is reached matters only to those who survey it. */
   #asksComputeNodes(id: PerHostProbe): boolean {
-    return id === 'survey' || id === 'inventory' || (id === 'reach' && this.#wanted.has('survey'));
+    return isOfAllHosts(id) || (id === 'reach' && this.#wanted.has('survey'));
   }
 
   async #readHost<P extends PerHostProbe>(id: P, target: Target): Promise<Reading<PerHostFacts[P]>> {

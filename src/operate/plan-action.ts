@@ -1,6 +1,7 @@
 // Asks an action with fresh evidence: the same for the command line, the console, and the Runner that asks it again.
 
 import type {ActionContext} from '../actions/action.ts';
+import {knownHosts} from '../actions/action.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -10,6 +11,7 @@ import type {PlanResult} from '../core/plan.ts';
 import {foldRunEvent, noProgress} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import type {CollectDeps} from '../monitor/collect.ts';
 import {collect} from '../monitor/collect.ts';
 import {pastOperations} from '../runner/audit/copies.ts';
 import {systemClock} from '../runner/clock.ts';
@@ -76,6 +78,7 @@ export type AskDeps = {
   readonly transport: Transport;
   /** Where the journals of this machine's runs lie: an action may be about one of them. */
   readonly state: string;
+  readonly progress?: CollectDeps['progress'];
 };
 
 /** What was given up on a busy machine still runs there and is not asked again until it ends: a look at once would see nothing new. */
@@ -114,8 +117,22 @@ export async function askWithEvidence(request: ActionRequest, deps: AskDeps, sig
   }
 }
 
-function look(request: ActionRequest, {config, transport}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
-  return collect(plannerOf(request.action).needs, {config, transport, now: () => Date.now()}, signal);
+function look(request: ActionRequest, {config, transport, progress}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
+  return collect(
+    plannerOf(request.action).needs,
+    {config: narrowed(config, request), transport, now: () => Date.now(), progress},
+    signal,
+  );
+}
+
+/** With `setup --nodes` the other compute nodes are not looked at, and so are in no plan. */
+export function narrowed(config: ClusterConfig, {action, input}: ActionRequest): ClusterConfig {
+  if (action !== 'phases' || input['nodes'] === undefined) return config;
+  const wanted = new Set(knownHosts(config, String(input['nodes']), 'setup'));
+  return {
+    ...config,
+    nodes: {...config.nodes, compute_nodes: config.nodes.compute_nodes.filter(({hostname}) => wanted.has(hostname))},
+  };
 }
 
 function hasHoles(snapshot: Snapshot): boolean {

@@ -2,7 +2,7 @@
 
 import type {LoadedConfig} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import {type Plan, planHash} from '../core/plan.ts';
+import {type Plan, packPlan, planHash} from '../core/plan.ts';
 import type {Actor} from '../core/run-event.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {onceSecrets} from '../runner/generated-secrets.ts';
@@ -67,7 +67,7 @@ export async function startRun(start: RunStart): Promise<StartedRun> {
     secrets: [...start.loaded.secrets, ...once, ...(login === undefined ? [] : [['login', login.password] as const])],
     answers: [...start.answers],
     request: start.request,
-    plan: start.plan,
+    plan: packPlan(start.plan),
     planHash: planHash(start.plan),
     actor: start.actor ?? currentActor(start.env),
     ...(start.peers === undefined ? {} : {peers: start.peers}),

@@ -1,5 +1,6 @@
 // Carries a plan out: stages in order, hosts side by side or one at a time, and a stop at the first thing that fails.
 
+import {fewAtATime, hostsAtOnce} from '../core/many.ts';
 import type {Plan, Stage, Step} from '../core/plan.ts';
 import type {RunCounts, RunEventBody, RunResult, StepResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
@@ -46,9 +47,13 @@ class PlanRun {
   private readonly results = new Map<string, StepResult>();
   private readonly bad: {step: Step; result: StepResult; saw: string}[] = [];
   private stoppedBy: string | null = null;
+  private readonly failAlone: ReadonlySet<HostName>;
+  private readonly givenUp = new Set<HostName>();
+  private readonly fatal: Step[] = [];
 
   constructor(plan: Plan, deps: ExecuteDeps, signal: AbortSignal) {
     this.plan = plan;
+    this.failAlone = new Set(plan.failAlone);
     this.deps = deps;
     this.signal = signal;
   }
@@ -71,8 +76,8 @@ class PlanRun {
     }
     this.deps.emit({type: 'stage-started', stage: stage.id});
     const byHost = Map.groupBy(steps, (step) => step.on);
-    const atOnce = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? byHost.size);
-    await this.hosts(stage, [...byHost.values()], Math.max(1, atOnce));
+    const atOnce = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? hostsAtOnce);
+    await fewAtATime([...byHost.values()], (own) => this.host(stage, own), Math.max(1, atOnce));
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
@@ -91,20 +96,25 @@ class PlanRun {
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
-  /** A few workers take hosts from one queue, in the plan's order; each host is finished by the one who took it. */
-  private async hosts(stage: Stage, queues: readonly (readonly Step[])[], atOnce: number): Promise<void> {
-    const waiting = [...queues];
-    const work = async (): Promise<void> => {
-      for (let steps = waiting.shift(); steps !== undefined; steps = waiting.shift()) await this.host(stage, steps);
+  /** Nobody waits for a node that was given up. */
+  private withoutGivenUp(step: Step): Step {
+    if (this.givenUp.size === 0) return step;
+    return {
+      ...step,
+      after: step.after.map((check) => {
+        const {nodes} = check.args;
+        return Array.isArray(nodes)
+          ? {...check, args: {...check.args, nodes: nodes.filter((node) => !this.givenUp.has(node))}}
+          : check;
+      }),
     };
-    await Promise.all(Array.from({length: Math.min(atOnce, waiting.length)}, work));
   }
 
   private async host(stage: Stage, steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
       if (!this.stopping(stage)) await this.deps.lock.untilSure((line) => this.tell(step, line));
-      if (this.stopping(stage)) this.skip(step);
-      else await this.step(step);
+      if (this.stopping(stage) || this.givenUp.has(step.on)) this.skip(step);
+      else await this.step(this.withoutGivenUp(step));
     }
   }
 
@@ -115,6 +125,8 @@ class PlanRun {
     this.results.set(step.id, outcome.result);
     if (outcome.result === 'failed' || outcome.result === 'unknown') {
       this.bad.push({step, result: outcome.result, saw: outcome.saw ?? ''});
+      if (this.failAlone.has(step.on)) this.givenUp.add(step.on);
+      else this.fatal.push(step);
     }
     const tookMs = Math.round(this.deps.clock.now() - begun);
     this.deps.emit({type: 'step-finished', step: step.id, tookMs, ...outcome});
@@ -130,7 +142,7 @@ class PlanRun {
   }
 
   private stopping(stage: Stage): boolean {
-    if (this.bad.some(({step}) => this.stops(step, stage))) return true;
+    if (this.fatal.some((step) => this.stops(step, stage))) return true;
     this.stoppedBy ??= this.deps.stopRequested();
     return this.stoppedBy !== null;
   }

@@ -4,6 +4,7 @@ import type {DrillSpec} from '../core/drill/drill.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
 import type {Check, CheckResult, Permit} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
+import {fewOf} from '../core/quantity.ts';
 import type {StepResult} from '../core/run-event.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
@@ -105,7 +106,9 @@ async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortS
 }
 
 function checkText(check: Check): string {
-  const args = Object.values(check.args).map(String).join(' ');
+  const args = Object.values(check.args)
+    .map((value) => (Array.isArray(value) && value.length > 20 ? fewOf(value, 5) : String(value)))
+    .join(' ');
   const name = args === '' ? check.name : `${check.name} ${args}`;
   return check.on === undefined ? name : `${name} on ${check.on}`;
 }

@@ -1,13 +1,16 @@
 // The dry run: every operation looks, nothing acts. It holds no permit and no writer, so it cannot change anything.
 
 import {toHpchaError} from '../core/error.ts';
+import {fewAtATime} from '../core/many.ts';
 import type {Plan, Step} from '../core/plan.ts';
+import {isLarge} from '../core/plan.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
 import {generatedNames, makeSecret, onceSecrets, seeGenerated} from './generated-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
+import {short} from './record/journal.ts';
 import {redactor} from './redact.ts';
 import type {ProgramSource} from './send-file.ts';
 
@@ -35,13 +38,19 @@ export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSi
   const secrets = await withGenerated(plan, deps, signal);
   const redact = redactor(secrets);
   const byHost = Map.groupBy(plan.steps, (step) => step.on);
-  const looked = await Promise.all(
-    [...byHost].map(([host, steps]) =>
-      previewHost(steps, {inspector: deps.inspector(host), secrets, ...programOf(deps)}, signal),
-    ),
+  const looked = await fewAtATime([...byHost], async ([host, steps]) => {
+    const previews = await previewHost(steps, {inspector: deps.inspector(host), secrets, ...programOf(deps)}, signal);
+    const isOfMany = isLarge(plan) && !deps.controllers.includes(host);
+    return previews.map((preview) => masked(preview, isOfMany ? (text) => short(redact(text), true) : redact));
+  });
+  const found = new Map(looked.flat().map((preview) => [preview.step.id, preview]));
+  const acting = new Set(
+    looked
+      .flat()
+      .filter(({would}) => would === 'change' || would === 'later')
+      .map(({step}) => step.stage),
   );
-  const found = new Map(looked.flat().map((preview) => [preview.step.id, masked(preview, redact)]));
-  return plan.steps.map((step) => afterOthers(found.get(step.id) ?? {step, would: 'nothing'}, plan, found));
+  return plan.steps.map((step) => afterOthers(found.get(step.id) ?? {step, would: 'nothing'}, plan, acting));
 }
 
 async function withGenerated(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<SecretValues> {
@@ -103,14 +112,10 @@ async function previewStep(
 }
 
 /** What cannot be looked at while another host still has to act (SQL on a server that joins later) is not a failure. */
-function afterOthers(preview: StepPreview, plan: Plan, found: ReadonlyMap<string, StepPreview>): StepPreview {
+function afterOthers(preview: StepPreview, plan: Plan, acting: ReadonlySet<string>): StepPreview {
   if (preview.would !== 'fail') return preview;
   const before = plan.stages.findIndex((stage) => stage.id === preview.step.stage);
-  const earlier = plan.steps.some((step) => {
-    const at = plan.stages.findIndex((stage) => stage.id === step.stage);
-    const would = found.get(step.id)?.would;
-    return at < before && (would === 'change' || would === 'later');
-  });
+  const earlier = plan.stages.slice(0, before).some(({id}) => acting.has(id));
   return earlier ? {...preview, would: 'later'} : preview;
 }
 

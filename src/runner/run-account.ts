@@ -3,7 +3,10 @@
 import {createHash} from 'node:crypto';
 import {isHpchaError} from '../core/error.ts';
 import type {Plan} from '../core/plan.ts';
+import {isLarge} from '../core/plan.ts';
 import type {RunEvent} from '../core/run-event.ts';
+import {stepOf} from '../core/run-event.ts';
+import {foldHosts} from '../core/slurm-conf.ts';
 import type {HostInspector} from '../transport/host.ts';
 import type {AuditBody} from './audit/chain.ts';
 import {type Execution, hostsOfPlan} from './execute-plan.ts';
@@ -39,6 +42,10 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): s
     return `${step.title}: ${how}: ${saw.startsWith(`${step.on}: `) ? saw.slice(step.on.length + 2) : saw}`;
   });
   const lines = [...causes].map(([cause, steps]) => `${steps.map(({step}) => step.on).join(', ')}: ${cause}`);
+  const nodes = new Set(plan.failAlone);
+  const failed = bad.map(({step}) => step.on).sort();
+  if (failed.length > 0 && failed.every((host) => nodes.has(host)))
+    lines.push(`these alone again: hpcha-tui setup --nodes '${foldHosts(failed)}'`);
   if (stoppedBy !== null) lines.push(`stopped before the next step: ${stoppedBy}`);
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),
@@ -87,11 +94,17 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
     action: plan.action,
     title: redact(plan.title),
     danger: plan.danger,
-    targets: [...hostsOfPlan(plan)],
+    targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
     planHash,
     decidedBy: {...plan.decidedBy},
     saw: sawLines(request, events, redact),
-    journal: createHash('sha256').update(JSON.stringify(events)).digest('hex'),
+    journal: events
+      .reduce(
+        (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
+        createHash('sha256').update('['),
+      )
+      .update(']')
+      .digest('hex'),
   };
 }
 
@@ -100,7 +113,7 @@ function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redac
   return events
     .flatMap((event): readonly string[] => {
       if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
-      const step = plan.steps.find(({id}) => id === event.step);
+      const step = stepOf(plan, event.step);
       if (step === undefined) return [];
       const tells = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
       return tells ? [`${step.on}: ${step.title}: ${event.result}: ${redact(event.saw).slice(0, longestLine)}`] : [];

@@ -4,6 +4,7 @@ import {toHpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Permit} from '../core/operation.ts';
 import type {Plan} from '../core/plan.ts';
+import {isLarge} from '../core/plan.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
 import type {Secret} from '../core/secret.ts';
 import type {HostConnection} from '../transport/host.ts';
@@ -195,7 +196,10 @@ class Runner {
   }
 
   private async account(execution: Execution): Promise<string> {
-    const inspectors = hostsOfPlan(this.request.plan).map((host) => this.deps.transport.connection(host).inspector);
+    const {plan} = this.request;
+    const inspectors = (isLarge(plan) ? this.deps.controllers : hostsOfPlan(plan)).map(
+      (host) => this.deps.transport.connection(host).inspector,
+    );
     return accountOf(this.request.plan, execution, await seePending(inspectors, AbortSignal.timeout(15_000)));
   }
 

@@ -5,6 +5,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Plan} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import type {RunCounts, RunEvent, RunEventOf, RunResult, StepResult} from '../core/run-event.ts';
+import {withEntry} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 
 export type StepState = 'waiting' | 'running' | StepResult;
@@ -138,7 +139,7 @@ function started(view: RunView, event: RunEventOf<'run-started'>): RunView {
 }
 
 function withStep(view: RunView, step: string, change: Partial<StepView>): RunView {
-  return {...view, steps: {...view.steps, [step]: {...(view.steps[step] ?? waiting), ...change}}};
+  return {...view, steps: withEntry(view.plan, view.steps, step, {...(view.steps[step] ?? waiting), ...change})};
 }
 
 /** How many steps ended which way so far; after the end, what the Runner itself counted. */

@@ -32,10 +32,15 @@ export type HostKeyVerdict =
   | {readonly kind: 'revoked'; readonly by: KnownKey};
 
 /** Every usable line. Certificate authorities are left out: ssh2 cannot check host certificates. */
-export function parseKnownHosts(files: readonly KnownHostsFile[]): readonly KnownKey[] {
+export function parseKnownHosts(
+  files: readonly KnownHostsFile[],
+  about: readonly string[] = [''],
+): readonly KnownKey[] {
+  // Of ten thousand lines few can be about these names: those that have one, a pattern or a hash.
+  const mayName = new RegExp(['[*?|]', ...about.map((name) => name.replaceAll(/\W/g, '\\$&'))].join('|'), 'i');
   return files.flatMap(({path, text}) =>
     text.split('\n').flatMap((line, index) => {
-      const key = parseLine(line, path, index + 1);
+      const key = mayName.test(line) ? parseLine(line, path, index + 1) : undefined;
       return key === undefined ? [] : [key];
     }),
   );
@@ -171,8 +176,8 @@ export type HostKeyCheck = {
 /** Reads the files once for one connection attempt. Throws `config` for one that cannot be read. */
 export async function openHostKeyCheck(policy: HostKeyPolicy): Promise<HostKeyCheck> {
   const texts = await Promise.all(policy.files.map(async (path) => ({path, text: (await readOptional(path)) ?? ''})));
-  const known = parseKnownHosts(texts);
   const names = namesOf(policy);
+  const known = parseKnownHosts(texts, names);
   return {
     algorithms: preferredAlgorithms(known, names),
     verify: (offered) => decide(policy, judgeHostKey(known, names, offered), offered),

@@ -39,7 +39,7 @@ describe('under load', () => {
   it('keeps its third controller', async () => {
     expect(await life.attempt('node remove server3')).toMatchObject({
       exitCode: 77,
-      stderr: expect.stringContaining('Add another controller first'),
+      stderr: expect.stringContaining('add a controller'),
     });
   });
   it('gains a fourth', () => life.run(`node add server4 --address ${life.net}.104 --like server3`));
@@ -150,13 +150,13 @@ CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO
   });
   it('comes back on bare machines', async () => {
     const before = await everything();
-    expect((await life.attempt('restore --cluster')).exitCode).toBe(77);
+    expect((await life.attempt('restore --all')).exitCode).toBe(77);
     await Promise.all([...controllers, 'node001'].map(life.reinstall));
     await trustStore();
     password('remembered wrongly');
-    expect((await life.attempt('restore --cluster')).stdout).toContain('wrong password');
+    expect((await life.attempt('restore --all')).stdout).toContain('wrong password');
     password('kept in the safe');
-    await life.run('restore --cluster');
+    await life.run('restore --all');
     await expect.poll(everything, soon).toEqual(before);
     await life.calm();
   });

@@ -122,7 +122,7 @@ it('gives a job exactly its GPUs, once the driver has made their files', async (
     '/dev/nvidia0\n/dev/nvidia2',
   ]);
   expect(await site.on('node001', 'cat /run/prolog')).toBe('kim');
-  expect(await site.run('setup')).toMatch(/^0 changed/m);
+  expect(await site.run('start --end-phase 4')).toMatch(/^0 changed/m);
 });
 
 it('keeps what was written into slurm.conf by hand', async () => {

@@ -15,7 +15,7 @@ import {slurmPlaces} from '../slurm/paths.ts';
 import {packageStep, succeeds} from '../step.ts';
 
 export const archiveProgram = '/usr/local/lib/hpcha/archive';
-export const restoreMark = 'restore+cluster';
+export const restoreMark = 'restore+all';
 
 const keys = '/etc/hpcha/archive';
 const timer = 'hpcha-archive.timer';

@@ -4,6 +4,7 @@ import {controllersOf, hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {addressBlocks} from '../../core/address-blocks.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
+import {memoized} from '../../core/many.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';
@@ -37,6 +38,18 @@ export const peerTcpPorts: readonly string[] = [
 /** Galera's multicast variant, Gluster's management, time. */
 export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
+const rulesOf = memoized((config: ClusterConfig) => {
+  const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
+    ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
+  ];
+  return render('prepare/firewall.nft', {
+    peers: withVip(hostsOf(config)),
+    // Jobs run on compute nodes: none of them has anything to ask of the helper that acts as root.
+    ...{controllers: withVip(config.nodes.controllers), peerPort},
+    ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
+  });
+});
+
 /** Only our own table is ever loaded or replaced, in one transaction; nobody else's rules are touched. */
 export function firewallSteps(
   stage: string,
@@ -45,15 +58,7 @@ export function firewallSteps(
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
   if (config.network.firewall === 'off') return [removeStep(stage, on)];
-  const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
-    ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
-  ];
-  const rules = render('prepare/firewall.nft', {
-    peers: withVip(hostsOf(config)),
-    // Jobs run on compute nodes: none of them has anything to ask of the helper that acts as root.
-    ...{controllers: withVip(config.nodes.controllers), peerPort},
-    ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
-  });
+  const rules = rulesOf(config);
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
     step({
@@ -92,15 +97,16 @@ export function firewallSteps(
   ];
 }
 
+const blocksOf = memoized((config: ClusterConfig) =>
+  addressBlocks([...hostsOf(config).map(({ip_address}) => ip_address), config.network.vip]),
+);
+
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 
 /** Everything from the cluster's machines, so VRRP too; browsers on controllers. */
 function openings(on: HostName, config: ClusterConfig): readonly string[] {
   const servesWeb = controllersOf(config, 'web').some(({hostname}) => hostname === on);
-  return [
-    ...addressBlocks([...hostsOf(config).map(({ip_address}) => ip_address), config.network.vip]),
-    ...(servesWeb ? ['80/tcp', '443/tcp'] : []),
-  ];
+  return [...blocksOf(config), ...(servesWeb ? ['80/tcp', '443/tcp'] : [])];
 }
 
 /** A packet has to pass every table: ours cannot undo what the site's firewall drops. */
@@ -162,14 +168,19 @@ function removeStep(stage: string, on: HostName): Step {
 
 // Steps for /etc/hosts: every machine of the cluster by name, so that no service depends on a name server.
 
+const hostsText = memoized((config: ClusterConfig) => [
+  hostsOf(config)
+    .map(({hostname, ip_address}) => `${ip_address} ${names(hostname)}\n`)
+    .join(''),
+]);
+
 export function nameSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const lines = hostsOf(config).map(({hostname, ip_address}) => `${ip_address} ${names(hostname)}\n`);
   return [
     step({
       stage,
       on,
       title: 'name all machines in /etc/hosts',
-      operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: [lines.join('')]},
+      operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: hostsText(config)},
     }),
     loopbackNameStep(stage, on),
   ];

@@ -5,6 +5,7 @@ import type {SurveyFacts} from '../../core/facts.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
@@ -253,8 +254,8 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       .concat(siteSteps(stage.id, snapshot, config)),
     notes: [...minimumFindings(snapshot, config), ...misplaced],
     decidedBy: {
-      hosts: hosts.join(' '),
-      containers: hosts.filter((host) => inContainer(snapshot, config, host)).join(' '),
+      hosts: foldHosts(hosts),
+      containers: foldHosts(hosts.filter((host) => inContainer(snapshot, config, host))),
     },
   };
 }

@@ -5,8 +5,9 @@ import {controllersOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import {foldHosts, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {hostnames} from '../compose.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
 import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
@@ -63,7 +64,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
     configOverrides: config.lab,
     accounting: accountingHosts(config).map(({hostname}) => hostname),
     gresTypes: gresTypes(config),
-    nodes: config.nodes.compute_nodes
+    nodes: foldedNodes(config.nodes.compute_nodes)
       .map((node) =>
         withOptions(
           nodeLine(node),
@@ -132,6 +133,23 @@ export function withOptions(ours: string, between: string, ...layers: readonly (
     if (value !== '') settings.push(slurmSetting(key, String(value)));
   }
   return settings.join(between);
+}
+
+/** Of a large site, equal nodes of one /24 share a line: a managed file has at most 1 MiB. */
+function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeConfig[] {
+  if (nodes.length <= 1000) return nodes;
+  const groups = Map.groupBy(nodes, (node) =>
+    JSON.stringify({...node, ssh: null, hostname: null, ip_address: node.ip_address.replace(/\d+$/, '')}),
+  );
+  return [...groups.values()].flatMap((same) =>
+    same
+      .slice(0, 1)
+      .map((first) => ({
+        ...first,
+        hostname: foldHosts(hostnames(same)),
+        ip_address: foldHosts(same.map(({ip_address}) => ip_address)),
+      })),
+  );
 }
 
 function nodeLine(node: ComputeNodeConfig): string {

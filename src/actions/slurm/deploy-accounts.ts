@@ -56,10 +56,9 @@ function usesSlurm(snapshot: Snapshot, host: HostName): boolean {
 }
 
 function sharedBy(hosts: readonly HostName[], digest: ReadonlyMap<HostName, string | null>): HostName | undefined {
-  return hosts.find((host) => {
-    const own = digest.get(host) ?? null;
-    return own !== null && hosts.some((other) => other !== host && digest.get(other) === own);
-  });
+  return [...Map.groupBy(hosts, (host) => digest.get(host) ?? null)].find(
+    ([own, same]) => own !== null && same.length > 1,
+  )?.[1][0];
 }
 
 function differs(host: HostName, digest: string): Finding {

@@ -8,8 +8,10 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInSlurm} from '../../core/quoting.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
+import {hostnames} from '../compose.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {packageStep, step} from '../step.ts';
@@ -197,7 +199,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...restartSteps(config, nodes, first),
     ],
     notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...staysAway(snapshot, config)],
-    decidedBy: {munge: munge.kind, tracking, nodes: nodes.map(({hostname}) => hostname).join(' ')},
+    decidedBy: {munge: munge.kind, tracking, nodes: foldHosts(hostnames(nodes))},
   };
 }
 

@@ -130,6 +130,23 @@ function isTold(operation: Operation, result: StepResult): boolean {
   return operation.kind === 'exec' && operation.tells === true;
 }
 
+/** With many compute nodes their good steps become a bar, a line for each twentieth; undefined: the event has its own lines. */
+export function nodesBar(plan: Plan): (event: RunEvent) => readonly string[] | undefined {
+  const nodes = new Set(plan.failAlone);
+  const total = plan.steps.filter(({on}) => nodes.has(on)).length;
+  let [done, drawn] = [0, 0];
+  return (event) => {
+    if (nodes.size <= 16 || !('step' in event) || !nodes.has(stepOf(plan, event.step)?.on ?? '')) return undefined;
+    if (event.type !== 'step-finished') return [];
+    done += 1;
+    if (event.result === 'failed' || event.result === 'unknown') return undefined;
+    const filled = Math.floor((20 * done) / total);
+    if (filled === drawn || event.result === 'skipped') return [];
+    drawn = filled;
+    return [`   ${'█'.repeat(filled).padEnd(20, '░')} ${done}/${total}`];
+  };
+}
+
 export type AttachOptions = {
   readonly json: boolean;
   readonly verbose: boolean;
@@ -214,6 +231,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
   let progress: RunProgress = noProgress;
   let plan: Plan | null = null;
   let gone = false;
+  let bar: ReturnType<typeof nodesBar> | undefined;
   try {
     for await (const followed of followJournal(state, runId, systemClock, leaving.signal)) {
       if (followed.kind === 'gone') {
@@ -223,7 +241,8 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
       progress = foldRunEvent(progress, followed.event);
       plan = progress.started?.plan ?? null;
       if (options.json) continue;
-      for (const line of linesOf(followed.event, plan, options)) io.stdout(`${line}\n`);
+      if (plan !== null && !options.verbose) bar ??= nodesBar(plan);
+      for (const line of bar?.(followed.event) ?? linesOf(followed.event, plan, options)) io.stdout(`${line}\n`);
     }
   } catch (thrown) {
     if (thrown instanceof SyntaxError) {

@@ -3,7 +3,7 @@
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Language} from '../../core/message.ts';
-import {type Danger, type Plan, type PlanResult, planHash} from '../../core/plan.ts';
+import {type Danger, operationJson, type Plan, type PlanResult, planHash} from '../../core/plan.ts';
 import {countsLine, type RunProgress} from '../../core/run-event.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {ActionRequest} from '../../operate/plan-action.ts';
@@ -204,8 +204,9 @@ async function dryRun(session: Session, answer: Planned, wish: Wish, language: L
   );
   const counts = previewCounts(previews);
   if (wish.options.json) {
-    const steps = previews.map(({step, would, diff, why}) => {
-      const {id, on, title, stage, operation} = step;
+    const steps = previews.map(({step, would, diff, why}, index) => {
+      const {id, on, title, stage} = step;
+      const operation = operationJson(plan, step, index);
       return {id, on, title, stage, operation, would, diff: diff ?? null, why: why ?? null};
     });
     const {action, title, danger, target, stages, mayLose, notes, evidence} = plan;

@@ -4,7 +4,9 @@ import stringWidth from 'string-width';
 import type {Finding} from '../../core/finding.ts';
 import type {Language} from '../../core/message.ts';
 import type {EvidenceTable, Plan, Stage} from '../../core/plan.ts';
+import {isLarge} from '../../core/plan.ts';
 import type {RunCounts} from '../../core/run-event.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
 import type {StepPreview} from '../../runner/preview.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
@@ -77,7 +79,7 @@ export function previewText(plan: Plan, previews: readonly StepPreview[], langua
     if (shown.length === 0) continue;
     const rolling = stage.mode === 'rolling' ? ` (${runWords[language].rolling})` : '';
     lines.push(`── ${phaseWord(stage, language)}${planWords(stage.title, language)}${rolling}`);
-    for (const preview of shown) lines.push(...previewLines(preview, language));
+    for (const preview of isLarge(plan) ? folded(shown) : shown) lines.push(...previewLines(preview, language));
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
 }
@@ -120,4 +122,12 @@ function phaseWord(stage: Stage, language: Language): string {
 
 export function noteText(note: Finding, language: Language): string {
   return `${runWords[language].level[note.level]}: ${findingText(note, language)}`;
+}
+
+/** What is the same on many machines, once. */
+function folded(previews: readonly StepPreview[]): readonly StepPreview[] {
+  const groups = Map.groupBy(previews, ({step, would, diff, why}) => [step.title, would, diff, why].join());
+  return [...groups.values()].flatMap((same) =>
+    same.slice(0, 1).map((first) => ({...first, step: {...first.step, on: foldHosts(same.map(({step}) => step.on))}})),
+  );
 }

@@ -1,6 +1,7 @@
 // The process behind a run: reads its input from stdin, opens its own connections, and carries the plan out.
 
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {unpackPlan} from '../../core/plan.ts';
 import type {Secret} from '../../core/secret.ts';
 import {askAction} from '../../operate/plan-action.ts';
 import {type RunnerInput, unpackSecrets} from '../../operate/start-run.ts';
@@ -28,7 +29,8 @@ export async function runRunnerProcess(): Promise<number> {
     ...(input.peers === undefined ? {} : {peers: input.peers}),
     ...(input.login === undefined ? {} : {login: input.login}),
   });
-  const {runId, state, plan, planHash, actor, reason, config} = input;
+  const {runId, state, planHash, actor, reason, config} = input;
+  const plan = unpackPlan(input.plan);
   try {
     const result = await runRunner(
       {runId, state, cluster: config.cluster.name, plan, planHash, actor, ...(reason === undefined ? {} : {reason})},

@@ -3,7 +3,7 @@
 import type {Argv} from '../../core/argv.ts';
 import {script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
-import {pingConfPath} from '../../core/slurm-conf.ts';
+import {expandHosts, pingConfPath} from '../../core/slurm-conf.ts';
 import type {CheckContext} from '../../transport/check-registry.ts';
 import type {Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
@@ -93,13 +93,15 @@ async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSigna
 /** None of the nodes is silent (`*`), down, unknown or invalid. Drained ones are somebody's intention. One question for all. */
 async function nodesUsable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = listArg(args, 'nodes');
-  const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--Node', '--format=%N|%T|%E'] as const;
+  const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%E'] as const;
   const output = await inspect(context, argv, signal);
   if (output.exitCode !== 0) return no(said(output));
   const states = new Map(
-    output.stdout.split('\n').map((line): [string, string] => {
-      const [node = '', state = '', reason = ''] = line.split('|');
-      return [node, reason === '' || reason === 'none' ? state : `${state} (${reason})`];
+    output.stdout.split('\n').flatMap((line) => {
+      const [nodes = '', state = '', reason = ''] = line.split('|');
+      return expandHosts(nodes).map(
+        (node) => [node, reason === '' || reason === 'none' ? state : `${state} (${reason})`] as const,
+      );
     }),
   );
   const bad = wanted.filter((node) => /^$|^(down|unknown|inval|unk)|\*/.test(states.get(node) ?? ''));

@@ -6,6 +6,7 @@ import {join} from 'node:path';
 import * as z from 'zod';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
+import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
 import type {Clock} from '../clock.ts';
 import type {Redact} from '../redact.ts';
@@ -30,14 +31,18 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
   const file = openSync(join(directory, 'journal.jsonl'), 'ax', 0o600);
   const events: RunEvent[] = [];
   let failure: HpchaError | null = null;
+  let isOfMany = false;
   return {
     emit(body) {
-      const event: RunEvent = {...cleaned(body, redact), seq: events.length, at: clock.now()};
+      if (body.type === 'run-started') isOfMany = isLarge(body.plan);
+      const event: RunEvent = {...cleaned(body, redact, isOfMany), seq: events.length, at: clock.now()};
       events.push(event);
       try {
         // After a failure half a line may stand there, which must not swallow this one.
         writeFileSync(file, `${failure === null ? '' : '\n'}${JSON.stringify(event)}\n`);
-        if (!unsynced.has(event.type)) fdatasyncSync(file);
+        // Of very many steps a power failure may take the last; each looks again before it acts.
+        const mayWait = isOfMany && 'step' in event && event.seq % 1000 !== 0;
+        if (!unsynced.has(event.type) && !mayWait) fdatasyncSync(file);
       } catch (thrown) {
         failure ??= toHpchaError(thrown, 'journal');
       }
@@ -49,14 +54,16 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
 }
 
 /** Everything that was seen on a host is searched for secrets; a plan holds references only and is left as it is. */
-function cleaned(body: RunEventBody, redact: Redact): RunEventBody {
+function cleaned(body: RunEventBody, redact: Redact, isOfMany: boolean): RunEventBody {
   switch (body.type) {
+    case 'run-started':
+      return {...body, plan: packPlan(body.plan)};
     case 'step-progress':
       return {...body, line: short(redact(body.line))};
     case 'step-finished':
       return {
         ...body,
-        ...(body.diff === undefined ? {} : {diff: short(redact(body.diff))}),
+        ...(body.diff === undefined ? {} : {diff: short(redact(body.diff), isOfMany)}),
         ...(body.saw === undefined ? {} : {saw: short(redact(body.saw))}),
       };
     case 'run-finished':
@@ -75,8 +82,10 @@ function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: R
   return {stop: {...body.stop, what: redact(body.stop.what)}};
 }
 
-function short(text: string): string {
-  return text.length <= longestText ? text : `${text.slice(0, longestText)}… (cut)`;
+/** A copy, because a slice would keep the whole text alive. */
+export function short(text: string, isOfMany = false): string {
+  const longest = isOfMany ? 200 : longestText;
+  return text.length <= longest ? text : `${Buffer.from(text.slice(0, longest))}… (cut)`;
 }
 
 // Follows a journal from its first line to the end of the run; says so when its Runner is gone without a word.
@@ -109,7 +118,8 @@ export async function* followJournal(
     for (;;) {
       const {bytesRead} = await file.read(buffer, 0, buffer.length, position);
       position += bytesRead;
-      const lines = (rest + decoder.decode(buffer.subarray(0, bytesRead), {stream: true})).split('\n');
+      const lines = decoder.decode(buffer.subarray(0, bytesRead), {stream: true}).split('\n');
+      lines[0] = rest + lines[0];
       rest = lines.pop() ?? '';
       for (const line of lines) {
         number += 1;
@@ -143,7 +153,8 @@ const eventSchema = z.custom<RunEvent>((value) => eventHead.safeParse(value).suc
 /** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
 export function eventOf(line: string, number: number, before: RunEvent | undefined): RunEvent {
   const event = eventSchema.safeParse(jsonOrUndefined(line));
-  if (event.success) return event.data;
+  if (event.success)
+    return event.data.type === 'run-started' ? {...event.data, plan: unpackPlan({...event.data.plan})} : event.data;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
   return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
 }

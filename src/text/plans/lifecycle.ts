@@ -77,4 +77,8 @@ export const lifecycleTexts: PlanTexts = {
     '빈 서버이므로 없음. 스냅샷 당시 대기하던 작업은 실행됩니다.',
   'the command node changes the file and the cluster together': 'node 명령이 파일과 클러스터를 함께 바꿉니다',
   'Redis is part of every snapshot in backup.repository': 'Redis는 backup.repository의 모든 스냅샷에 포함됩니다',
+  'looked at {done} of {total} nodes': '노드 {total}대 중 {done}대 확인',
+  'these alone again: {command}': '이 노드만 다시 실행: {command}',
+  'nothing was changed, because the file would have this afterwards:':
+    '파일에 다음 문제가 생기므로 아무것도 바꾸지 않았습니다:',
 };
