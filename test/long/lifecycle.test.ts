@@ -151,7 +151,7 @@ CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO
   it('comes back on bare machines', async () => {
     const before = await everything();
     expect((await life.attempt('restore --all')).exitCode).toBe(77);
-    await Promise.all([...controllers, 'node001'].map(life.reinstall));
+    for (const host of [...controllers, 'node001']) await life.reinstall(host);
     await trustStore();
     password('remembered wrongly');
     expect((await life.attempt('restore --all')).stdout).toContain('wrong password');

@@ -35,8 +35,17 @@ async function offer(from: string, to: string) {
   });
   for (const host of hosts) {
     const {dir} = site.lab.paths;
-const address = await site.on(host, 'echo $SSH_CONNECTION | cut -d" " -f3');
-await execa('scp', ['-rqF', 'none', '-i', join(dir, 'id_ed25519'), '-o', `UserKnownHostsFile=${join(dir, 'known_hosts')}`, folder, `root@${address}:/data`]);
+    const address = await site.on(host, 'echo $SSH_CONNECTION | cut -d" " -f3');
+    await execa('scp', [
+      '-rqF',
+      'none',
+      '-i',
+      join(dir, 'id_ed25519'),
+      '-o',
+      `UserKnownHostsFile=${join(dir, 'known_hosts')}`,
+      folder,
+      `root@${address}:/data`,
+    ]);
     await site.on(
       host,
       `rm -rf /data/${from}; apt-get clean; chmod -R a+rX /data/${to}; echo 'deb [trusted=yes] file:/data/${from} ./' >/etc/apt/sources.list`,
@@ -73,8 +82,7 @@ it('goes from 11 to 12, with a power cut in the middle', async () => {
     expect.poll(unpacked, {timeout: 900_000, interval: 3000}).not.toBe('0'),
     first.then(({stdout, stderr}) => expect.fail(stdout.slice(-2500) + stderr)),
   ]);
-  await Promise.all(hosts.map((host) => site.lab.poweroff(host)));
-  await Promise.all(hosts.map(site.lab.poweron));
+  await site.lab.save('cut');
   expect((await first).exitCode).not.toBe(0);
   expect((await site.attempt('setup')).stderr).toContain('upgrade --to bookworm');
   await site.run('upgrade --to 12');
@@ -89,6 +97,7 @@ it('goes from 12 to 13 only with an empty queue', async () => {
   });
   await offer('bookworm', 'trixie');
   await slurm('scancel -u root');
+  await expect.poll(() => slurm('sdiag'), {timeout: 60_000, interval: 2000}).toMatch(/Jobs pending:\s+0/);
   const before = await accounts();
   await site.run('upgrade --to 13 --empty-queue');
   expect(await accounts()).toBe(before);

@@ -9,12 +9,13 @@ import type {ActionInput} from '../../core/action-offer.ts';
 import type {Finding} from '../../core/finding.ts';
 import {weigh} from '../../core/finding.ts';
 import type {Operation} from '../../core/operation.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import type {PlanResult, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {serverSettingsFile} from '../../core/written-files.ts';
 import type {ActionContext} from '../action.ts';
 import type {Part} from '../compose.ts';
 import {hostnames, inOrder, insertBefore, objection, part} from '../compose.ts';
@@ -69,7 +70,11 @@ export function planMembers(context: Context): PlanResult {
   if (comes.length > 0 && comes.every((host) => distributionOn(snapshot, host) === undefined))
     return {kind: 'refusal', findings: platformNotes(snapshot, config)};
 
-  let whole = insertBefore(phased.plan, /^(?!prepare)/, volume.part);
+  let whole = insertBefore(
+    {...phased.plan, steps: phased.plan.steps.map(isOfControllers ? withoutRestart : (each) => each)},
+    /^(?!prepare)/,
+    volume.part,
+  );
   if (isOfControllers) {
     whole = insertBefore(whole, /^mariadb-restart/, idleArbitrators(target));
     whole = insertBefore(whole, /^redis-restart/, forgetSentinels(target));
@@ -112,6 +117,14 @@ export function planMembers(context: Context): PlanResult {
       without: dead,
     },
   };
+}
+
+/** Galera reads its list of members only to find them at a start, and each restart is one more change of the quorum. */
+function withoutRestart(each: Step): Step {
+  const {operation} = each;
+  return operation.kind === 'file' && operation.path === serverSettingsFile
+    ? {...each, operation: {...operation, marks: []}}
+    : each;
 }
 
 function stillServes(snapshot: Snapshot, host: HostName): boolean {

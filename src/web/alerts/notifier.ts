@@ -40,12 +40,16 @@ export type NotifierDeps = {
 const turnMs = 10_000;
 /** A controller that starts sees its peers start. */
 const warmUpMs = 60_000;
+/** Not knowing wakes somebody only when it lasts. */
+const unseenMs = 300_000;
 const retryMs = 30_000;
 const keptMs = 24 * 3_600_000;
 
 /** The same on all controllers, unlike an incident's id. */
 function keyOf({kind, cause}: Incident): string {
-  if (kind === 'controller' || kind === 'path') return cause.where;
+  if (kind === 'controller') return cause.where;
+  // What cannot be read on a busy machine is many things at once.
+  if (kind === 'path' || cause.level === 'unknown') return 'unseen';
   return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
 }
 
@@ -100,7 +104,8 @@ export class Notifier {
       const id = `${notice.channel} ${notice.key} ${notice.state}`;
       const since = this.#owed.get(id) ?? now();
       owed.set(id, since);
-      if (now() - since >= turn * turnMs) this.#send(notice, alert);
+      const patience = notice.key === 'unseen' && notice.state === 'told' ? unseenMs : 0;
+      if (now() - since >= turn * turnMs + patience) this.#send(notice, alert);
     }
     this.#owed = owed;
   }

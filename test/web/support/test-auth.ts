@@ -19,6 +19,7 @@ export async function makeTestAuth(
     readonly accounts?: (name: string) => string | undefined;
     readonly settings?: Partial<WebSettings>;
     readonly oidcSecret?: string;
+    readonly redis?: () => never;
   } = {},
 ) {
   const key = makeTestKey();
@@ -42,6 +43,7 @@ export async function makeTestAuth(
   const accounts = async (name: string): Promise<string | undefined> => changed.accounts?.(name);
   const service = await makeTestService(registerAuthWith({users, sessions, attempts, accounts, passwords}), {
     name: 'auth',
+    ...(changed.redis && {redis: changed.redis}),
     settings: changed.settings ?? {},
     key,
     now: () => now,
