@@ -20,7 +20,7 @@ import {languageOf} from './options.ts';
 import {freshProgram} from './own-program.ts';
 
 const flagsSchema = z.object({
-  release: z.string(),
+  release: z.string().default(''),
   output: z.string().optional(),
   mirror: z.string().optional(),
   add: z.array(z.string()).default([]),
@@ -42,7 +42,10 @@ const companions = [
 /** Rejects with HpchaError: `usage`, `missing` (keyring, package, program), `unreachable`. */
 export async function runBundle(io: CliIo, options: CommandOptions): Promise<number> {
   const language = languageOf(options, io.env);
-  const {release, output, mirror, add} = flagsSchema.parse(options);
+  const {release, output, mirror, add} = flagsSchema.parse({
+    ...options,
+    add: typeof options['add'] === 'string' ? options['add'].split(',') : [],
+  });
   const distribution = distributionNamed(release);
   if (distribution === undefined || !supportedTitles.includes(distribution.title))
     throw new HpchaError({

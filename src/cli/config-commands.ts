@@ -9,10 +9,10 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     program
       .command('bundle')
       .description('collect packages and this program in a folder, for machines without the Internet')
-      .requiredOption('--release <name>', "the machines' system, such as 22.04, jammy, debian-12")
+      .option('--release <name>', "the machines' system, such as 22.04, jammy, debian-12")
       .option('--output <dir>', 'the folder; what it has already is kept (default: hpcha-bundle-SYSTEM)')
       .option('--mirror <url>', "instead of the distribution's archive")
-      .option('--add <package...>', 'further packages'),
+      .option('--add <packages>', 'further ones, with commas'),
     async (io, options) => (await import('./bundle.ts')).runBundle(io, options),
   );
   const config = program.command('config').description('the YAML file: init, check, get, import, absorb, schema, path');

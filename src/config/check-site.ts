@@ -67,6 +67,6 @@ function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
       'warning',
       ['slurm'],
       'Slurm records accounts and QOS, and enforces none of their limits',
-      'slurm.options.AccountingStorageEnforce: limits,qos',
+      'write AccountingStorageEnforce: limits,qos under slurm.options',
     );
 }

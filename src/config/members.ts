@@ -1,39 +1,12 @@
-// Machines come into the configuration and go out of it: in its text, with the comments kept, and in its values. Pure.
+// Machines come into the configuration and go out of it, in its text, with the comments kept. Pure.
 
 import {type Document, isMap, isSeq, parseDocument, type YAMLMap} from 'yaml';
 import type {HostName} from '../core/service.ts';
-import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
-import {controllerNamed, hostOf} from './order.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
+import {controllerNamed, hostOf, rangesWithout, withoutHosts} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
 type Machine = {readonly hostname: HostName; readonly ip_address: string};
-
-export function withoutHosts(config: ClusterConfig, hosts: readonly HostName[]): ClusterConfig {
-  const gone = new Set(hosts);
-  const stays = ({hostname}: Machine): boolean => !gone.has(hostname);
-  const {nodes, slurm} = config;
-  return {
-    ...config,
-    nodes: {...nodes, controllers: nodes.controllers.filter(stays), compute_nodes: nodes.compute_nodes.filter(stays)},
-    slurm: {
-      ...slurm,
-      partitions: slurm.partitions.map((each) =>
-        each.nodes === 'ALL' ? each : {...each, nodes: rangesWithout(each.nodes, gone)},
-      ),
-    },
-  };
-}
-
-function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostName>): string[] {
-  return ranges.flatMap((range) => {
-    const names = expandHosts(range);
-    return names.some((name) => gone.has(name))
-      ? foldHosts(names.filter((name) => !gone.has(name)))
-          .split(',')
-          .filter(Boolean)
-      : [range];
-  });
-}
 
 /** A copy of the entry of `like`; a controller comes last in priority. */
 export function textWith(text: string, config: ClusterConfig, machine: Machine, like: HostName): string {

@@ -3,7 +3,7 @@
 import {memoized} from '../core/many.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {Gpus} from '../core/slurm-conf.ts';
-import {parseGpus, sameKey} from '../core/slurm-conf.ts';
+import {expandHosts, foldHosts, parseGpus, sameKey} from '../core/slurm-conf.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
@@ -88,4 +88,31 @@ export function userNames({users = [], slurm}: ClusterConfig): readonly string[]
       ...Object.values(slurm.accounts ?? {}).flatMap((each) => each.users ?? []),
     ]),
   ];
+}
+
+export function withoutHosts(config: ClusterConfig, hosts: readonly HostName[]): ClusterConfig {
+  const gone = new Set(hosts);
+  const stays = ({hostname}: Machine): boolean => !gone.has(hostname);
+  const {nodes, slurm} = config;
+  return {
+    ...config,
+    nodes: {...nodes, controllers: nodes.controllers.filter(stays), compute_nodes: nodes.compute_nodes.filter(stays)},
+    slurm: {
+      ...slurm,
+      partitions: slurm.partitions.map((each) =>
+        each.nodes === 'ALL' ? each : {...each, nodes: rangesWithout(each.nodes, gone)},
+      ),
+    },
+  };
+}
+
+export function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostName>): string[] {
+  return ranges.flatMap((range) => {
+    const names = expandHosts(range);
+    return names.some((name) => gone.has(name))
+      ? foldHosts(names.filter((name) => !gone.has(name)))
+          .split(',')
+          .filter(Boolean)
+      : [range];
+  });
 }

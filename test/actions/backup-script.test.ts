@@ -32,6 +32,9 @@ case "$*" in
   *wsrep_local_state_comment*) echo "\${STATE:-Synced}" ;;
   *DATA_LENGTH*) echo "\${BYTES:-1000}" ;;
   *SCHEMATA*) printf 'auth_db\\nslurm_acct_db\\n' ;;
+  *datadir*) echo / ;;
+  *' -e '*) ;;
+  *hpcha_new) cat >'${place}/aside'; [ -n "$CUT" ] || echo 1 ;;
   *) cat >>'${place}/restored' ;;
 esac
 `,
@@ -40,7 +43,7 @@ esac
     'mariadb-dump',
     `#!/bin/sh
 for last; do :; done
-echo "data of $last"
+printf 'DROP TABLE t;\\nINSERT INTO t VALUES\\n(%s);\\n' "$last"
 [ -n "$CUT" ] || echo '-- Dump completed on 2026-12-18'
 `,
   );
@@ -100,9 +103,12 @@ it('brings back what was asked for, and nothing of a copy that is damaged', asyn
   await expect(backup(['restore', name, 'auth'])).rejects.toMatchObject({
     stderr: expect.stringContaining('has no database auth, but: auth_db slurm_acct_db'),
   });
+  await expect(backup(['restore', name], {CUT: 'yes'})).rejects.toThrow('stays as it is');
+  expect(existsSync(join(place, 'restored'))).toBe(false);
   await backup(['restore', name, 'auth_db']);
+  expect((await run('cat', [join(place, 'aside')])).stdout).toMatch(/^INSERT INTO t VALUES\n\(auth_db\);/);
   const {stdout} = await run('cat', [join(place, 'restored')]);
-  expect(stdout).toBe('data of auth_db\n-- Dump completed on 2026-12-18\n');
+  expect(stdout).toBe('\n-- Dump completed on 2026-12-18\n');
   await rm(join(place, 'restored'));
   await writeFile(join(place, copiesName, name, 'slurm_acct_db.sql.gz'), 'rotten');
   await expect(backup(['restore', name])).rejects.toMatchObject({stderr: expect.stringContaining('is damaged')});

@@ -17,7 +17,7 @@ const rowOf = (over: Parameters<typeof survey>[1]) => {
 describe('the packages of a distribution', () => {
   it.each([
     ['Debian 11', debian('11'), false, false],
-    ['Debian 12', debian('12'), false, true],
+    ['Debian 12', debian('12'), true, true],
     ['Ubuntu 22.04', ubuntu('22.04'), true, false],
     ['Ubuntu 24.04', ubuntu('24.04'), true, true],
   ])('%s: those that its archive knows by name', (_, os, cli, plugin) => {
@@ -74,6 +74,13 @@ describe('a distribution that is too old', () => {
     expect(String(lacks.find(({service}) => service === 'redis')?.params['reason'])).toMatch(
       /Redis 5\.0\.7.*6\.0 is the/,
     );
-    expect(supportedTitles).toEqual(['Debian 12', 'Debian 11', 'Ubuntu 22.04', 'Ubuntu 24.04']);
+    expect(supportedTitles).toEqual([
+      'Debian 11',
+      'Debian 12',
+      'Debian 13',
+      'Ubuntu 22.04',
+      'Ubuntu 24.04',
+      'Ubuntu 26.04',
+    ]);
   });
 });

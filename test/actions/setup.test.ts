@@ -112,7 +112,7 @@ describe('a range of phases', () => {
     const phase1 = planOf(plan(bare, config, 1, 1));
     expect(phase1.action).toBe('start');
     const packages = phase1.steps.flatMap(({operation}) => (operation.kind === 'package' ? operation.names : []));
-    expect(new Set(packages)).toEqual(new Set(['glusterfs-client', 'glusterfs-server']));
+    expect(new Set(packages)).toEqual(new Set(['glusterfs-cli', 'glusterfs-client', 'glusterfs-server']));
   });
 });
 

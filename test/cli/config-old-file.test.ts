@@ -31,14 +31,14 @@ describe('config check of an old file', () => {
     expect(lines).toBeLessThanOrEqual(30);
     expect(out).toMatch(/used, \d+ of them translated/);
     expect(out).toMatch(/without effect/);
-    expect(out).toMatch(/not supported yet: .*cgroup limits 1/);
+    expect(out).toMatch(/tmp_disk_mb: this now takes effect/);
     expect(out).toMatch(/line \d+, shared_storage.glusterfs.options.network.ping-timeout: files stand still for 10 s/);
     expect(out).toContain('lab-seven: 3 controllers, 3 compute nodes');
   });
 
   it('is in Korean where that is asked for', async () => {
     const {out} = await run('config', 'check', '--lang', 'ko');
-    expect(out).toContain('아직 지원하지 않음');
+    expect(out).toContain('효과 없음');
     expect(out).not.toMatch(/^ {4}line \d/m);
   });
 
@@ -53,7 +53,7 @@ describe('config check of an old file', () => {
     expect(parsed).toMatchObject({
       schema: 1,
       valid: true,
-      keys: {'cgroup.constrain_devices': 'cgroup', stage: 'unread'},
+      keys: {'cgroup.constrain_devices': 'translated', stage: 'unread'},
     });
   });
 });

@@ -34,7 +34,7 @@ describe('a flag that takes one value', () => {
   it('is known of every command', () => {
     expect(single.length).toBeGreaterThan(40);
     expect([...new Set(all.filter(({many}) => many).map(({flag}) => flag))].sort()).toEqual([
-      ...['--config', '--override', '--skip-phase', '--skip-test'],
+      ...['--cluster', '--config', '--override', '--skip-phase', '--skip-test'],
     ]);
   });
 

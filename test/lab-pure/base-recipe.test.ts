@@ -38,7 +38,9 @@ describe('the base of a lab', () => {
   });
 
   it('knows "ubuntu" as all traits, and lists them in one order however they were typed', () => {
-    expect(parseTraits('ubuntu')).toEqual(Object.keys(TRAITS));
+    expect(parseTraits('ubuntu')).toEqual(
+      Object.keys(TRAITS).filter((name) => !['ufw-on', 'no-sources'].includes(name)),
+    );
     expect(parseTraits('ufw, os-release')).toEqual(parseTraits('os-release,ufw'));
   });
 });

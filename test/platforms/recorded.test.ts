@@ -16,7 +16,7 @@ describe.each([
   [
     'bullseye',
     ['let the cluster pass ufw', 'proctrack/linuxproc', 'slurmdbd-watch'],
-    ['slurm-wlm-mysql-plugin', 'glusterfs-cli'],
+    ['slurm-wlm-mysql-plugin', '"glusterfs-cli"'],
   ],
   ['bookworm', ['ssl http2 default_server', 'sentinel-pass'], ['slurm-ping', 'snapshot_isolation']],
   ['trixie', ['http2 on', 'snapshot_isolation', 'slurm-ping', 'valkey-server', '/run/slurmdbd/'], ['redis-tools']],

@@ -434,7 +434,7 @@ describe('a run that stops', () => {
     };
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('failed');
-    expect(end?.account).toMatch(/b: do conf\.b: failed: b: no space left/);
+    expect(end?.account).toMatch(/b: do conf\.b: failed: no space left/);
     expect(end?.account).toMatch(/b: still to be restarted.*mariadb/);
   });
 

@@ -24,9 +24,9 @@ import {archiveProgram, archiveTools, archivists, restoreMark} from './deploy.ts
 
 type Context = ActionContext<ActionInput>;
 
-/** Whether it is about the repository, not about a controller's own copy. */
+/** Whether it is about the repository, not about a controller's own copy. A date is no id. */
 export function isOfSnapshot({from, path, service}: ActionInput): boolean {
-  return Boolean(path || service) || /^(latest|[0-9a-f]{8})$/.test(String(from));
+  return Boolean(path || service) || /^(latest|(?!20\d\d[01]\d[0-3]\d)[0-9a-f]{8})$/.test(String(from));
 }
 
 function snapshotOf({from}: ActionInput): string {

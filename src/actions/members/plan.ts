@@ -2,8 +2,7 @@
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {withoutHosts} from '../../config/members.ts';
-import {controllerNamed, controllersOf, isController} from '../../config/order.ts';
+import {controllerNamed, controllersOf, isController, withoutHosts} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-offer.ts';
 import type {Finding} from '../../core/finding.ts';

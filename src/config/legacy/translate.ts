@@ -158,7 +158,7 @@ const signs: readonly KeyPath[] = [
   ['nodes', 'controller'],
   ['network', 'vip', 'address'],
 ];
-const signsOfMachines = ['ssh_user', 'ssh_key_path', 'node_type', 'os_type', 'hardware'];
+const signsOfMachines = ['ssh_user', 'ssh_key_path', 'os_type', 'hardware'];
 
 export function isOldFile(tree: unknown): boolean {
   if (signs.some((path) => valueAt(tree, path) !== undefined)) return true;

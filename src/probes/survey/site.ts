@@ -15,6 +15,25 @@ const glusterInfo = '/var/lib/glusterd/glusterd.info';
 
 const passwords = '^[[:space:]]*[a-z_-]*(pass|password|_auth)[[:space:]]*=';
 
+/** In no sudoers file: only who may change a machine needs it. */
+export function siteFilesLook({slurm}: ClusterConfig): Look {
+  return defineLook(
+    'survey-site-files',
+    [
+      'find',
+      ...editableFiles(slurm.prefix),
+      writtenFolder,
+      underWayFolder,
+      glusterInfo,
+      '/dev',
+      '/dev/dri',
+      '-maxdepth',
+      '1',
+    ],
+    {privileged: true, answers: [0, 1, 2]},
+  );
+}
+
 /** Exit 2: the file is not there, or its copy is not. */
 function addedLinesLook(path: string): Look {
   return defineLook('survey-added-lines', ['grep', '-avxFf', `${writtenFolder}/${basename(path)}`, path], {
@@ -29,20 +48,7 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
     (await reader.look(defineLook(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
   const files = editableFiles(config.slurm.prefix);
   const names = userNames(config);
-  const there = (
-    await ask(
-      'site-files',
-      'find',
-      ...files,
-      writtenFolder,
-      underWayFolder,
-      glusterInfo,
-      '/dev',
-      '/dev/dri',
-      '-maxdepth',
-      '1',
-    )
-  ).split('\n');
+  const there = (await reader.look(siteFilesLook(config), signal)).stdout.split('\n');
   const edited = await Promise.all(
     files
       .filter((path) => there.includes(path))

@@ -6,7 +6,7 @@ export const lifecycleTexts: PlanTexts = {
   'note that it is finished': '완료 기록',
   'note how far it has come': '진행 상황 기록',
   'move the bricks': '브릭 이동',
-  'gluster {words}': 'gluster {words} 실행',
+
   'give glusterd its old identity': 'glusterd에 이전 식별자 부여',
   'take {hosts} into the cluster': '{hosts}을(를) 클러스터에 추가',
   'take {hosts} out for good': '{hosts} 영구 제외',
@@ -78,7 +78,12 @@ export const lifecycleTexts: PlanTexts = {
   'the command node changes the file and the cluster together': 'node 명령이 파일과 클러스터를 함께 바꿉니다',
   'Redis is part of every snapshot in backup.repository': 'Redis는 backup.repository의 모든 스냅샷에 포함됩니다',
   'looked at {done} of {total} nodes': '노드 {total}대 중 {done}대 확인',
-  'these alone again: {command}': '이 노드만 다시 실행: {command}',
+
   'nothing was changed, because the file would have this afterwards:':
     '파일에 다음 문제가 생기므로 아무것도 바꾸지 않았습니다:',
+  'write AccountingStorageEnforce: limits,qos under slurm.options':
+    'slurm.options에 AccountingStorageEnforce: limits,qos를 적으십시오',
+  'these alone again: hpcha-tui setup --nodes {nodes}': '이 노드만 다시 실행: hpcha-tui setup --nodes {nodes}',
+  'gluster peer detach {host}': '풀에서 {host} 제외',
+  'gluster {verb} {*any}': 'gluster {verb} {any} 실행',
 };

@@ -83,7 +83,7 @@ describe('the table of old words', () => {
     if ('answer' in means) return [means.answer.replace('=', '8'), means.type];
     return 'accepted' in means && means.accepted !== null ? [means.accepted] : [];
   };
-  const command = /^(sudo |scp IMAGE|redis-cli |until |hpcha-tui [\w. -]+$)/;
+  const command = /^(sudo |scp IMAGE|redis-cli |until |hpcha-tui [\w.; -]+$)/;
 
   it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(text)))(
     'says in Korean: %s',

@@ -190,10 +190,10 @@ export const rows: readonly Row[] = [
       answered('parser.py a.yaml --current', 'hpcha-tui config get', 1),
     ],
   },
-  {row: 'node_add.sh', lines: [answered('node_add.sh --service slurm --ip 10.0.0.9', 'hpcha-tui setup')]},
+  {row: 'node_add.sh', lines: [answered('node_add.sh --service slurm --ip 10.0.0.9', 'hpcha-tui node add')]},
   {
     row: 'node_remove.sh',
-    lines: [answered('node_remove.sh --service slurm --ip 10.0.0.9', 'hpcha-tui start --phase 4')],
+    lines: [answered('node_remove.sh --service slurm --ip 10.0.0.9', 'hpcha-tui node remove')],
   },
   {row: 'backup.sh', lines: [{old: 'backup.sh', today: 'backup'}]},
   {row: 'backup --compress, --verify', lines: [{old: 'backup.sh --compress --verify', today: 'backup'}]},
@@ -225,8 +225,8 @@ export const rows: readonly Row[] = [
     lines: [
       {old: 'db_backup.sh --type full', today: 'backup'},
       answered('db_backup.sh --type incremental', 'hpcha-tui backup'),
-      answered('redis_backup.sh --type rdb', 'redis-cli'),
-      answered('redis_restore.sh', 'redis-cli'),
+      answered('redis_backup.sh --type rdb', 'hpcha-tui backup'),
+      answered('redis_restore.sh', '--service redis'),
     ],
   },
   {

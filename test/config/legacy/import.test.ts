@@ -46,8 +46,8 @@ describe('an imported file', () => {
     expect(hash(configOf(text))).toBe(hash(configOf(oldSample)));
   });
 
-  it('names what it could not take over, and leaves the password for the first login behind', () => {
-    expect(text).toMatch(/Not supported yet[\s\S]*cgroup: constrain_devices[\s\S]*\ncluster:/);
+  it('names what it has decided, and leaves the password for the first login behind', () => {
+    expect(text).toMatch(/Decided in the translation[\s\S]*max_nodes[\s\S]*\ncluster:/);
     expect(text).not.toContain('first-login');
     expect(text).not.toContain('vrrp-old');
   });

@@ -8,6 +8,7 @@ import {glusterLooks} from '../../../src/probes/glusterfs/commands.ts';
 import {hostLooks} from '../../../src/probes/host/commands.ts';
 import {galeraLooks} from '../../../src/probes/mariadb/commands.ts';
 import {surveyLooks} from '../../../src/probes/survey/commands.ts';
+import {siteFilesLook} from '../../../src/probes/survey/site.ts';
 import type {HostConnection, HostReader, LookResult, Output, Transport} from '../../../src/transport/host.ts';
 import {configOf} from '../support/readings.ts';
 
@@ -197,9 +198,13 @@ describe('collecting', () => {
       signal(),
     );
     const catalogue = new Set(
-      [...hostLooks(config), ...glusterLooks(config), ...galeraLooks(), ...surveyLooks(config)].map((look) =>
-        look.argv.join(' '),
-      ),
+      [
+        ...hostLooks(config),
+        ...glusterLooks(config),
+        ...galeraLooks(),
+        ...surveyLooks(config),
+        siteFilesLook(config),
+      ].map((look) => look.argv.join(' ')),
     );
     expect(asked.length).toBeGreaterThan(20);
     expect(asked.map((look) => look.argv.join(' ')).filter((argv) => !catalogue.has(argv))).toEqual([]);

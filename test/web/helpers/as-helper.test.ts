@@ -222,6 +222,8 @@ describe.runIf(asRoot)('the helper that acts for users', () => {
     const wire = new Wire(socket);
     await wire.sendLine({token: await tokenOf('alice'), request: {kind: 'roots'}});
     await wire.line(9999);
+    // Helpers of earlier tests may still be ending.
+    await expect.poll(() => processesOf(61_001), {timeout: 20_000}).toHaveLength(1);
     const pid = newestHelper(61_001);
     // proc(5): the files of a process that is not dumpable belong to root, and ptrace(2) by its user is refused.
     expect(statSync(`/proc/${pid}/environ`).uid).toBe(0);
