@@ -1,5 +1,5 @@
 # Keeps units from starting, also at boot: a daemon that is half upgraded must not open its data.
-# usage: hold UNIT... | release
+# usage: hold UNIT|MOUNT-POINT... | release
 set -eu
 cd /etc/systemd/system
 if [ "$1" = release ]; then
@@ -8,6 +8,7 @@ if [ "$1" = release ]; then
 else
   shift
   for unit; do
+    case $unit in /*) unit=$(systemd-escape --path --suffix=mount "$unit") ;; esac
     mkdir -p "$unit.d"
     printf '# hpcha-tui upgrade is under way.\n[Unit]\nConditionPathExists=!/\n' >"$unit.d/hpcha-upgrade.conf"
   done

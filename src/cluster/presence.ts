@@ -6,7 +6,7 @@ import type {RedisInstanceFacts, SentinelFacts} from '../core/facts.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
-import {incomingHosts} from './mariadb.ts';
+import {arbitratorOf, incomingHosts, namelessMembers} from './mariadb.ts';
 import type {Observed} from './service-hosts.ts';
 
 // One peer's word about an unreachable controller.
@@ -42,11 +42,14 @@ export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
 
 export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
   const members = controllersOf(given.config, 'mariadb');
-  const subject = members.find((member) => member.hostname === host);
+  const arbitrator = arbitratorOf(given.config);
+  const subject = [...members, arbitrator].find((member) => member?.hostname === host);
   if (subject === undefined) return [];
   return members.flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'mariadb', peer.hostname);
     if (reading.kind !== 'seen' || reading.value.status?.['wsrep_cluster_status'] !== 'Primary') return [];
+    // An arbitrator tells no address: only that it is missing can be known.
+    if (subject === arbitrator && namelessMembers(reading.value.status) > 0) return [];
     const incoming = incomingHosts(reading.value.status);
     const there = incoming.includes(subject.ip_address) || incoming.includes(subject.hostname);
     // A member that has not told its address yet (`AUTO`) may be the one in question: then its absence proves nothing.

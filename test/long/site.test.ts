@@ -235,7 +235,10 @@ it('survives each loss, and tells of it once', async () => {
     process.stdout.write(
       `${host} ${lose === cut ? 'cut' : 'off'}: mail after ${tookMs} ms, over after ${Date.now() - since} ms: ${subjects().join(' | ')}\n`,
     );
-    expect.soft(subjects()).toHaveLength(2);
+    // Who is switched off right after telling an end has not passed that on.
+    expect
+      .soft(subjects().filter((each) => !each?.includes('over: ') || each.includes(`over: ${host}`)))
+      .toHaveLength(2);
     for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
   }
   for (const host of ['server1', 'server2']) await cut(host);

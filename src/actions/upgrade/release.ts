@@ -131,7 +131,10 @@ export function planRelease(context: Context): PlanResult {
             {
               on,
               title: 'hold its services, also over a boot',
-              operation: once('held', shellProgram('upgrade/hold', 'hold', ...heldUnits)),
+              operation: once(
+                'held',
+                shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...heldUnits),
+              ),
             },
           ]),
         ),
