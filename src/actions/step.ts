@@ -26,6 +26,8 @@ export const awaitsTransfer = {timeoutMs: timeouts.transfer, receives: '/var/lib
 /** The `unless` of a command that every run needs: nothing that is there already does instead. */
 export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
 
+import {isSame} from '../core/plan.ts';
+
 const noChecks: readonly Check[] = [];
 
 export type StepSpec = {
@@ -43,19 +45,33 @@ export type StepSpec = {
 
 /** A step. Its id is stage, host and title: titles are unique within a stage and host (held by a test over whole plans). */
 export function step(spec: StepSpec): Step {
+  const {title, slug, operation, after} = sharedParts(spec);
   return {
-    id: `${spec.stage}/${spec.on}/${spec.title.replaceAll(/[^A-Za-z0-9.@_-]+/g, '-')}`,
+    id: [spec.stage, spec.on, slug].join('/'),
     stage: spec.stage,
     on: spec.on,
-    title: spec.title,
-    operation: spec.operation,
+    title,
+    operation,
     before: spec.before ?? noChecks,
-    after: spec.after ?? noChecks,
+    after,
     ...(spec.undo === undefined ? {} : {undo: spec.undo}),
     ...(spec.undoAfter === undefined ? {} : {undoAfter: spec.undoAfter}),
     timeoutMs: spec.timeoutMs ?? defaultTimeout(spec.operation),
     ...(spec.receives === undefined ? {} : {receives: spec.receives}),
   };
+}
+
+type SharedParts = Pick<Step, 'title' | 'operation' | 'after'> & {readonly slug: string};
+const lastByTitle = new Map<string, SharedParts>();
+
+/** What ten thousand machines get alike is held in memory once. */
+function sharedParts({title, operation, after = noChecks}: StepSpec): SharedParts {
+  const last = lastByTitle.get(title);
+  if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
+  if (lastByTitle.size > 1000) lastByTitle.clear();
+  const parts = {title, operation, after, slug: title.replaceAll(/[^A-Za-z0-9.@_-]+/g, '-')};
+  lastByTitle.set(title, parts);
+  return parts;
 }
 
 /** A check on the step's own host. */

@@ -1,17 +1,41 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
+import {addressAfter} from '../core/address-blocks.ts';
 import {HpchaError} from '../core/error.ts';
+import {memoized} from '../core/many.ts';
+import {isSame} from '../core/plan.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
+import {foldHosts} from '../core/slurm-conf.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
 /** Where phase 6 puts it on every controller (docs/architecture.md#web-services); anybody may read it. */
 export const publicConfigPath = '/etc/hpcha/web/cluster.json';
 
+/** Of a large site, because a managed file has at most 1 MiB. */
+const asRanges = memoized((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] => {
+  if (nodes.length <= 1000) return nodes;
+  const runs: {first: (typeof nodes)[number]; names: string[]}[] = [];
+  for (const node of nodes) {
+    const run = runs.at(-1);
+    const follows =
+      run !== undefined &&
+      !foldHosts([...run.names.slice(-1), node.hostname]).includes(',') &&
+      isSame(node, {
+        ...run.first,
+        hostname: node.hostname,
+        ip_address: addressAfter(run.first.ip_address, run.names.length),
+      });
+    if (follows) run.names.push(node.hostname);
+    else runs.push({first: node, names: [node.hostname]});
+  }
+  return runs.map(({first, names}) => ({...first, hostname: foldHosts(names)}));
+});
+
 /** JSON in the shape of the YAML file; every secret is left out, as if it had not been written. Ends with a newline. */
 export function publicConfigText(config: ClusterConfig): string {
   const text = JSON.stringify(
-    config,
+    {...config, nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)}},
     function (this: Record<string, unknown>, key: string, value: unknown) {
       // `value` has been through Secret.toJSON already; the holder still has the Secret itself.
       return this[key] instanceof Secret ? undefined : value;

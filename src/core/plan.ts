@@ -96,10 +96,11 @@ export type PlanResult =
 
 /** Covers the steps and the facts that decided them; compared again with fresh evidence just before a run. */
 export function planHash(plan: Plan): string {
+  const {packed} = packPlan(plan);
   const basis = {
     action: plan.action,
     stages: plan.stages,
-    steps: packPlan(plan).packed ?? plan.steps,
+    steps: packed === undefined ? plan.steps : {...packed, order: JSON.stringify(packed.order)},
     decidedBy: plan.decidedBy,
   };
   return createHash('sha256').update(canonicalJson(basis)).digest('hex').slice(0, 16);
@@ -172,7 +173,7 @@ function copyFor(model: Step, on: HostName): Step {
   return {...model, on, id: model.id.replace(`/${model.on}/`, `/${on}/`)};
 }
 
-function isSame(one: unknown, other: unknown): boolean {
+export function isSame(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
   const keys = Object.keys(one);

@@ -6,6 +6,7 @@ import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {reviewConfig} from '../../src/config/load.ts';
 import {textWithout} from '../../src/config/members.ts';
 import {withoutHosts} from '../../src/config/order.ts';
+import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
 import {addressAfter, addressBlocks} from '../../src/core/address-blocks.ts';
 import {packPlan, planHash, unpackPlan} from '../../src/core/plan.ts';
 import {expandHosts, foldHosts, parseGpus} from '../../src/core/slurm-conf.ts';
@@ -85,4 +86,11 @@ it('counts GPUs whatever sinfo writes beside them', () => {
     }),
     seeded,
   );
+});
+
+it('tells the web services of ten thousand nodes in a small file', () => {
+  const config = read(text.replace('001-200', '001-9999'));
+  const told = publicConfigText(config);
+  expect(told.length).toBeLessThan(20_000);
+  expect(readPublicConfig(told).nodes).toEqual(config.nodes);
 });

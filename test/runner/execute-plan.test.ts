@@ -362,3 +362,19 @@ describe('stages of different groups', () => {
     expect(Object.fromEntries(results)).toEqual({breaks: 'failed', same: 'skipped', other: 'changed'});
   });
 });
+
+it('goes on with all others where a compute node fails', async () => {
+  const cluster = new FakeCluster('a', 'b');
+  cluster.check('healthy', () => 'no');
+  const steps = [
+    step('a1', 'a', file('/1', 'x'), {before: [{name: 'healthy', args: {}}]}),
+    step('a2', 'a', file('/2', 'x')),
+    step('b2', 'b', file('/2', 'x'), {stage: 't'}),
+  ];
+  const {result, results} = await executePlan(
+    {...plan([stage('s'), stage('t')], steps), failAlone: ['a']},
+    cluster.deps(),
+    never,
+  );
+  expect([result, ...results.values()]).toEqual(['failed', 'failed', 'skipped', 'changed']);
+});

@@ -25,7 +25,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
   const controllers = config.nodes.controllers
     .filter(({hostname}) => hostname !== on)
     .map(({ip_address}) => ip_address);
-  const clients = hostsOf(config).map(({ip_address}) => ip_address);
+  const clients = controller ? hostsOf(config).map(({ip_address}) => ip_address) : [];
   const sources = render('prepare/chrony.sources', {servers: config.network.ntp_servers, controllers});
   const owned = {mode: '0644', owner: 'root', group: 'root', marks: [mark]};
   return [

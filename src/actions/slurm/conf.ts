@@ -142,13 +142,11 @@ function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeC
     JSON.stringify({...node, ssh: null, hostname: null, ip_address: node.ip_address.replace(/\d+$/, '')}),
   );
   return [...groups.values()].flatMap((same) =>
-    same
-      .slice(0, 1)
-      .map((first) => ({
-        ...first,
-        hostname: foldHosts(hostnames(same)),
-        ip_address: foldHosts(same.map(({ip_address}) => ip_address)),
-      })),
+    same.slice(0, 1).map((first) => ({
+      ...first,
+      hostname: foldHosts(hostnames(same)),
+      ip_address: foldHosts(same.map(({ip_address}) => ip_address)),
+    })),
   );
 }
 
