@@ -101,3 +101,6 @@ export function objection(code: string, params: Finding['params'] = {}, where: F
 export function hostnames(machines: readonly {readonly hostname: HostName}[]): readonly HostName[] {
   return machines.map(({hostname}) => hostname);
 }
+
+/** On plans that have not come to their end on real services (docs/limits.md#not-covered). */
+export const untried: Finding = {code: 'NotTriedYet', level: 'warning', where: 'cluster', params: {}};

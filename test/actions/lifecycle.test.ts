@@ -95,7 +95,7 @@ describe('upgrade', () => {
     expect(stages.map(({id}) => id).join()).toMatch(
       /^upgrade-fetch,.*backup-take.*stop-mariadb.*upgrade-hold,upgrade-packages$/,
     );
-    expect(notes.map(({code}) => code)).toEqual(['UpgradeForgets']);
+    expect(notes.map(({code}) => code)).toEqual(['NotTriedYet', 'UpgradeForgets']);
   });
 
   it('keeps setup away from machines that are half upgraded', () => {

@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../action.ts';
 import type {Part} from '../compose.ts';
-import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, part} from '../compose.ts';
+import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, part, untried} from '../compose.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
 import {backupProgram} from '../mariadb/backup.ts';
 import {planRestore} from '../mariadb/restore.ts';
@@ -150,6 +150,7 @@ export function planClusterRestore(context: Context): PlanResult {
     {
       ...head,
       continues: true,
+      notes: [untried],
       ...inOrder(
         archiveTools(config, hosts, []),
         part(

@@ -17,7 +17,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import type {ActionContext} from '../action.ts';
 import type {Part} from '../compose.ts';
-import {hostnames, inOrder, insertBefore, objection, part} from '../compose.ts';
+import {hostnames, inOrder, insertBefore, objection, part, untried} from '../compose.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {distributionOn, platformNotes, surveyOf} from '../platform.ts';
 import {masterOf, redisNodes} from '../redis/masters.ts';
@@ -111,6 +111,7 @@ export function planMembers(context: Context): PlanResult {
         ...[...accepted, ...dead.map((host) => objection('MembersKeepOff', {}, host))].map(
           (each): Finding => ({...each, level: 'warning'}),
         ),
+        untried,
         ...phased.plan.notes,
       ],
       without: dead,

@@ -26,6 +26,7 @@ import {
   objection,
   once,
   part,
+  untried,
 } from '../compose.ts';
 import {brickOwners} from '../glusterfs/deploy-volume.ts';
 import {unmountStep} from '../glusterfs/leave.ts';
@@ -161,6 +162,7 @@ export function planRelease(context: Context): PlanResult {
         'All services are away for 10 to 30 minutes, and while Slurm converts a large database. Once packages are installed, only the backup leads back.',
       notes: [
         ...platformNotes(snapshot, config),
+        ...(to === 'bookworm' && !context.input.emptyQueue ? [] : [untried]),
         ...(context.input.emptyQueue
           ? [
               {

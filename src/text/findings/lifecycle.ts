@@ -59,4 +59,8 @@ export const lifecycleMessages: Messages = {
     en: 'These machines have a database or a volume already. Bring back what is missing with restore --service, --database or --path.',
     ko: '이 서버들에는 이미 데이터베이스나 볼륨이 있습니다. restore --service, --database, --path로 필요한 것만 복원하십시오.',
   },
+  NotTriedYet: {
+    en: 'This plan has not been proven on real services. Rehearse it in a lab (hpcha-tui lab up), and have a backup.',
+    ko: '이 계획은 실제 서비스에서 검증되지 않았습니다. 랩(hpcha-tui lab up)에서 먼저 연습하고 백업을 준비하십시오.',
+  },
 };

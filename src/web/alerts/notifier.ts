@@ -47,6 +47,8 @@ const keptMs = 24 * 3_600_000;
 
 /** The same on all controllers, unlike an incident's id. */
 function keyOf({kind, cause}: Incident): string {
+  // While its peers are asked again, the incident still says that only the path is broken.
+  if (cause.code === 'ManagementPathLost') return 'unseen';
   if (kind === 'controller') return cause.where;
   // What cannot be read on a busy machine is many things at once.
   if (kind === 'path' || cause.level === 'unknown') return 'unseen';
