@@ -36,7 +36,11 @@ export async function lookTwice(
   deps: CollectDeps,
   signal: AbortSignal,
 ): Promise<JudgedSnapshot> {
-  const first = await collect(probes, {timeoutMs: firstLookMs, ...deps, afterLossUntilMs}, signal);
+  const first = await collect(
+    probes,
+    {timeoutMs: firstLookMs, ...deps, afterLossUntilMs: afterLossUntilMs - startUpMs()},
+    signal,
+  );
   const judged = judge({snapshot: first, config: deps.config, history: []});
   const again = suspects(probes, judged);
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondLook(finding.code))) {
@@ -52,6 +56,12 @@ export async function lookTwice(
     await collect(again, {...deps, previous: first, timeoutMs, askPeers: false}, signal),
   );
   return {judgement: judge({snapshot: second, config: deps.config, history: [first]}), snapshot: second};
+}
+
+/** The 6 s count from the start of the command, which takes a second on a busy machine. 0 in a process that has run for longer. */
+function startUpMs(): number {
+  const uptimeMs = process.uptime() * 1000;
+  return uptimeMs < 2000 ? Math.min(uptimeMs, 1200) : 0;
 }
 
 /** Said as `info` by a first look, and worth more if the second one sees it too. */
