@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
+import {hostsAtOnce} from '../core/many.ts';
 import type {Operation} from '../core/operation.ts';
 import type {Plan, Stage} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
@@ -23,7 +24,7 @@ export function part(
   more: Partial<Stage> = {},
 ): Part {
   return {
-    stages: steps.length === 0 ? [] : [{id, title, mode: 'parallel', atOnce: 32, ...more}],
+    stages: steps.length === 0 ? [] : [{id, title, mode: 'parallel', atOnce: hostsAtOnce, ...more}],
     steps: steps.map((each) => step({...each, stage: id})),
   };
 }

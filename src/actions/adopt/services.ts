@@ -3,6 +3,7 @@
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import {takeoverFolder} from '../../core/facts/inventory.ts';
+import {hostsAtOnce} from '../../core/many.ts';
 import type {Operation} from '../../core/operation.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {Text} from '../../core/secret.ts';
@@ -40,7 +41,7 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'first',
-      {id: 'adopt-begin', title: 'keep the settings as they are', mode: 'parallel', atOnce: 32},
+      {id: 'adopt-begin', title: 'keep the settings as they are', mode: 'parallel', atOnce: hostsAtOnce},
       hosts.flatMap((on) => [
         {
           on,
@@ -60,7 +61,7 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
     ...[database, volume, address, redis, slurm, web].flatMap((part) => part(takeover)),
     insertion(
       'last',
-      {id: 'adopt-end', title: 'end the takeover', mode: 'parallel', atOnce: 32},
+      {id: 'adopt-end', title: 'end the takeover', mode: 'parallel', atOnce: hostsAtOnce},
       hosts.map((on) => ({on, title: 'end the takeover', operation: once('ended', ['true'])})),
     ),
   ];
@@ -289,7 +290,7 @@ function slurm(takeover: Takeover): readonly Insertion[] {
     ),
     insertion(
       'slurm-munge',
-      {id: 'adopt-slurm-units', title: 'Slurm: the units of the packages', mode: 'parallel', atOnce: 32},
+      {id: 'adopt-slurm-units', title: 'Slurm: the units of the packages', mode: 'parallel', atOnce: hostsAtOnce},
       wholeUnits,
     ),
     insertion(

@@ -6,6 +6,7 @@ import type {Argv} from '../../core/argv.ts';
 import {can} from '../../core/capabilities.ts';
 import type {Distribution} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
+import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -180,9 +181,6 @@ function finding(
   return {code, level, where, service: 'glusterfs', params};
 }
 
-/** So many compute nodes are worked on at once, as in phase 4. */
-const nodesAtOnce = 32;
-
 const stages = {
   daemon: {id: 'glusterfs-daemon', title: 'install and start glusterd', mode: 'parallel'},
   peers: {id: 'glusterfs-peers', title: 'form the pool', mode: 'parallel'},
@@ -193,7 +191,7 @@ const stages = {
     id: 'glusterfs-nodes',
     title: 'mount the volume on the compute nodes',
     mode: 'parallel',
-    atOnce: nodesAtOnce,
+    atOnce: hostsAtOnce,
   },
 } as const satisfies Record<string, Stage>;
 

@@ -3,6 +3,7 @@
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {SurveyFacts} from '../../core/facts.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
@@ -226,7 +227,7 @@ function applyKernelStep(stage: string, on: HostName): Step {
   });
 }
 
-const stage: Stage = {id: 'prepare', title: 'prepare every machine', mode: 'parallel', atOnce: 32};
+const stage: Stage = {id: 'prepare', title: 'prepare every machine', mode: 'parallel', atOnce: hostsAtOnce};
 
 export const preparePhase: Phase = {
   number: 0,

@@ -4,6 +4,7 @@ import {controllersOf, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
+import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInSlurm} from '../../core/quoting.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -145,22 +146,19 @@ export function accountingWatchSteps(
   ];
 }
 
-/** So many compute nodes are worked on at once: enough to hide their latency, few enough for one console's connections. */
-const nodesAtOnce = 32;
-
 const stages: readonly Stage[] = [
   {id: 'slurm-try', title: 'Slurm: try the settings', mode: 'parallel'},
-  {id: 'slurm-ground', title: 'Slurm: packages, accounts, files', mode: 'parallel', atOnce: nodesAtOnce},
-  {id: 'slurm-munge', title: 'Slurm: munge', mode: 'parallel', atOnce: nodesAtOnce},
+  {id: 'slurm-ground', title: 'Slurm: packages, accounts, files', mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-munge', title: 'Slurm: munge', mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-state', title: 'Slurm: shared state', mode: 'parallel'},
   {id: 'slurm-accounting', title: 'Slurm: accounting daemons', mode: 'rolling'},
   {id: 'slurm-cluster', title: 'Slurm: register the cluster', mode: 'parallel'},
   {id: 'slurm-primary', title: 'Slurm: the first controller', mode: 'parallel'},
   {id: 'slurm-standbys', title: 'Slurm: the standby controllers', mode: 'parallel'},
-  {id: 'slurm-nodes', title: 'Slurm: compute nodes', mode: 'parallel', atOnce: nodesAtOnce},
+  {id: 'slurm-nodes', title: 'Slurm: compute nodes', mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-restart-accounting', title: 'Slurm: restart slurmdbd where it changed', mode: 'rolling'},
   {id: 'slurm-restart', title: 'Slurm: restart slurmctld where it changed', mode: 'rolling'},
-  {id: 'slurm-restart-nodes', title: 'Slurm: restart slurmd where it changed', mode: 'parallel', atOnce: nodesAtOnce},
+  {id: 'slurm-restart-nodes', title: 'Slurm: restart slurmd where it changed', mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-nodes-ready', title: 'Slurm: compute nodes take jobs', mode: 'parallel'},
 ];
 
