@@ -16,7 +16,7 @@ import {collect} from '../src/monitor/collect.ts';
 import {lookProbes} from '../src/probes/registry.ts';
 import {redactor} from '../src/runner/redact.ts';
 import {openTransport} from '../src/transport/open-transport.ts';
-import {cli, untilCalm, untilGreen} from '../test/lab/support/cli.ts';
+import {cli, statusOf, untilCalm, untilGreen} from '../test/lab/support/cli.ts';
 import {Recorder} from '../test/support/transcript.ts';
 
 type Platform = {
@@ -144,7 +144,15 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
   const {findings} = await untilGreen(file, 300_000);
   const again = await timed('setup again', async () => assert.match(await run('setup'), /^0 changed/m));
   const versions = await record(release, file);
-  let outages = '';
+  const back = await timed('power cut of all', async () => {
+await lab.save('cut');
+await untilGreen(file, 600_000);
+});
+// A Redis cluster leaves its masters where a failover put them, and says so.
+const spread = async (): Promise<void> => {
+if ((await statusOf(file)).status.findings.some(({code}) => code === 'RedisClusterColocatedMasters')) await confirmed('switch-redis');
+};
+let outages = '';
   await timed('D14', async () => {
     const {report}: {readonly report: DrillReport} = JSON.parse(
       (await cli(await sure('drill', 'run', 'D14', '--json'), {timeoutMs: 1_200_000})).stdout,
@@ -155,7 +163,7 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
           `${each.service} ${((worstRto(each) ?? 0) / 1000).toFixed(1)}${each.loss ? ` (${each.loss.lost})` : ''}`,
       )
       .join(', ');
-    process.stdout.write(`${outages}; `);
+    process.stdout.write(`${outages}; ${report.findings.map(({code}) => code).join(' ')}; `);
     assert.notEqual(report.healMs, null);
     // Times are told, not judged: they are those of a shared machine.
     // Slurm acknowledges a job before it has saved it (docs/limits.md).
@@ -171,15 +179,10 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
     await confirmed('restore', '--host', 'server1');
     assert.equal(await sql('server3', 'SET wsrep_sync_wait = 1; SELECT id FROM kept.t'), '7');
   });
-  await untilCalm(file, 120_000);
+  await spread();
+await untilCalm(file, 120_000);
   const tests = await timed('test --all', () => confirmed('test', '--all'));
-  const back = await timed('power cut of all', async () => {
-    const hosts = (await lab.state()).machines.map((machine) => machine.name);
-    // The moves of the tests before would count as flapping.
-    for (const host of hosts) await lab.ssh(host, 'truncate -cs0 /var/log/hpcha/vrrp-events.log');
-    await lab.save('cut');
-    await untilGreen(file, 600_000);
-  });
+  
   if (!process.argv.includes('--keep')) await succeed('lab', 'down', '--wipe', '--name', name);
   return [
     release,

@@ -156,6 +156,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'prom-client',
       'openid-client',
       'nodemailer',
+      'http-proxy-3',
       '@node-saml/node-saml',
       'fast-xml-parser',
       'mysql2',
@@ -260,6 +261,10 @@ const browserPackages = [
   '@tabler/icons-react',
   'recharts',
   'tus-js-client',
+  '@novnc/novnc',
+  '@xterm/xterm',
+  '@xterm/xterm/css/xterm.css',
+  '@xterm/addon-fit',
 ];
 
 function browserComplaint(one: Import): string | undefined {

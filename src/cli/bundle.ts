@@ -12,6 +12,7 @@ import {debianArch, distributionNamed, isPackageName, packageGroups, supportedTi
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {byteProgress, formatBytes} from '../core/quantity.ts';
+import {appPackages} from '../core/web/apps.ts';
 import {digestOf} from '../runner/send-file.ts';
 import {bundleText} from '../text/bundle.ts';
 import type {CliIo} from './io.ts';
@@ -70,7 +71,7 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
     system: id,
     architecture: debianArch(process.arch),
     sources,
-    groups: [...packageGroups, companions, add],
+    groups: [...packageGroups, companions, add, ...(options['apps'] === true ? Object.values(appPackages) : [])],
     signal: io.signal,
     progress: (done, total) =>
       io.stderr(`${byteProgress(done, total)}  ${io.stdoutIsTty && done < total ? '\r' : '\n'}`),

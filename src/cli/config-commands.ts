@@ -12,7 +12,8 @@ export function addConfigCommands(program: Command, bind: Bind): void {
       .option('--release <name>', "the machines' system, such as 22.04, jammy, debian-12")
       .option('--output <dir>', 'the folder; what it has already is kept (default: hpcha-bundle-SYSTEM)')
       .option('--mirror <url>', "instead of the distribution's archive")
-      .option('--add <packages>', 'further ones, with commas'),
+      .option('--add <packages>', 'further ones, with commas')
+      .option('--apps', 'also desktop and notebook for the nodes'),
     async (io, options) => (await import('./bundle.ts')).runBundle(io, options),
   );
   const config = program.command('config').description('the YAML file: init, check, get, import, absorb, schema, path');

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
+import {appsSchema} from './app-schema.ts';
 import {ipv4, localPath, secret} from './value-schemas.ts';
 
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
@@ -36,6 +37,7 @@ export const webSchema = z.strictObject({
   domain: domainName.optional().describe('The name that browsers use; it should resolve to the VIP.'),
   public_addresses: z.array(ipv4).optional().describe('Addresses that a router forwards to the VIP.'),
   nginx_include: localPath.optional().describe("A file of directives for the site's server block."),
+  apps: appsSchema.optional().describe('Desktops, notebooks, shells and job templates in the browser.'),
   session_secret: secret.optional(),
   jwt_secret: secret.optional().describe('Default: environment.JWT_SECRET_KEY, else one is made.'),
   grafana_password: secret.optional().describe('Default: environment.GRAFANA_PASSWORD.'),

@@ -30,6 +30,8 @@ type Since = {
 const capabilities = {
   /** A password of its own between sentinels: `sentinel sentinel-pass`; before it `requirepass` serves for both (Redis 6.2, sentinel.c). */
   sentinelPassword: {program: 'redis', from: '6.2'},
+  /** `AccountingStoreFlags=job_script` (Slurm, release notes of 21.08). */
+  keepsJobScripts: {program: 'slurm', from: '21.08'},
   /** Control groups of version 2 (Slurm, release notes of 22.05: the plugin cgroup/v2). */
   unifiedCgroups: {program: 'slurm', from: '22.05'},
   /** slurmdbd's backup notices that the active one lost its power: keepalive on its connection (Slurm, NEWS of 22.05.0). */

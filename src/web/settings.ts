@@ -3,6 +3,7 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
+import {appsSchema} from '../config/app-schema.ts';
 import {webSchema} from '../config/web-schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {Secret} from '../core/secret.ts';
@@ -51,6 +52,8 @@ export const webSettingsSchema = z.strictObject({
     .default(null),
   saml: webSchema.shape.saml,
   groups: webSchema.shape.groups,
+  /** `nodes`: all compute nodes, folded. */
+  apps: appsSchema.extend({nodes: z.string()}).optional(),
 });
 
 export type WebSettings = z.output<typeof webSettingsSchema>;

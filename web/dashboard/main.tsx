@@ -1,7 +1,8 @@
 // The dashboard: the cluster at a glance, my jobs, submitting, my files, my profile.
 
-import {IconFolder, IconLayoutDashboard, IconListCheck, IconPlayerPlay, IconUser} from '@tabler/icons-react';
+import {IconApps, IconFolder, IconLayoutDashboard, IconListCheck, IconPlayerPlay, IconUser} from '@tabler/icons-react';
 import {start} from '../shared/frame/start.tsx';
+import {AppsPage} from './apps/apps-page.tsx';
 import {FilesPage} from './files/files-page.tsx';
 import {JobsPage} from './jobs/jobs-page.tsx';
 import {MyJobPage} from './jobs/my-job-page.tsx';
@@ -18,6 +19,7 @@ start('dashboard', [
     key: 'j',
     draw: ([id]) => (id === undefined ? <JobsPage /> : <MyJobPage id={id} />),
   },
+  {word: 'apps', title: 'apps.title', icon: IconApps, key: 'a', draw: (words) => <AppsPage words={words} />},
   {word: 'submit', title: 'submit.title', icon: IconPlayerPlay, key: 's', draw: () => <SubmitPage />},
   {word: 'files', title: 'files.title', icon: IconFolder, key: 'f', draw: () => <FilesPage />},
   {word: 'profile', title: 'profile.title', icon: IconUser, key: 'p', draw: () => <ProfilePage />},

@@ -20,7 +20,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
-import {processTracking, slurmConf} from '../slurm/conf.ts';
+import {processTracking, scriptKeeping, slurmConf} from '../slurm/conf.ts';
 
 import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
 
@@ -179,7 +179,7 @@ function unsupported(takeover: Takeover): readonly string[] {
 /** Settings of the running slurm.conf that ours would drop or give another value, and those that ours would set against Slurm's default. */
 function changedSettings(conf: string, {snapshot, config}: Takeover): readonly string[] {
   if (conf === '') return [];
-  const ours = slurmConf(config, processTracking(snapshot, config)).join('');
+  const ours = slurmConf(config, processTracking(snapshot, config), scriptKeeping(snapshot, config)).join('');
   const differing = (theirs: SlurmLine, wanted: SlurmLine): readonly string[] =>
     theirs.flatMap(([key]) => {
       const value = slurmValue(theirs, key) ?? '';

@@ -106,7 +106,8 @@ type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 /** Everything from the cluster's machines, so VRRP too; browsers on controllers. */
 function openings(on: HostName, config: ClusterConfig): readonly string[] {
   const servesWeb = controllersOf(config, 'web').some(({hostname}) => hostname === on);
-  return [...blocksOf(config), ...(servesWeb ? ['80/tcp', '443/tcp'] : [])];
+  const ports = servesWeb ? [80, 443, ...(config.web.apps ? [config.web.apps.port] : [])] : [];
+  return [...blocksOf(config), ...ports.map((port) => `${port}/tcp`)];
 }
 
 /** A packet has to pass every table: ours cannot undo what the site's firewall drops. */

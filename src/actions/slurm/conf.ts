@@ -48,7 +48,16 @@ const plugins = {
   linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},
 } as const;
 
-export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
+/** So that a job can be taken as a template long after its end. */
+export function scriptKeeping(snapshot: Snapshot, config: ClusterConfig): Options {
+  const keeps =
+    config.web.apps !== undefined &&
+    accountingHosts(config).length > 0 &&
+    allCan(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
+  return {AccountingStoreFlags: keeps ? 'job_script' : undefined};
+}
+
+export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: Options = {}): Text {
   const {lines = [], include = [], options} = config.slurm;
   const rendered = renderPlain('slurm/slurm.conf', {
     clusterName: slurmClusterName(config),
@@ -93,7 +102,9 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking): Text {
     ...lines.filter((line) => !/^Node/i.test(line)),
     ...include.map((path) => `Include ${includedPath(config, path)}`),
   ];
-  return [`${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), options), ...last].join('\n')}\n`];
+  return [
+    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), byVersion, options), ...last].join('\n')}\n`,
+  ];
 }
 
 /** Under a name of its own, so that it can be none of Slurm's other files. */

@@ -16,7 +16,7 @@ import {hostnames} from '../compose.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {packageStep, step} from '../step.ts';
-import {cannotConfine, cgroupConf, processTracking, slurmConf} from './conf.ts';
+import {cannotConfine, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
 import {
   accountRefusals,
   accountStep,
@@ -204,7 +204,10 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
-  const texts = {slurm: slurmConf(config, tracking), cgroup: cgroupConf(config, tracking)};
+  const texts = {
+    slurm: slurmConf(config, tracking, scriptKeeping(snapshot, config)),
+    cgroup: cgroupConf(config, tracking),
+  };
   const places = slurmPlaces(config);
   const own = places.prefix !== null;
   const packages = (host: string, set: PackageSet) =>

@@ -6,6 +6,7 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {SecretRef, Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
 import type {CredentialName} from '../../core/web/services.ts';
 import {authPassword, redisPassword, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
@@ -55,6 +56,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
         : {issuer: oidc.issuer, clientId: oidc.client_id, claim: oidc.claim, scopes: oidc.scopes},
     saml: web.saml,
     groups: web.groups,
+    apps: web.apps && {...web.apps, nodes: foldHosts(config.nodes.compute_nodes.map(({hostname}) => hostname))},
   };
 }
 

@@ -40,6 +40,7 @@ export function proxyFiles(
     limits: config.web.rate_limits,
     maxUploadBytes: maxUploadBytes(config),
     hsts: config.web.hsts,
+    appsPort: config.web.apps?.port ?? null,
     acme: config.web.tls.mode === 'acme',
     acmeRoot: acme.root,
     grafana: withGrafana ? grafana : null,

@@ -6,12 +6,14 @@ import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {sessionPackages} from '../../core/web/apps.ts';
 import type {CredentialName} from '../../core/web/services.ts';
 import {type WebServiceName, webServices} from '../../core/web/services.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, unreadableFiles} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
+import {appStages, appSteps} from './deploy-apps.ts';
 import {
   alertSecrets,
   fileStep,
@@ -217,7 +219,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const observers = observersOf(config);
   return {
     kind: 'part',
-    stages,
+    stages: [...stages, ...appStages(config)],
     steps: [
       ...observers.flatMap((controller) => fileSteps(snapshot, config, controller)),
       ...administratorSteps('web-administrator', config),
@@ -227,6 +229,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...hosts.flatMap((on) => proxyRestarts('web-proxy-reload', on)),
       ...hosts.flatMap((on) => authoritySteps('web-authority', on, config)),
       ...hosts.flatMap((on) => readySteps('web-ready', on)),
+      ...appSteps(snapshot, config),
     ],
     notes: grafanaNotes(snapshot, config),
     decidedBy: {services: webServices.map(({name}) => name).join(' ')},
@@ -252,6 +255,7 @@ function fileSteps(
   const withGrafana = deploysGrafana(snapshot, config, on);
   const packages = [
     ...(sets?.web ?? []),
+    ...(config.web.apps ? sessionPackages : []),
     ...(config.web.tls.mode === 'acme' ? (sets?.acme ?? []) : []),
     ...(historySteps(stage, on, config).length > 0 ? (sets?.history ?? []) : []),
     ...(withGrafana ? (sets?.grafana ?? []) : []),

@@ -60,4 +60,9 @@ export const siteTexts: PlanTexts = {
   'remove the key, unless that is meant': '의도한 것이 아니면 이 키를 지우십시오',
   'this channel has no address of yours, and is left out': '실제 주소가 없어 이 채널은 제외합니다',
   'write one, then: hpcha-tui test-alerts': '주소를 적은 뒤: hpcha-tui test-alerts',
+  'Web: folders of apps and templates': '웹: 앱과 템플릿 폴더',
+  'Web: apps on the nodes': '웹: 계산 노드의 앱',
+  'write the units of the inventory': '프로그램 목록 유닛 작성',
+  'list programs and images': '프로그램과 이미지 목록 작성',
+  'keep that list current': '목록 자동 갱신 설정',
 };

@@ -61,6 +61,8 @@ export const fieldRules = {
   unknown: {en: '{values} is not known here', ko: '알 수 없는 항목입니다: {values}'},
   /** Where nobody has said more. */
   form: {en: 'it is not written in a way that is understood here', ko: '형식이 올바르지 않습니다'},
+  number: {en: 'a number is expected, for example 4', ko: '숫자를 입력하십시오. 예: 4'},
+  readable: {en: 'there is no such file that you may read', ko: '읽을 수 있는 파일이 아닙니다'},
 } as const satisfies Readonly<Record<string, Message>>;
 
 export type FieldRule = keyof typeof fieldRules;

@@ -3,7 +3,7 @@
 import type {FindingParams} from '../../core/finding.ts';
 import {fillTemplate, type Language} from '../../core/message.ts';
 import {ruleText} from './field-rules.ts';
-import {fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
+import {appRefusals, fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
 import {authRefusals, type RefusalStatus, type RefusalText, sessionRefusals} from './session-refusals.ts';
 
 // Reasons that stand inside of a refusal's sentence (`{why}`), in Korean: a service gives them in English, as they are logged.
@@ -29,6 +29,7 @@ export function reasonInKorean(english: string): string {
 
 export const refusals = {
   ...sessionRefusals,
+  ...appRefusals,
   ...authRefusals,
   ...fileRefusals,
   ...workRefusals,

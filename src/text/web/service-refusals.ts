@@ -355,3 +355,82 @@ export const liveRefusals = {
     },
   },
 } as const satisfies RefusalTable;
+
+export const appRefusals = {
+  'apps-off': {
+    status: 404,
+    what: {en: 'apps are not switched on', ko: '앱 기능이 꺼져 있습니다'},
+    hint: {
+      en: 'an administrator sets web.apps and runs hpcha-tui setup',
+      ko: '관리자가 web.apps를 설정하고 hpcha-tui setup을 실행해야 합니다',
+    },
+  },
+  'app-unknown': {
+    status: 404,
+    what: {en: 'there is no app or template {id} for you', ko: '사용할 수 있는 앱 또는 템플릿이 아닙니다: {id}'},
+  },
+  'app-changed': {
+    status: 409,
+    what: {en: 'it was changed after this page was loaded', ko: '이 페이지를 연 뒤에 내용이 바뀌었습니다'},
+    hint: {en: 'load the page again, and read the script', ko: '페이지를 새로 고친 뒤 스크립트를 확인하십시오'},
+  },
+  'app-lacks': {
+    status: 422,
+    what: {en: 'no node there has {lacks}', ko: '노드에 없는 항목: {lacks}'},
+    hint: {
+      en: 'choose another partition, or ask an administrator to install it',
+      ko: '다른 파티션을 고르거나 관리자에게 설치를 요청하십시오',
+    },
+  },
+  'template-foreign': {
+    status: 403,
+    what: {en: 'this template is somebody else’s', ko: '다른 사용자의 템플릿입니다'},
+    hint: {en: 'save a copy of it', ko: '사본으로 저장하십시오'},
+  },
+  'template-not-shell': {
+    status: 422,
+    what: {
+      en: 'a script with fields has to be one of sh or bash',
+      ko: '입력 항목이 있는 스크립트는 sh 또는 bash 스크립트여야 합니다',
+    },
+  },
+  'script-syntax': {
+    status: 422,
+    what: {en: 'the script has a fault: {why}', ko: '스크립트에 문법 오류가 있습니다: {why}'},
+  },
+  'script-gone': {
+    status: 404,
+    what: {en: 'Slurm no longer has the script of job {id}', ko: 'Slurm에 {id} 작업의 스크립트가 남아 있지 않습니다'},
+    hint: {
+      en: 'it keeps scripts where AccountingStoreFlags has job_script',
+      ko: 'AccountingStoreFlags에 job_script가 있어야 스크립트가 보관됩니다',
+    },
+  },
+  'session-unknown': {
+    status: 404,
+    what: {en: 'no such session of yours is running', ko: '실행 중인 내 세션이 아닙니다'},
+  },
+  'session-away': {
+    status: 409,
+    what: {en: 'the session on {host} does not answer', ko: '{host}의 세션이 응답하지 않습니다'},
+    hint: {en: 'see under Apps whether it has ended', ko: '앱 페이지에서 세션이 끝났는지 확인하십시오'},
+  },
+  'sessions-too-many': {
+    status: 409,
+    what: {en: 'you may have {limit} sessions at a time', ko: '세션은 동시에 {limit}개까지 쓸 수 있습니다'},
+    hint: {en: 'end one first', ko: '먼저 세션 하나를 종료하십시오'},
+  },
+  'sessions-exposed': {
+    status: 409,
+    what: {en: '{path} is open to others', ko: '다른 사용자가 접근할 수 있는 폴더입니다: {path}'},
+    hint: {en: 'it has to be your own folder with mode 0700', ko: '본인 소유이고 권한이 0700이어야 합니다'},
+  },
+  'extension-refused': {
+    status: 403,
+    what: {en: 'Slurm lets only its operators give a job more time', ko: 'Slurm 운영자만 작업 시간을 늘릴 수 있습니다'},
+    hint: {
+      en: 'ask an operator to extend job {id}, or save your work and start again',
+      ko: '운영자에게 {id} 작업의 연장을 요청하거나, 저장한 뒤 다시 시작하십시오',
+    },
+  },
+} as const satisfies RefusalTable;

@@ -91,6 +91,15 @@ export const submitOptionsSchema = z.strictObject({
       expects('begin'),
     )
     .optional(),
+  /** `ansys:2,abaqus` */
+  licenses: z
+    .string()
+    .regex(/^\w[\w.@:,-]{0,255}$/, expects('slurm-name'))
+    .optional(),
+  constraint: z
+    .string()
+    .regex(/^[\w.,&|*()[\]-]{1,256}$/, expects('slurm-name'))
+    .optional(),
   hold: z.boolean().optional(),
   exclusive: z.boolean().optional(),
   comment: text(256).optional(),

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import {includesRole} from '../../core/web/accounts.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
+import {addAppRoutes} from '../apps/register-apps.ts';
 import {type AskAs, askAs, asSocketPath} from '../helpers/as/as-client.ts';
 import {isSafeMethod} from '../session/cookies.ts';
 import {askerOf} from '../session/gate.ts';
@@ -108,6 +109,7 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
     addListRoutes(app, context, sources);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
+    await addAppRoutes(app, context, sources.ask);
   };
 }
 

@@ -48,7 +48,7 @@ export async function runSlurm(
 ): Promise<SlurmOutput> {
   const child = spawn(path.join(run.bin, command), words, {
     cwd: '/',
-    env: environment(run, command, allTasks),
+    env: environmentOf(run, command, allTasks),
     stdio: ['pipe', 'pipe', 'pipe'],
     signal: run.signal,
     timeout: deadlineMs,
@@ -75,7 +75,7 @@ export async function runSlurm(
 }
 
 /** sbatch hands its environment on to the job: nothing of the helper's may be in it. */
-function environment(run: SlurmRun, command: SlurmCommand, allTasks: boolean): NodeJS.ProcessEnv {
+export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: boolean): NodeJS.ProcessEnv {
   const {account, bin} = run;
   return {
     PATH: bin === '/usr/bin' ? '/usr/local/bin:/usr/bin:/bin' : `${bin}:/usr/local/bin:/usr/bin:/bin`,

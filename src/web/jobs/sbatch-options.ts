@@ -112,6 +112,8 @@ const words: readonly Word[] = [
   ['array', '--array'],
   ['dependency', '--dependency'],
   ['begin', '--begin'],
+  ['licenses', '--licenses'],
+  ['constraint', '--constraint'],
   ['comment', '--comment'],
   ['error', '--error'],
 ];

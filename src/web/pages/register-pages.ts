@@ -60,18 +60,19 @@ const place = /__HPCHA_NONCE__/g;
 export type IndexPage = {readonly body: string; readonly policy: string};
 
 /** A new nonce for each answer, so that nobody can know it beforehand (CSP3 §7.1). */
-export function indexPage(html: string): IndexPage {
+export function indexPage(html: string, showsSession = false): IndexPage {
   const nonce = randomBytes(16).toString('base64');
-  return {body: html.replace(place, nonce), policy: policyWith(nonce)};
+  return {body: html.replace(place, nonce), policy: policyWith(nonce, showsSession)};
 }
 
-function policyWith(nonce: string): string {
+/** `showsSession`: xterm.js writes styles without a nonce, and noVNC decodes pictures from data: addresses. */
+function policyWith(nonce: string, showsSession: boolean): string {
   return [
     "default-src 'none'",
     "script-src 'self'",
     // The component library writes its variables into style elements; it is handed the nonce.
-    `style-src 'self' 'nonce-${nonce}'`,
-    "img-src 'self'",
+    `style-src 'self' '${showsSession ? 'unsafe-inline' : `nonce-${nonce}`}'`,
+    `img-src 'self'${showsSession ? ' data:' : ''}`,
     "font-src 'self'",
     "connect-src 'self'",
     "base-uri 'none'",
@@ -143,7 +144,7 @@ export function addPages(app: WebApp, name: FrontEndName, pages: BuiltPages): vo
   const foreign = foreignPaths(name);
   const page = async (path: string): Promise<ReturnType<typeof indexPage>> => {
     if (foreign.some((other) => path === other || path.startsWith(`${other}/`))) throw new WebRefusal('not-found');
-    return indexPage(html);
+    return indexPage(html, path.startsWith('/apps/session/'));
   };
   for (const route of ['/', '/*']) {
     app.get(route, async (request, reply) => {

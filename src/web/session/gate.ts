@@ -27,6 +27,8 @@ export type Gate = {
   readonly requireAnyUser: Hook;
   /** For WebSocket upgrades: browsers send cookies to any site's socket, so the origin must be there and be ours. */
   readonly requireSocketUser: Hook;
+  /** For the pages of users' apps: only at that port, whose scripts know no CSRF token, so the origin alone decides. */
+  readonly requireAppUser: (port: number) => Hook;
 };
 
 export type GateRules = {
@@ -77,6 +79,20 @@ export function makeGate(rules: GateRules): Gate {
       const {unix, name} = (await settled(request)).claims;
       if (unix === null) throw new WebRefusal('no-unix-account', {name});
     },
+    requireAppUser: (port) => async (request) => {
+      if (!request.headers.host?.endsWith(`:${port}`)) throw new WebRefusal('not-found');
+      const {token, via} = tokenIn(request);
+      const claims = await rules.verify(token);
+      requireSettled(claims);
+      const changes = !isSafeMethod(request.method) || request.headers.upgrade !== undefined;
+      const {origin = changes && via === 'cookie' ? 'null' : undefined} = request.headers;
+      checkOrigin(
+        origin,
+        rules.origins.map((each) => `https://${new URL(each).hostname}:${port}`),
+      );
+      await checkStanding(rules, claims, changes);
+      request.setDecorator(decorator, {claims, token, via});
+    },
     requireSocketUser: async (request) => {
       const asker = await settled(request);
       if (asker.via === 'cookie' && request.headers.origin === undefined) throw new WebRefusal('origin-foreign');
@@ -94,13 +110,15 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Aske
     const header = request.headers[csrfHeader];
     checkCsrf(claims.sid, request.cookies[cookieNames.csrf], typeof header === 'string' ? header : undefined);
   }
+  await checkStanding(rules, claims, !isSafeMethod(request.method));
+  return {claims, token, via};
+}
+
+async function checkStanding(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
   const standing = await rules.standing(claims);
   if (standing === 'ended') throw new WebRefusal('session-ended');
   // Reading goes on until the token ends: a failover of Redis must not log anybody out (docs/architecture.md#tokens).
-  if (standing === 'unknown' && !isSafeMethod(request.method)) {
-    throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
-  }
-  return {claims, token, via};
+  if (standing === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
 }
 
 /** A header wins over a cookie: a script that brings its own token does not mean the browser's. */

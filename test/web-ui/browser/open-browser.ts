@@ -16,7 +16,7 @@ export function certutilPath(): string | undefined {
   return debianProgram('/usr/bin/certutil', ['libnss3-tools']);
 }
 
-function debianProgram(program: string, packages: readonly string[]): string | undefined {
+export function debianProgram(program: string, packages: readonly string[]): string | undefined {
   if (existsSync(program)) return program;
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
   const env = {...process.env, DEBIAN_FRONTEND: 'noninteractive'};

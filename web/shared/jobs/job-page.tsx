@@ -7,6 +7,7 @@ import {Asked} from '../kit/asked.tsx';
 import {PageHead} from '../kit/page-head.tsx';
 import {Panel} from '../kit/panel.tsx';
 import {useResource} from '../resource/use-resource.ts';
+import {Link} from '../route/router.tsx';
 import {useSay} from '../words/use-words.tsx';
 import {JobFacts} from './job-facts.tsx';
 import {useOnJobEvent} from './job-list.tsx';
@@ -30,6 +31,9 @@ export function OneJobPage({id, canRead, orders}: JobPageProps): ReactNode {
     <>
       <PageHead title={say('job.title', {id: job?.id ?? id})} lead={job === null ? undefined : job.name}>
         {job !== null && <JobState state={job.state} />}
+        {job !== null && orders === undefined && canRead(job) && (
+          <Link to={`apps/template?job=${encodeURIComponent(job.id)}`}>{say('template.of-job')}</Link>
+        )}
         {job !== null && (orders === undefined ? <JobOrders job={job} done={resource.again} /> : orders(job))}
       </PageHead>
       <Asked resource={resource} lines={8}>

@@ -4,6 +4,7 @@ import type {FindingParams} from '../../../src/core/finding.ts';
 import {fillTemplate, type Language, type Messages} from '../../../src/core/message.ts';
 import {uiTexts} from '../../../src/text/console.ts';
 import {adminTexts} from './admin.ts';
+import {appTexts} from './apps.ts';
 import {chartTexts} from './charts.ts';
 import {fileTexts} from './files.ts';
 import {findingPageTexts} from './findings.ts';
@@ -20,6 +21,7 @@ export const pageTexts = {
   ...findingPageTexts,
   ...monitoringTexts,
   ...jobTexts,
+  ...appTexts,
   ...fileTexts,
   ...adminTexts,
   ...chartTexts,

@@ -27,7 +27,11 @@ export async function submitJob(
   defaultDir: string,
 ): Promise<{id: string}> {
   const script = checkScript(await collect(body));
-  const output = await runSlurm(run, 'sbatch', submitWords(options, script, defaultDir), {stdin: Buffer.from(script)});
+  return sbatch(run, submitWords(options, script, defaultDir), script);
+}
+
+export async function sbatch(run: SlurmRun, words: readonly string[], script: string): Promise<{id: string}> {
+  const output = await runSlurm(run, 'sbatch', words, {stdin: Buffer.from(script)});
   if (output.code !== 0) throw slurmRefusal(output);
   const id = submittedId(output.stdout);
   if (id === null) throw new WebRefusal('slurm-unreadable', {command: 'sbatch'});

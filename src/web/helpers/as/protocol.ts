@@ -1,6 +1,7 @@
 // What a web service may ask of the helper that acts as a Unix account, and the shape of its answers (docs/architecture.md#helpers).
 
 import * as z from 'zod';
+import {appRequests} from '../../apps/requests.ts';
 import {listOrderFields} from '../../files/entry.ts';
 import {jobFilterSchema, jobIdSchema, limitSchema, submitOptionsSchema} from '../../jobs/job.ts';
 
@@ -73,7 +74,7 @@ const jobRequests = [
   z.strictObject({kind: z.literal('stats')}),
 ] as const;
 
-export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests]);
+export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);
 export type AsRequest = z.output<typeof asRequestSchema>;
 /** As it is asked: what has a default may be left out. */
 export type AsQuestion = z.input<typeof asRequestSchema>;

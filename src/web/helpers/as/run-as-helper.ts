@@ -2,6 +2,8 @@
 
 import {writeSync} from 'node:fs';
 import {HpchaError} from '../../../core/error.ts';
+import {carryOutApps} from '../../apps/launch.ts';
+import {isAppRequest} from '../../apps/requests.ts';
 import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
 import {loadWebSettings, settingsPath, type WebSettings} from '../../settings.ts';
@@ -35,6 +37,7 @@ export function makeCarry(options: CarryOptions): Carry {
   return async (request, given) => {
     const place = placeOf(options, given.account.name);
     const limits = {maxBytes: options.settings.files.maxUploadBytes, now: options.now()};
+    if (isAppRequest(request)) return only(carryOutApps(request, {...given, settings: options.settings, place}));
     switch (request.kind) {
       case 'roots':
         return only(listRoots(place));

@@ -1,6 +1,7 @@
 // One connection of the helper: the first request's token decides the account, rights are dropped once, then requests are answered in turn.
 
 import {isHpchaError} from '../../../core/error.ts';
+import type {Role} from '../../../core/web/accounts.ts';
 import {inputFault, WebRefusal} from '../../app/web-refusal.ts';
 import {type Claims, requireSettled, type VerifyToken} from '../../session/verify-token.ts';
 import {storageFailure} from './files/walk.ts';
@@ -21,6 +22,8 @@ const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'jobs',
   'job',
   'stats',
+  'apps',
+  'sessions',
 ]);
 
 export type AuditEntry = {
@@ -65,7 +68,12 @@ export type Answered = {readonly value: unknown; readonly body: AsyncIterable<Bu
 /** Carries out one request with the rights that the process has by then. */
 export type Carry = (
   request: AsRequest,
-  given: {readonly account: UnixAccount; readonly body: AsyncIterable<Buffer>; readonly signal: AbortSignal},
+  given: {
+    readonly account: UnixAccount;
+    readonly role: Role;
+    readonly body: AsyncIterable<Buffer>;
+    readonly signal: AbortSignal;
+  },
 ) => Promise<Answered>;
 
 export type ConnectionDeps = {
@@ -162,7 +170,7 @@ async function answerOne(
   const withBody = kindsWithBody.has(asked.request.kind);
   try {
     const body = withBody ? endsAnyhow(wire.body()) : none();
-    const {value, body: sent} = await deps.carry(asked.request, {account, body, signal});
+    const {value, body: sent} = await deps.carry(asked.request, {account, role: asked.claims.role, body, signal});
     // What the request did not need of its body must not be read as the next request.
     if (withBody) for await (const _ of body) over(signal);
     await wire.sendLine({ok: true, value, body: sent !== null});

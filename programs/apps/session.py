@@ -1,0 +1,206 @@
+# session.py FOLDER: runs the app of one session as its user, and is the only way to it (docs/apps.md#who-gets-in).
+# Python 3.6 and its own library: nodes have nothing else in common.
+import ctypes
+import fcntl
+import hmac
+import json
+import os
+import pty
+import re
+import shutil
+import signal
+import socket
+import struct
+import sys
+import tempfile
+import termios
+import threading
+import time
+from contextlib import suppress
+from pathlib import Path
+
+GREETING = b"hpcha-session-1\n"
+SCROLLBACK_BYTES = 256 * 1024
+PR_SET_CHILD_SUBREAPER = 36
+# Shown again, a question to the terminal would be answered again, into the shell.
+QUESTIONS = re.compile(rb"\x1b\[[>=?]?[0-9;]*(?:[cnt]|\$p)|\x1b\][0-9;]+\?(?:\x07|\x1b\\)")
+
+folder = Path(sys.argv[1])
+settings = json.loads((folder / "session.json").read_text("utf-8"))
+secret = (folder / "secret").read_bytes()
+private = tempfile.mkdtemp(prefix="hpcha-")
+app_socket = private + "/socket"
+used_at = time.monotonic()
+ending = threading.Lock()
+
+
+def beside(work, *arguments):
+    threading.Thread(target=work, args=arguments, daemon=True).start()
+
+
+def used():
+    global used_at
+    used_at = time.monotonic()
+
+
+def tell(**state):
+    (folder / "state.new").write_text(json.dumps(state))
+    (folder / "state.new").rename(folder / "state.json")
+
+
+def descendants(pid):
+    for children in Path("/proc/%d/task" % pid).glob("*/children"):
+        with suppress(OSError):  # It has ended meanwhile.
+            for child in map(int, children.read_text().split()):
+                yield child
+                yield from descendants(child)
+
+
+def processor_seconds():
+    ticks = 0
+    for pid in descendants(os.getpid()):
+        with suppress(OSError):
+            ticks += sum(map(int, Path("/proc/%d/stat" % pid).read_bytes().rpartition(b")")[2].split()[11:15]))
+    return ticks / os.sysconf("SC_CLK_TCK")
+
+
+def end(why):
+    with ending:
+        try:
+            for pid in list(descendants(os.getpid())):
+                with suppress(OSError):
+                    os.kill(pid, signal.SIGHUP)
+                    os.kill(pid, signal.SIGTERM)
+            shutil.rmtree(private, ignore_errors=True)
+            tell(ended=why)
+        finally:
+            os._exit(why == "failed")
+
+
+def hang_up(*connections):
+    for each in connections:
+        with suppress(OSError):
+            each.shutdown(socket.SHUT_RDWR)
+
+
+class Terminal:
+    """Outlives its viewers, and shows each new one what was written last."""
+
+    def __init__(self, fd):
+        self.fd, self.viewers, self.scrollback, self.lock = fd, set(), bytearray(), threading.Lock()
+        beside(self.show)
+
+    def show(self):
+        with suppress(OSError):  # EIO: the app has ended.
+            for data in iter(lambda: os.read(self.fd, 65536), b""):
+                used()
+                with self.lock:
+                    self.scrollback += data
+                    del self.scrollback[:-SCROLLBACK_BYTES]
+                    for viewer in self.viewers:
+                        try:
+                            viewer.sendall(data)
+                        except OSError:
+                            hang_up(viewer)
+
+    def serve(self, viewer):
+        # One whose controller has died must not hold up the others.
+        viewer.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, struct.pack("ll", 5, 0))
+        with self.lock:
+            viewer.sendall(b"\x1bc" + QUESTIONS.sub(b"", self.scrollback))
+            self.viewers.add(viewer)
+        try:
+            for message in map(json.loads, viewer.makefile("rb")):
+                used()
+                if isinstance(message, str):
+                    os.write(self.fd, message.encode("utf-8", "replace"))
+                else:
+                    fcntl.ioctl(self.fd, termios.TIOCSWINSZ, struct.pack("HHHH", *message, 0, 0))
+        finally:
+            with self.lock:
+                self.viewers.remove(viewer)
+
+
+def copy(source, target):
+    with suppress(OSError):  # Either side may leave at any time.
+        for data in iter(lambda: source.recv(65536), b""):
+            used()
+            target.sendall(data)
+    with suppress(OSError):
+        target.shutdown(socket.SHUT_WR)
+
+
+def relay(viewer):
+    with socket.socket(socket.AF_UNIX) as app:
+        app.connect(app_socket)
+        beside(copy, viewer, app)
+        copy(app, viewer)
+        hang_up(viewer)
+
+
+def admit(viewer, serve):
+    """Both sides prove that they know the secret; it is never sent."""
+    with viewer, suppress(OSError):
+        viewer.settimeout(5)
+        challenge = os.urandom(16)
+        viewer.sendall(GREETING + challenge)
+        with viewer.makefile("rb") as stream:
+            answer = stream.read(49)
+        said = challenge + answer[:17]
+        if not hmac.compare_digest(answer[17:], hmac.new(secret, b"viewer" + said, "sha256").digest()):
+            return
+        viewer.sendall(hmac.new(secret, b"session" + said, "sha256").digest())
+        if answer[:1] == b"e":
+            end("ended")
+        viewer.settimeout(None)
+        viewer.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+        for option, value in (socket.TCP_NODELAY, 1), (socket.TCP_KEEPIDLE, 30), (socket.TCP_KEEPINTVL, 5):
+            viewer.setsockopt(socket.IPPROTO_TCP, option, value)
+        serve(viewer)
+
+
+def listen(serve):
+    while serve is relay and not os.path.exists(app_socket):
+        time.sleep(0.1)
+    door = socket.socket()
+    door.bind(("", 0))
+    door.listen(128)
+    with ending:
+        tell(host=os.environ["SLURMD_NODENAME"], port=door.getsockname()[1])
+    while True:
+        try:
+            beside(admit, door.accept()[0], serve)
+        except (OSError, RuntimeError):  # Out of descriptors or threads: strangers are dropped within seconds.
+            time.sleep(1)
+
+
+def watch_idleness(limit):
+    pause, before = min(30, limit or 30), 0
+    while not limit or time.monotonic() - used_at < limit:
+        time.sleep(pause)
+        spent = processor_seconds()
+        if spent - before > pause / 10:
+            used()
+        before = spent
+    end("idle")
+
+
+def main():
+    # What detaches itself stays below this process, where Slurm and `end` find it.
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    os.environ.update(SOCKET=app_socket, PRIVATE=private, BASE_PATH="/app/%s/" % folder.name, TERM="xterm-256color")
+    app, fd = pty.fork() if settings["serve"] == "terminal" else (os.fork(), None)
+    if app == 0:
+        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
+        os.execv("/bin/bash", ["bash", "-l", str(folder / "script")])
+    signal.signal(signal.SIGTERM, lambda *_: beside(end, "ended"))
+    beside(listen, relay if fd is None else Terminal(fd).serve)
+    beside(watch_idleness, settings["idleSeconds"])
+    while True:
+        pid, status = os.wait()
+        if pid == app:
+            # A shell leaves with the status of its last command.
+            end("failed" if fd is None and 0 < os.WEXITSTATUS(status) < 128 else "ended")
+
+
+main()

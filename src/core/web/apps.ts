@@ -1,0 +1,36 @@
+// The apps that come with the program (programs/apps), what nodes need for them, and where apps and templates lie.
+
+export const builtInApps = ['desktop', 'jupyter', 'shell', 'terminal'] as const;
+
+/** On every machine that runs sessions. */
+export const sessionPackages: readonly string[] = ['python3'];
+
+export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly string[]>> = {
+  desktop: [
+    'tigervnc-standalone-server',
+    'xauth',
+    'dbus',
+    'openbox',
+    'tint2',
+    'lxterminal',
+    'fonts-dejavu-core',
+    'fonts-nanum',
+    'fcitx5',
+    'fcitx5-hangul',
+    'fcitx5-frontend-gtk3',
+  ],
+  jupyter: ['jupyter-notebook', 'python3-ipykernel'],
+  shell: [],
+  terminal: [],
+};
+
+/** On the shared volume. */
+export function appFolders(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
+  const root = `${mount}/hpcha-web`;
+  return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
+}
+
+export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const;
+
+/** A session's socket says something at least so often in both directions: a controller without power says no goodbye. */
+export const heartbeatMs = 1000;

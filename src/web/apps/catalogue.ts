@@ -1,0 +1,194 @@
+// The apps and templates that one user is offered. Files are read with that user's rights, so their group decides who sees them.
+
+import {execFile, spawnSync} from 'node:child_process';
+import {hash, randomUUID} from 'node:crypto';
+import {constants} from 'node:fs';
+import {chmod, chown, lstat, open, readdir, rename, rm, writeFile} from 'node:fs/promises';
+import {join} from 'node:path';
+import {promisify} from 'node:util';
+import {programText} from '../../assets.ts';
+import type {App} from '../../config/app-schema.ts';
+import {appNameSchema, parseApp} from '../../config/app-schema.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
+import {includesRole} from '../../core/web/accounts.ts';
+import {appFolders} from '../../core/web/apps.ts';
+import {cleanText} from '../../transport/output.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import {errnoOf} from '../helpers/as/files/walk.ts';
+import type {AsRequestOf} from '../helpers/as/protocol.ts';
+import {askJob} from '../jobs/ask-jobs.ts';
+import type {SlurmCommand} from '../jobs/run-slurm.ts';
+import {runSlurm} from '../jobs/run-slurm.ts';
+import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
+import type {AppUser} from './requests.ts';
+
+export type Offered = {
+  readonly id: string;
+  readonly version: string;
+  readonly app: App;
+  /** Of a template; null: the site's. */
+  readonly owner: number | null;
+  /** With which a template is shared. */
+  readonly gid: number | null;
+};
+
+type Broken = {readonly file: string; readonly fault: string};
+
+const longestFile = 64 * 1024;
+const execute = promisify(execFile);
+
+/** For `catch`: null for what is not there, or not for this account. */
+export function ifAbsent(thrown: unknown): null {
+  if (['ENOENT', 'ESTALE', 'EACCES', 'ELOOP', 'ENXIO'].includes(errnoOf(thrown) ?? '')) return null;
+  throw thrown;
+}
+
+function offered(id: string, app: App, owner: number | null = null, gid: number | null = null): Offered {
+  return {id, app, owner, gid, version: hash('sha256', JSON.stringify([owner, app])).slice(0, 32)};
+}
+
+/** Anybody can put anything among the templates: links and pipes are passed over. */
+async function filesIn(folder: string, named: RegExp) {
+  const found = [];
+  for (const name of ((await readdir(folder).catch(ifAbsent)) ?? []).sort()) {
+    const [file, id] = [join(folder, name), named.exec(name)?.[1]];
+    if (id === undefined) continue;
+    const handle = await open(file, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK).catch(ifAbsent);
+    if (handle === null) continue;
+    try {
+      const facts = await handle.stat();
+      if (facts.isFile())
+        found.push({
+          id,
+          file,
+          facts,
+          app: facts.size > longestFile ? {fault: '> 64 KiB'} : parseApp(await handle.readFile()),
+        });
+    } finally {
+      await handle.close();
+    }
+  }
+  return found;
+}
+
+/** Of two apps with one name the folder's wins over `web.apps.own`, and that over ours. */
+export async function readCatalogue({
+  apps,
+  settings,
+  role,
+  account,
+}: AppUser): Promise<{readonly offers: readonly Offered[]; readonly broken: readonly Broken[]}> {
+  const folders = appFolders(settings.files.mount);
+  const offers = new Map<string, Offered>();
+  const broken: Broken[] = [];
+  for (const {id, file, app} of [
+    ...apps.built_in.map((id) => ({id, file: id, app: parseApp(Buffer.from(programText(`apps/${id}.yaml`)))})),
+    ...Object.entries(apps.own).map(([id, app]) => ({id, file: id, app})),
+    ...(await filesIn(folders.apps, /^([^.].*)\.ya?ml$/i)),
+  ]) {
+    if (!appNameSchema.safeParse(id).success) broken.push({file, fault: 'name: A-Z a-z 0-9 _ . -'});
+    else if ('fault' in app) {
+      broken.push({file, ...app});
+      offers.delete(id);
+    } else offers.set(id, offered(id, app));
+  }
+  for (const {
+    id,
+    file,
+    facts: {uid, gid, mode},
+    app,
+  } of await filesIn(folders.templates, /^([0-9a-f]{16})\.json$/)) {
+    if (offers.has(id) || (uid !== account.uid && !process.getgroups?.().includes(gid))) continue;
+    // Whatever its file says, a template is a batch job.
+    if (!('fault' in app))
+      offers.set(id, offered(id, {...app, serve: undefined, on: 'node'}, uid, mode & 0o040 ? gid : null));
+    else if (uid === account.uid) broken.push({file, ...app});
+  }
+  return {offers: [...offers.values()].filter(({app}) => includesRole(role, app.role)), broken};
+}
+
+/** A number without a name stands for itself. */
+export async function namesOf(
+  database: 'passwd' | 'group',
+  ids: readonly number[],
+): Promise<ReadonlyMap<number, string>> {
+  const names = new Map(ids.map((id) => [id, String(id)]));
+  if (names.size === 0) return names;
+  const {stdout} = await execute('getent', [database, ...names.values()], {timeout: 5000}).catch(
+    (thrown: {code: unknown; stdout: string}) => {
+      if (thrown.code === 2) return thrown;
+      throw thrown;
+    },
+  );
+  for (const [, name = '', id] of stdout.matchAll(/^([^:\n]+):[^:\n]*:(\d+):/gm)) names.set(Number(id), name);
+  return names;
+}
+
+export function ownGroups(): Promise<ReadonlyMap<number, string>> {
+  return namesOf('group', process.getgroups?.() ?? []);
+}
+
+/** Throws `template-foreign`. */
+async function ownTemplate({settings, account}: AppUser, id: string): Promise<string> {
+  const file = join(appFolders(settings.files.mount).templates, `${id}.json`);
+  if (((await lstat(file).catch(ifAbsent))?.uid ?? account.uid) !== account.uid)
+    throw new WebRefusal('template-foreign');
+  return file;
+}
+
+/** Throws `script-syntax`, `template-not-shell`, `template-foreign`, `input-invalid`. */
+export async function saveTemplate(user: AppUser, {id, template, group}: AsRequestOf<'template-save'>): Promise<null> {
+  const blank = Object.fromEntries(Object.keys(template.fields).map((name) => [name, '']));
+  slurmOptionsOf(template, blank);
+  if (isShellScript(scriptOf(template, blank))) {
+    const {status, stderr} = spawnSync('bash', ['-n', '-O', 'extglob'], {
+      input: template.script.replaceAll('\r\n', '\n'),
+      encoding: 'utf8',
+      timeout: 5000,
+    });
+    if (status !== 0) throw new WebRefusal('script-syntax', {why: cleanText(stderr).slice(0, 300).trim()});
+  }
+  const groups = await ownGroups();
+  const gid = group === null ? user.account.gid : [...groups].find(([, name]) => name === group)?.[0];
+  if (gid === undefined)
+    throw new WebRefusal('input-invalid', {field: 'group', rule: 'one-of', values: [...groups.values()].join(', ')});
+  const file = await ownTemplate(user, id);
+  const draft = `${file}.${randomUUID()}`;
+  try {
+    await writeFile(draft, JSON.stringify(template), {mode: 0o600, flag: 'wx', flush: true});
+    await chown(draft, user.account.uid, gid);
+    if (group !== null) await chmod(draft, 0o640);
+    await rename(draft, file);
+  } finally {
+    await rm(draft, {force: true});
+  }
+  return null;
+}
+
+export async function removeTemplate(user: AppUser, id: string): Promise<null> {
+  await rm(await ownTemplate(user, id), {force: true});
+  return null;
+}
+
+/** slurmctld has a script until MinJobAge, the accounting only where it is told to keep it. Throws `script-gone`, `job-foreign`. */
+export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
+  const job = await askJob(run, id);
+  if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  const number = parseJobId(id)?.job ?? id;
+  const scriptBy = async (command: SlurmCommand, ...words: string[]) =>
+    /^#!.*/ms.exec((await runSlurm(run, command, words)).stdout)?.[0];
+  const script =
+    (await scriptBy('scontrol', 'write', 'batch_script', number, '-')) ??
+    (await scriptBy('sacct', '--batch-script', `--jobs=${number}`));
+  if (script === undefined) throw new WebRefusal('script-gone', {id});
+  const slurm = {
+    partition: job.partition,
+    nodes: job.nodes,
+    timeLimit: job.timeLimitSeconds && Math.ceil(job.timeLimitSeconds / 60),
+  };
+  return {
+    title: job.name,
+    script,
+    slurm: Object.fromEntries(Object.entries(slurm).flatMap(([key, value]) => (value ? [[key, value]] : []))),
+  };
+}

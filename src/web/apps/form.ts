@@ -1,0 +1,82 @@
+// From an app and what was typed into its form: the values within their limits, the options of sbatch, the script. Pure.
+
+import {z} from 'zod';
+import type {App, AppField} from '../../config/app-schema.ts';
+import {expects} from '../../text/web/field-rules.ts';
+import {inputFault, WebRefusal} from '../app/web-refusal.ts';
+import type {SubmitOptions} from '../jobs/job.ts';
+import {submitOptionsSchema} from '../jobs/job.ts';
+
+export type Values = Readonly<Record<string, string>>;
+
+function schemaOf({type, min = -1e15, max = 1e15, choices = []}: AppField): z.ZodType {
+  if (type === 'number')
+    return z
+      .string()
+      .regex(/^-?\d+(\.\d+)?(e-?\d+)?$/, expects('number'))
+      .transform(Number)
+      .pipe(z.number().min(min).max(max));
+  if (type === 'choice') return z.enum(choices.map(String));
+  return z
+    .string()
+    .regex(type === 'text' ? /^\P{Cc}*$/u : /^\/\P{Cc}*$/u, expects(type === 'text' ? 'one-line' : 'path'));
+}
+
+/** One for every field; empty where an optional one was left so. Throws `input-invalid` with the field's name. */
+export function valuesOf({fields}: App, typed: Values): Values {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, field]) => {
+      const value = String((Object.hasOwn(typed, name) ? typed[name] : field.default) ?? '').trim();
+      if (value === '' && !field.optional) throw new WebRefusal('input-invalid', {field: name, rule: 'needed'});
+      const {error} = schemaOf(field).safeParse(value, {reportInput: true});
+      if (value !== '' && error !== undefined) throw faultAt(error, name);
+      return [name, value];
+    }),
+  );
+}
+
+function faultAt({issues}: z.ZodError, name: string): WebRefusal {
+  return inputFault({issues: issues.map((issue) => ({...issue, path: [name]}))});
+}
+
+const hole = /\{(\w+)\}/g;
+
+function holesIn(text: string | number | undefined): readonly string[] {
+  return [...String(text).matchAll(hole)].map(([, name = '']) => name);
+}
+
+/** An option that names an empty field is left to Slurm. Throws `input-invalid`, at the field where one is to blame. */
+export function slurmOptionsOf({slurm}: Pick<App, 'slurm'>, values: Values): SubmitOptions {
+  const filled = Object.entries(slurm)
+    .filter(([, text]) => holesIn(text).every((name) => values[name] !== ''))
+    .map(([key, text]) => {
+      const value = String(text).replaceAll(hole, (whole, name: string) => values[name] ?? whole);
+      return [key, ['tasks', 'cpusPerTask', 'gpus'].includes(key) ? Number(value) : value];
+    });
+  const {data, error} = submitOptionsSchema.safeParse(Object.fromEntries(filled), {reportInput: true});
+  if (error === undefined) return data;
+  const key = String(error.issues[0]?.path[0] ?? 'slurm');
+  throw faultAt(error, holesIn(slurm[key]).find((name) => name in values) ?? key);
+}
+
+export function isShellScript(script: string): boolean {
+  return !script.startsWith('#!') || /^#!.*\b(ba|da)?sh\b/.test(script);
+}
+
+/** Values become variables, never a part of a command. They stand below the `#SBATCH` lines, which end at the first command. */
+export function scriptOf({script}: Pick<App, 'script'>, values: Values): string {
+  const variables = Object.entries(values).map(([name, value]) => `export ${name}='${value.replaceAll("'", `'\\''`)}'`);
+  if (variables.length > 0 && !isShellScript(script)) throw new WebRefusal('template-not-shell');
+  const lines = [...(script.startsWith('#!') ? [] : ['#!/bin/bash -l']), ...script.split(/\r?\n/), ''];
+  return lines
+    .toSpliced(
+      lines.findIndex((line) => /^\s*[^\s#]/.test(line)),
+      0,
+      ...variables,
+    )
+    .join('\n');
+}
+
+export function titleOf({title}: Pick<App, 'title'>): string {
+  return typeof title === 'string' ? title : title.en;
+}

@@ -1,0 +1,149 @@
+// Requests about apps as the helper carries them out: what is offered, and the way from a filled form to a job or a session.
+
+import {access, constants} from 'node:fs/promises';
+import type {App} from '../../config/app-schema.ts';
+import {foldHosts} from '../../core/slurm-conf.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import {pathOf} from '../files/path-rules.ts';
+import type {Place} from '../helpers/as/files/walk.ts';
+import {openMount} from '../helpers/as/files/walk.ts';
+import {sbatch} from '../helpers/as/jobs.ts';
+import type {AsRequestOf} from '../helpers/as/protocol.ts';
+import type {SubmitOptions} from '../jobs/job.ts';
+import {runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
+import {submitWords} from '../jobs/sbatch-options.ts';
+import {ifAbsent, namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
+import type {Values} from './form.ts';
+import {scriptOf, slurmOptionsOf, titleOf, valuesOf} from './form.ts';
+import {imagesOf, placementsOf, readNodeInventory} from './placement.ts';
+import type {AppRequest, AppUser} from './requests.ts';
+import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsAway} from './sessions.ts';
+
+type Given = Pick<AppUser, 'account' | 'role' | 'settings'> & {readonly place: Place; readonly signal: AbortSignal};
+
+export async function carryOutApps(
+  request: AppRequest,
+  {account, role, settings, place, signal}: Given,
+): Promise<unknown> {
+  const {apps} = settings;
+  if (apps === undefined) throw new WebRefusal('apps-off');
+  // Nothing may be written below a volume that is not mounted.
+  await (await openMount(place)).close();
+  const user: AppUser = {
+    account,
+    role,
+    settings,
+    apps,
+    home: pathOf(place.roots[0] ?? []),
+    run: {bin: settings.slurm.bin, account, signal},
+  };
+  switch (request.kind) {
+    case 'apps':
+      return describeApps(user);
+    case 'app-launch':
+      return launch(user, request);
+    case 'template-save':
+      return saveTemplate(user, request);
+    case 'template-remove':
+      return removeTemplate(user, request.id);
+    case 'template-of-job':
+      return templateOfJob(user, request.id);
+    case 'sessions':
+      return listSessions(user);
+    case 'session-route':
+      return routeOf(user, request.id);
+    case 'session-end':
+      return endSession(user, request.id);
+    case 'session-extend':
+      return extendSession(user, request.id, request.minutes);
+  }
+}
+
+/** A terminal on the controller is offered also while Slurm is away: that is when it is wanted. */
+async function describeApps(user: AppUser): Promise<object> {
+  const [{offers, broken}, groups, inventory] = await Promise.all([
+    readCatalogue(user),
+    ownGroups(),
+    unlessSlurmIsAway(user, readNodeInventory),
+  ]);
+  const owners = await namesOf(
+    'passwd',
+    offers.flatMap(({owner}) => owner ?? []),
+  );
+  return {
+    apps: offers.map(({id, version, app, owner, gid}) => ({
+      ...app,
+      id,
+      version,
+      owner: owner === user.account.uid ? user.account.name : (owners.get(owner ?? -1) ?? null),
+      group: groups.get(gid ?? -1) ?? null,
+      partitions:
+        inventory === null || app.on === 'controller'
+          ? []
+          : placementsOf(app, {}, inventory).map(({partition, lacks}) => ({name: partition, lacks})),
+    })),
+    broken,
+    images: inventory === null ? [] : imagesOf(inventory),
+    groups: [...groups.values()],
+    home: user.home,
+  };
+}
+
+type Launched = {readonly session?: string; readonly job?: string};
+
+async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<Launched> {
+  const {app, version} = (await readCatalogue(user)).offers.find(({id}) => id === asked.id) ?? {};
+  if (app === undefined) throw new WebRefusal('app-unknown', {id: asked.id});
+  if (version !== asked.version) throw new WebRefusal('app-changed');
+  const values = valuesOf(app, asked.values);
+  for (const [name, path] of Object.entries(values))
+    if (
+      app.fields[name]?.type === 'file' &&
+      path !== '' &&
+      (await access(path, constants.R_OK).catch(ifAbsent)) === null
+    )
+      throw new WebRefusal('input-invalid', {field: name, rule: 'readable'});
+  const script = scriptOf(app, values);
+  const session = app.serve && {
+    app: asked.id,
+    title: app.title,
+    serve: app.serve,
+    stripPath: app.strip_path,
+    role: app.role,
+    values,
+    partition: asked.partition ?? null,
+  };
+  if (session !== undefined && app.on === 'controller')
+    return asked.dryRun ? {} : startSession(user, session, script, null);
+  const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
+  const where = await placementWords(user, app, values, asked.partition ?? options.partition);
+  const wordsWith = (more: SubmitOptions) => [...submitWords({...options, ...more}, script, user.home), ...where];
+  // sbatch itself takes a job that can never run, such as one over its partition's time.
+  const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...wordsWith({})], {stdin: Buffer.from(script)});
+  if (trial.code !== 0) throw slurmRefusal(trial);
+  if (asked.dryRun) return {};
+  return session === undefined
+    ? {job: (await sbatch(user.run, wordsWith({}), script)).id}
+    : startSession(user, session, script, wordsWith);
+}
+
+/** Throws `app-lacks`. */
+async function placementWords(
+  user: AppUser,
+  app: App,
+  values: Values,
+  wanted: string | undefined,
+): Promise<readonly string[]> {
+  const all = placementsOf(app, values, await readNodeInventory(user)).filter(
+    ({partition}) => wanted?.split(',').includes(partition) ?? true,
+  );
+  const unfit = [...new Set(all.flatMap((each) => each.unfit))];
+  const fit = all.find(({lacks}) => lacks.length === 0);
+  if (fit === undefined && all[0] !== undefined) throw new WebRefusal('app-lacks', {lacks: all[0].lacks.join(', ')});
+  // Where the default will do, the script's own line decides.
+  const partition = wanted ?? (fit === all[0] ? undefined : fit?.partition);
+  return [
+    ...(partition === undefined ? [] : [`--partition=${partition}`]),
+    ...(unfit.length === 0 ? [] : [`--exclude=${foldHosts(unfit)}`]),
+  ];
+}

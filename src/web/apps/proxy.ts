@@ -1,0 +1,148 @@
+// Carries a browser's traffic to its user's session: terminals and desktops over a WebSocket, an app's own pages over HTTP.
+
+import type {EventEmitter} from 'node:events';
+import type {IncomingMessage} from 'node:http';
+import {Agent} from 'node:http';
+import type {Socket} from 'node:net';
+import {setTimeout as pause} from 'node:timers/promises';
+import type {WebSocket} from '@fastify/websocket';
+import websocket from '@fastify/websocket';
+import type {FastifyReply, FastifyRequest} from 'fastify';
+import {createProxyServer} from 'http-proxy-3';
+import {z} from 'zod';
+import {heartbeatMs} from '../../core/web/apps.ts';
+import type {WebApp, WebContext} from '../app/web-app.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import type {AskAs} from '../helpers/as/as-client.ts';
+import {cookieNames} from '../session/cookies.ts';
+import {askerOf} from '../session/gate.ts';
+import type {Claims} from '../session/verify-token.ts';
+import {randomIdSchema} from './requests.ts';
+import type {SessionRoute} from './tunnel.ts';
+import {openTunnel, routeSchema} from './tunnel.ts';
+
+/** A page of an app is many requests, and a route costs a helper. A route that is out of date opens nothing. */
+const routeKeptMs = 600_000;
+const signOutLookMs = 2000;
+/** Then the browser has to show a token again. */
+const longestMs = 12 * 3_600_000;
+const socketsOfOneUser = 100;
+const params = z.object({id: randomIdSchema});
+
+export async function addSessionProxy(app: WebApp, context: WebContext, ask: AskAs, port: number): Promise<void> {
+  const routes = new Map<string, SessionRoute>();
+  const routeFor = async (request: FastifyRequest, isHttp: boolean): Promise<SessionRoute> => {
+    const id = params.safeParse(request.params).data?.id;
+    if (id === undefined) throw new WebRefusal('session-unknown');
+    const whose = ask.change(request);
+    const key = `${whose.unix} ${askerOf(request).claims.role} ${id}`;
+    const route = routes.get(key) ?? (await ask.client.ask(whose, {kind: 'session-route', id}, routeSchema));
+    if (!routes.has(key)) setTimeout(() => routes.delete(key), routeKeptMs).unref();
+    routes.set(key, route);
+    if ((route.serve === 'http') !== isHttp) throw new WebRefusal('session-unknown');
+    return route;
+  };
+  const viewers = new Map<WebSocket, string>();
+  await app.register(websocket, {options: {maxPayload: 1024 * 1024, perMessageDeflate: false}});
+  app.get(
+    '/sessions/:id/socket',
+    {websocket: true, onRequest: context.gate.requireSocketUser, schema: {hide: true}},
+    async (viewer, request) => {
+      const {claims} = askerOf(request);
+      const beat = setInterval(() => viewer.send(Buffer.alloc(0)), heartbeatMs);
+      viewers.set(viewer, claims.sub);
+      viewer.once('close', () => {
+        clearInterval(beat);
+        viewers.delete(viewer);
+      });
+      try {
+        if ([...viewers.values()].filter((each) => each === claims.sub).length > socketsOfOneUser)
+          throw new WebRefusal('helper-busy');
+        const [route] = await Promise.all([routeFor(request, false), untilSignedIn(context, claims, viewer)]);
+        const tunnel = await openTunnel(route);
+        endWithSignIn(context, claims, tunnel);
+        bridge(viewer, tunnel);
+      } catch (thrown) {
+        if (!(thrown instanceof WebRefusal)) throw thrown;
+        viewer.close(4000 + thrown.status, thrown.refusal);
+      }
+    },
+  );
+  // In a hook: the body and an upgrade go on as they came, before anything here reads them.
+  const forward = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
+    const route = await routeFor(request, true);
+    const tunnel = await openTunnel(route);
+    endWithSignIn(context, askerOf(request).claims, tunnel);
+    request.raw.url = request.url.slice(context.service.path.length);
+    if (route.stripPath) request.raw.url = request.url.replace(/^\/app\/\w+/, '');
+    proxyRequest(request, reply.hijack(), tunnel);
+  };
+  app.all(
+    '/app/:id/*',
+    {onRequest: [context.gate.requireAppUser(port), forward], schema: {hide: true}},
+    () => undefined,
+  );
+}
+
+/** A shell is no reading: while Redis changes its master, it waits to hear that nobody has signed out. */
+async function untilSignedIn({standing}: WebContext, claims: Claims, viewer: WebSocket): Promise<void> {
+  for (let now = await standing(claims); now !== 'valid'; now = await standing(claims)) {
+    if (now === 'ended' || viewer.readyState !== viewer.OPEN) throw new WebRefusal('session-ended');
+    await pause(250);
+  }
+}
+
+function endWithSignIn({standing, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {
+  const since = now();
+  const timer = setInterval(async () => {
+    if (signal.aborted || now() - since > longestMs || (await standing(claims)) === 'ended') tunnel.destroy();
+  }, signOutLookMs);
+  tunnel.once('close', () => clearInterval(timer));
+}
+
+/** Neither side is read faster than the other takes it. */
+function bridge(viewer: WebSocket, tunnel: Socket): void {
+  tunnel.on('data', (data: Buffer) => {
+    tunnel.pause();
+    viewer.send(data, () => tunnel.resume());
+  });
+  viewer.on('message', (data: Buffer) => {
+    if (data.length > 0 && !tunnel.write(data)) viewer.pause();
+  });
+  tunnel
+    .on('drain', () => viewer.resume())
+    .once('close', () => viewer.close())
+    .resume();
+  viewer.once('close', () => tunnel.destroy());
+  if (viewer.readyState !== viewer.OPEN) tunnel.destroy();
+}
+
+/** Cookies know no ports: ours come along, and are none of the app's business. */
+const isApps = (cookie: string): boolean => !Object.values(cookieNames).some((name) => cookie.includes(name));
+
+function confine({headers}: IncomingMessage): void {
+  if (headers['set-cookie'] !== undefined) headers['set-cookie'] = headers['set-cookie'].filter(isApps);
+  for (const name of ['clear-site-data', 'service-worker-allowed', 'strict-transport-security', 'alt-svc'])
+    delete headers[name];
+}
+
+function proxyRequest(request: FastifyRequest, {raw: response}: FastifyReply, tunnel: Socket): void {
+  const {raw, ws} = request;
+  raw.headers.cookie = (raw.headers.cookie ?? '').split(';').filter(isApps).join(';').trim();
+  if (askerOf(request).via === 'bearer') delete raw.headers.authorization;
+  for (const name of response.getHeaderNames()) response.removeHeader(name);
+  // The peer is our nginx, and an app may think for long.
+  raw.socket.setTimeout(0);
+  const agent = Object.assign(new Agent(), {createConnection: () => tunnel});
+  const proxy = createProxyServer({target: 'http://session', agent});
+  proxy.on('proxyRes', confine);
+  proxy.on('proxyReqWs', (sent) => sent.prependListener('upgrade', confine).prependListener('response', confine));
+  proxy.on('error', () => (ws || response.headersSent ? raw.socket.destroy() : response.writeHead(502).end()));
+  const browser: EventEmitter = ws ? raw.socket : response;
+  browser.once('close', () => tunnel.destroy());
+  if (raw.socket.destroyed) tunnel.destroy();
+  else if (ws) {
+    tunnel.once('close', () => raw.socket.destroySoon());
+    proxy.ws(raw, raw.socket, Buffer.alloc(0));
+  } else proxy.web(raw, response);
+}

@@ -1,0 +1,57 @@
+// What may be asked about apps, templates and sessions. The routes and the helper check the same.
+
+import {z} from 'zod';
+import {appNameSchema, appSchema} from '../../config/app-schema.ts';
+import type {Role} from '../../core/web/accounts.ts';
+import type {UnixAccount} from '../helpers/as/unix-account.ts';
+import {jobIdSchema, submitOptionsSchema} from '../jobs/job.ts';
+import type {SlurmRun} from '../jobs/run-slurm.ts';
+import type {WebSettings} from '../settings.ts';
+
+/** Of sessions and templates. It opens nothing. */
+export const randomIdSchema = z.string().regex(/^[0-9a-f]{16}$/);
+
+export const launchSchema = z.strictObject({
+  /** As the catalogue told it: nobody runs a colleague's script that has changed since they read it. */
+  version: z.string().max(64),
+  values: z.record(z.string().max(32), z.string().max(4096)).default({}),
+  partition: submitOptionsSchema.shape.partition,
+  /** Checks everything, and queues nothing. */
+  dryRun: z.boolean().default(false),
+});
+
+export const templateSchema = z.strictObject({
+  template: appSchema.pick({title: true, needs: true, fields: true, slurm: true, script: true}),
+  group: z.string().max(256).nullable().default(null),
+});
+
+export const extensionSchema = z.strictObject({minutes: z.int().min(1).max(10_080)});
+
+export const appRequests = [
+  z.strictObject({kind: z.literal('apps')}),
+  launchSchema.extend({kind: z.literal('app-launch'), id: appNameSchema}),
+  templateSchema.extend({kind: z.literal('template-save'), id: randomIdSchema}),
+  z.strictObject({kind: z.literal('template-remove'), id: randomIdSchema}),
+  z.strictObject({kind: z.literal('template-of-job'), id: jobIdSchema}),
+  z.strictObject({kind: z.literal('sessions')}),
+  z.strictObject({kind: z.literal('session-route'), id: randomIdSchema}),
+  z.strictObject({kind: z.literal('session-end'), id: randomIdSchema}),
+  extensionSchema.extend({kind: z.literal('session-extend'), id: randomIdSchema}),
+] as const;
+
+export type AppRequest = z.output<(typeof appRequests)[number]>;
+
+export function isAppRequest(request: {readonly kind: string}): request is AppRequest {
+  return appRequests.some(({shape}) => shape.kind.value === request.kind);
+}
+
+/** For whom the helper works, with that account's rights alone. */
+export type AppUser = {
+  readonly run: SlurmRun;
+  readonly account: UnixAccount;
+  readonly role: Role;
+  /** The first of the user's roots. */
+  readonly home: string;
+  readonly settings: WebSettings;
+  readonly apps: NonNullable<WebSettings['apps']>;
+};

@@ -1,0 +1,255 @@
+// A user's sessions: one private folder each on the volume, so that every controller finds them, with or without Slurm (docs/formats.md).
+
+import {spawn} from 'node:child_process';
+import {randomBytes} from 'node:crypto';
+import {once} from 'node:events';
+import {lstat, mkdir, open, readdir, readFile, rm, writeFile} from 'node:fs/promises';
+import {dirname, join} from 'node:path';
+import {z} from 'zod';
+import {programText} from '../../assets.ts';
+import {appSchema} from '../../config/app-schema.ts';
+import {expandHosts} from '../../core/slurm-conf.ts';
+import {includesRole, roles} from '../../core/web/accounts.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import {orderJob, sbatch} from '../helpers/as/jobs.ts';
+import {askActive} from '../jobs/ask-jobs.ts';
+import type {Job, SubmitOptions} from '../jobs/job.ts';
+import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
+import {ifAbsent} from './catalogue.ts';
+import {scriptOf} from './form.ts';
+import type {AppUser} from './requests.ts';
+import {randomIdSchema} from './requests.ts';
+import type {SessionRoute} from './tunnel.ts';
+import {openTunnel} from './tunnel.ts';
+
+const recordSchema = z.object({
+  format: z.literal(1),
+  app: z.string(),
+  title: appSchema.shape.title,
+  serve: appSchema.shape.serve.unwrap(),
+  stripPath: z.boolean(),
+  role: z.enum(roles),
+  values: z.record(z.string(), z.string()),
+  partition: z.string().nullable(),
+  isJob: z.boolean(),
+  idleSeconds: z.number(),
+  createdAt: z.number(),
+});
+
+/** Written by programs/apps/session.py. */
+const stateSchema = z
+  .object({host: z.string(), port: z.int().min(1024).max(65_535), ended: z.enum(['ended', 'idle', 'failed'])})
+  .partial();
+
+type SessionRecord = z.output<typeof recordSchema>;
+
+export type AppSession = SessionRecord & {
+  readonly id: string;
+  /** `unknown`: Slurm does not answer. */
+  readonly state: 'waiting' | 'starting' | 'running' | 'unknown' | 'ended' | 'idle' | 'failed';
+  readonly host: string | null;
+  readonly job: Job | null;
+  readonly log: string;
+  /** Where browsers reach its pages. */
+  readonly port: number;
+};
+
+const endedKept = 5;
+/** Between its folder and its job or process. */
+const beginningMs = 30_000;
+const slurmPatienceMs = 4000;
+
+const commentOf = (id: string): string => `hpcha-session:${id}`;
+const isOver = ({state}: AppSession): boolean => ['ended', 'idle', 'failed'].includes(state);
+
+/** Throws `sessions-exposed` where somebody else could put a session there, or read a secret. */
+async function sessionsFolder({home, account}: AppUser): Promise<string> {
+  const path = join(home, '.hpcha-sessions');
+  const facts = await lstat(path).catch(ifAbsent);
+  if (facts !== null && (facts.uid !== account.uid || (facts.mode & 0o077) !== 0))
+    throw new WebRefusal('sessions-exposed', {path});
+  return path;
+}
+
+/** The files are the user's: one that is damaged is as one that is missing. */
+async function readJson<T>(file: string, schema: z.ZodType<T>): Promise<T | undefined> {
+  try {
+    return schema.safeParse(JSON.parse(await readFile(file, 'utf8'))).data;
+  } catch (thrown) {
+    return thrown instanceof SyntaxError ? undefined : (ifAbsent(thrown) ?? undefined);
+  }
+}
+
+function readSession(folder: string) {
+  return Promise.all([
+    readJson(join(folder, 'session.json'), recordSchema),
+    readJson(join(folder, 'state.json'), stateSchema),
+  ]);
+}
+
+/** null instead of waiting for a takeover. */
+export function unlessSlurmIsAway<T>(user: AppUser, ask: (user: AppUser) => Promise<T>): Promise<T | null> {
+  return ask({...user, run: {...user.run, signal: AbortSignal.timeout(slurmPatienceMs)}}).catch((thrown: unknown) => {
+    if (thrown instanceof WebRefusal && thrown.refusal === 'slurm-down') return null;
+    throw thrown;
+  });
+}
+
+/** By their comment: so also one is found whose submission was never answered. */
+async function ownJobs({run}: AppUser): Promise<ReadonlyMap<string | null, Job>> {
+  return new Map((await askActive(run, {user: run.account.name})).jobs.map((job) => [job.comment, job]));
+}
+
+/** Those that go on first, and of both the newest first. */
+export async function listSessions(user: AppUser): Promise<readonly AppSession[]> {
+  const root = await sessionsFolder(user);
+  const ids = ((await readdir(root).catch(ifAbsent)) ?? []).filter((id) => randomIdSchema.safeParse(id).success);
+  const jobs = ids.length === 0 ? null : await unlessSlurmIsAway(user, ownJobs);
+  const found = await Promise.all(
+    ids.map(async (id): Promise<readonly AppSession[]> => {
+      const [record, told = {}] = await readSession(join(root, id));
+      if (record === undefined) return [];
+      const job = jobs?.get(commentOf(id)) ?? null;
+      const stateOf = async (): Promise<AppSession['state']> => {
+        if (told.ended !== undefined) return told.ended;
+        if (job?.phase === 'ended')
+          return ['CANCELLED', 'COMPLETED', 'TIMEOUT'].includes(job.state) ? 'ended' : 'failed';
+        if (job !== null) return job.phase === 'waiting' ? 'waiting' : told.port === undefined ? 'starting' : 'running';
+        if (told.port !== undefined && (await answers(user, id, 'open'))) return 'running';
+        if (record.isJob && jobs === null) return 'unknown';
+        return told.port === undefined && Date.now() - record.createdAt < beginningMs ? 'starting' : 'failed';
+      };
+      return [
+        {
+          ...record,
+          id,
+          job,
+          state: await stateOf(),
+          host: told.host ?? null,
+          log: join(root, id, 'log'),
+          port: user.apps.port,
+        },
+      ];
+    }),
+  );
+  return found.flat().sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || b.createdAt - a.createdAt);
+}
+
+async function answers(user: AppUser, id: string, purpose: 'open' | 'end'): Promise<boolean> {
+  try {
+    (await openTunnel(await routeOf(user, id), purpose)).destroy();
+    return true;
+  } catch (thrown) {
+    if (thrown instanceof WebRefusal) return false;
+    throw thrown;
+  }
+}
+
+/** Only to machines of the cluster, whatever the user's file says. Throws `session-unknown`, also for another user's. */
+export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> {
+  const folder = join(await sessionsFolder(user), id);
+  const [record, {host: name = '', port} = {}] = await readSession(folder);
+  const host =
+    user.settings.controllers.find(({hostname}) => hostname === name)?.address ??
+    expandHosts(user.apps.nodes).find((each) => each === name);
+  if (record === undefined || host === undefined || port === undefined || !includesRole(user.role, record.role))
+    throw new WebRefusal('session-unknown');
+  return {
+    host,
+    port,
+    serve: record.serve,
+    stripPath: record.stripPath,
+    secret: await readFile(join(folder, 'secret'), 'utf8'),
+  };
+}
+
+/** `wordsWith`: those of sbatch; null: on this controller. Throws `sessions-too-many`, and Slurm's refusal. */
+export async function startSession(
+  user: AppUser,
+  about: Omit<SessionRecord, 'format' | 'isJob' | 'idleSeconds' | 'createdAt'>,
+  script: string,
+  wordsWith: ((more: SubmitOptions) => readonly string[]) | null,
+): Promise<{readonly session: string}> {
+  const [root, id] = [await sessionsFolder(user), randomBytes(8).toString('hex')];
+  const folder = join(root, id);
+  const record: SessionRecord = {
+    ...about,
+    format: 1,
+    isJob: wordsWith !== null,
+    idleSeconds: user.apps.idle_minutes * 60,
+    createdAt: Date.now(),
+  };
+  const files = {
+    'session.json': JSON.stringify(record),
+    secret: randomBytes(32).toString('hex'),
+    script,
+    'session.py': programText('apps/session.py'),
+  };
+  await mkdir(folder, {recursive: true, mode: 0o700});
+  try {
+    await Promise.all(
+      Object.entries(files).map(([name, text]) => writeFile(join(folder, name), text, {mode: 0o600, flush: true})),
+    );
+    // Counted with its own folder there: two starts at once see each other.
+    const all = await listSessions(user);
+    const limit = user.apps.max_sessions;
+    if (all.filter((each) => !isOver(each)).length > limit) throw new WebRefusal('sessions-too-many', {limit});
+    for (const old of all.filter(isOver).slice(endedKept)) await rm(join(root, old.id), {recursive: true, force: true});
+    const batch = scriptOf(
+      {
+        script: [
+          '#!/bin/sh',
+          ...(script.match(/^#SBATCH.*/gm) ?? []),
+          'exec python3 -I "$SESSION/session.py" "$SESSION"',
+        ].join('\n'),
+      },
+      {SESSION: folder},
+    );
+    if (wordsWith === null) await runHere(user, batch, join(folder, 'log'));
+    else
+      await sbatch(
+        user.run,
+        ['--no-requeue', ...wordsWith({comment: commentOf(id), output: join(folder, 'log')})],
+        batch,
+      );
+    return {session: id};
+  } catch (thrown) {
+    if (!(thrown instanceof WebRefusal && thrown.refusal === 'submit-unknown'))
+      await rm(folder, {recursive: true, force: true});
+    throw thrown;
+  }
+}
+
+/** It keeps the confinement of the helper's unit, in which /tmp cannot be written. */
+async function runHere({run, home, settings}: AppUser, script: string, logFile: string): Promise<void> {
+  const log = await open(logFile, 'w', 0o600);
+  const env = {...environmentOf(run, 'sbatch', false), TMPDIR: '/dev/shm', SLURMD_NODENAME: settings.node};
+  const child = spawn('/bin/sh', ['-c', script], {cwd: home, env, detached: true, stdio: ['ignore', log.fd, log.fd]});
+  await once(child, 'spawn').finally(() => log.close());
+  child.unref();
+}
+
+/** One that is over is forgotten. Throws `session-unknown`, `slurm-down`. */
+export async function endSession(user: AppUser, id: string): Promise<null> {
+  const session = (await listSessions(user)).find((each) => each.id === id);
+  if (session === undefined) throw new WebRefusal('session-unknown');
+  if (isOver(session)) await rm(dirname(session.log), {recursive: true, force: true});
+  else if (!(await answers(user, id, 'end'))) await orderJob(user.run, (await jobOf(user, id)).id, 'cancel');
+  return null;
+}
+
+async function jobOf(user: AppUser, id: string): Promise<Job> {
+  const job = (await ownJobs(user)).get(commentOf(id));
+  if (job === undefined) throw new WebRefusal('session-unknown');
+  return job;
+}
+
+/** Slurm lets only its operators and administrators raise a time limit (scontrol(1)). Throws `extension-refused`. */
+export async function extendSession(user: AppUser, id: string, minutes: number): Promise<null> {
+  const job = await jobOf(user, id);
+  const output = await runSlurm(user.run, 'scontrol', ['update', `JobId=${job.id}`, `TimeLimit=+${minutes}`]);
+  if (output.code === 0) return null;
+  throw /permission denied/i.test(output.stderr)
+    ? new WebRefusal('extension-refused', {id: job.id})
+    : slurmRefusal(output);
+}

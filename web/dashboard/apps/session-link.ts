@@ -1,0 +1,58 @@
+// The socket to a session, made anew until it is given up: whichever controller has the address then carries it on.
+
+import {heartbeatMs} from '../../../src/core/web/apps.ts';
+import {renewSession} from '../../shared/api/ask.ts';
+import {withAccount} from '../../shared/api/session-account.ts';
+
+export type LinkState = 'connected' | 'connecting' | 'refused';
+
+export type ScreenProps = {readonly id: string; readonly tell: (state: LinkState) => void};
+
+const silentMs = 5 * heartbeatMs;
+
+/** `attach` gets each new socket, and returns how to let go of it. Returns how to end the link. */
+export function keepLinked({id, tell}: ScreenProps, attach: (socket: WebSocket) => () => void): () => void {
+  let leave: () => void;
+  let failures = 0;
+  const connect = (): void => {
+    const socket = new WebSocket(
+      `${location.origin.replace('http', 'ws')}${withAccount(`/api/jobs/sessions/${id}/socket`)}`,
+    );
+    socket.binaryType = 'arraybuffer';
+    const listening = new AbortController();
+    const detach = attach(socket);
+    let heardAt = performance.now();
+    const lost = (isRefused: boolean): void => {
+      leave();
+      tell(isRefused ? 'refused' : 'connecting');
+      // A socket is not told why it was turned away: the token may be over.
+      if (++failures % 3 === 0 && !isRefused) void renewSession();
+      const timer = setTimeout(connect, failures > 20 ? 5000 : isRefused ? 1000 : 250);
+      leave = () => clearTimeout(timer);
+    };
+    // The address's new holder answers a beat with a reset, long before the silence would tell.
+    const beat = setInterval(() => {
+      if (performance.now() - heardAt > silentMs) lost(false);
+      else if (socket.readyState === WebSocket.OPEN) socket.send(new Uint8Array());
+    }, heartbeatMs);
+    leave = () => {
+      clearInterval(beat);
+      listening.abort();
+      detach();
+      socket.close();
+    };
+    socket.addEventListener('close', ({code}) => lost(code >= 4000), {signal: listening.signal});
+    socket.addEventListener(
+      'message',
+      ({data}: MessageEvent<ArrayBuffer>) => {
+        heardAt = performance.now();
+        if (data.byteLength === 0) return;
+        failures = 0;
+        tell('connected');
+      },
+      {signal: listening.signal},
+    );
+  };
+  connect();
+  return () => leave();
+}

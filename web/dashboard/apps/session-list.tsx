@@ -1,0 +1,152 @@
+// My sessions: why one waits, how long it has left, and what can be done with it.
+
+import {Button, Group} from '@mantine/core';
+import type {ReactNode} from 'react';
+import {useEffect, useState} from 'react';
+import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
+import {waitingReason} from '../../../src/text/job-reasons.ts';
+import type {App, AppSession} from '../../shared/api/apps.ts';
+import {askSessions, endSession, extendSession, launchApp} from '../../shared/api/apps.ts';
+import type {Question} from '../../shared/api/ask.ts';
+import {renewSession} from '../../shared/api/ask.ts';
+import {contentHref} from '../../shared/api/files.ts';
+import {localOffset} from '../../shared/events/local-time.ts';
+import {Asked} from '../../shared/kit/asked.tsx';
+import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
+import {FailureNote} from '../../shared/kit/failure-note.tsx';
+import {LevelMark} from '../../shared/kit/level-mark.tsx';
+import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {useSecond} from '../../shared/live/use-live.tsx';
+import {useOrder} from '../../shared/resource/use-order.ts';
+import {useResource} from '../../shared/resource/use-resource.ts';
+import type {TextId} from '../../shared/words/catalogue.ts';
+import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import style from './apps.module.css';
+
+const levels = {
+  waiting: 'info',
+  starting: 'info',
+  running: 'ok',
+  unknown: 'unknown',
+  ended: 'info',
+  idle: 'warning',
+  failed: 'critical',
+} as const;
+
+export function isOver({state}: AppSession): boolean {
+  return state === 'ended' || state === 'idle' || state === 'failed';
+}
+
+let renewal: number | undefined;
+
+/** An app's own pages cannot renew the access token, and a hidden tab asks nothing that would. */
+export function keepSignedIn(): void {
+  if (renewal !== undefined) return;
+  void renewSession();
+  renewal = window.setInterval(() => void renewSession(), 4 * 60_000);
+}
+
+export function SessionList({apps}: {readonly apps: readonly App[]}): ReactNode {
+  const say = useSay();
+  const [seconds, setSeconds] = useState(2);
+  const resource = useResource(askSessions(), seconds);
+  const states = resource.value?.map(({state}) => state) ?? [];
+  const wanted = states.includes('starting') ? 1 : states.includes('waiting') ? 3 : 15;
+  if (wanted !== seconds) setSeconds(wanted);
+  return (
+    <Panel title={say('apps.sessions')} flush>
+      <Asked resource={resource} lines={2}>
+        {(sessions) =>
+          sessions.length === 0 ? (
+            <Nothing>{say('apps.no-sessions')}</Nothing>
+          ) : (
+            sessions.map((session) => (
+              <SessionRow
+                key={session.id}
+                session={session}
+                app={apps.find(({id}) => id === session.app)}
+                at={resource.at}
+                done={resource.again}
+              />
+            ))
+          )
+        }
+      </Asked>
+    </Panel>
+  );
+}
+
+/** `at`: when it was asked for, on the page's clock. */
+type Seen = {readonly session: AppSession; readonly at: number | null};
+
+export function SessionFacts({session, at}: Seen): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const now = useSecond();
+  const {job, host, state} = session;
+  const leftMs = ((job?.timeLimitSeconds ?? 0) - (job?.elapsedSeconds ?? 0)) * 1000 - (now - (at ?? now));
+  const facts =
+    state === 'waiting'
+      ? [
+          job?.reason && waitingReason(job.reason, language),
+          job?.startedAt &&
+            say('apps.expected', {time: formatMoment(job.startedAt, Date.now(), localOffset(job.startedAt))}),
+        ]
+      : [host, job?.timeLimitSeconds && say('apps.left', {time: formatDuration(Math.max(0, leftMs))})];
+  return !isOver(session) && <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>;
+}
+
+function SessionRow({
+  session,
+  app,
+  at,
+  done,
+}: Seen & {readonly app: App | undefined; readonly done: () => void}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const {busy, failure, order} = useOrder();
+  const {id, state, serve, job} = session;
+  const hasPages = state === 'running' && serve === 'http';
+  useEffect(() => {
+    if (hasPages) keepSignedIn();
+  }, [hasPages]);
+  const button = (text: TextId, question: Question<unknown>) => (
+    <Button variant="default" size="xs" disabled={busy} onClick={() => void order(question, done)}>
+      {say(text)}
+    </Button>
+  );
+  // A viewer is loaded as a page of its own: it has another content security policy.
+  const link = hasPages
+    ? {href: `https://${location.hostname}:${session.port}/app/${id}/`, target: '_blank', rel: 'noopener'}
+    : {href: `/apps/session/${id}`};
+  return (
+    <article className={style['session']} aria-label={session.title[language]}>
+      <Group gap="sm">
+        <strong>{session.title[language]}</strong>
+        <LevelMark level={levels[state]} word={say(`apps.state.${state}`)} />
+        <SessionFacts session={session} at={at} />
+        {state === 'failed' && <a href={contentHref(session.log)}>{say('apps.log')}</a>}
+        <Group gap="xs" ml="auto">
+          {state === 'running' && (
+            <Button component="a" size="xs" {...link}>
+              {say('apps.open')}
+            </Button>
+          )}
+          {state === 'running' && job !== null && button('apps.extend', extendSession(id, 60))}
+          {isOver(session) && app !== undefined && button('apps.again', launchApp(app, session))}
+          {isOver(session) ? (
+            button('apps.forget', endSession(id))
+          ) : (
+            <ConfirmButton
+              label={say('apps.end')}
+              question={say('apps.end-ask')}
+              confirmed={() => void order(endSession(id), done)}
+            />
+          )}
+        </Group>
+      </Group>
+      {hasPages && <span className="quiet">{say('apps.keep-open')}</span>}
+      {failure !== null && <FailureNote failure={failure} />}
+    </article>
+  );
+}
