@@ -1,15 +1,16 @@
-// `npm run bench`: deployment against raw package installation, a look cold and warm, the console. Prints figures and ratios, never
-// judges. `-- --console --name LAB` measures only the console, `-- --web --name LAB` the web services under load, on a deployed lab.
+// `npm run bench`: the table of docs/limits.md#speed; ends with 1 where an aim is missed. With `--name LAB` of a deployed lab: `--deployed`
+// leaves out the deployment, `--console` measures the console under strain instead, `--web` the web services under load.
 
+import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';
+import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {execa} from 'execa';
-import {loadConfig} from '../src/config/load.ts';
 import {openLab} from '../src/lab/handle.ts';
-import {collect} from '../src/monitor/collect.ts';
-import {lookProbes} from '../src/probes/registry.ts';
-import {openTransport} from '../src/transport/open-transport.ts';
+import {startFigures, statusFigures} from './bench/command-figures.ts';
 import {consoleFigures} from './bench/console-figures.ts';
+import {screenFigures} from './bench/screen-figures.ts';
+import {line, measure, row} from './bench/table.ts';
 import {webFigures} from './bench/web-figures.ts';
 import {loadKinds} from './bench/web-load/load-job.ts';
 
@@ -23,6 +24,8 @@ const {values: flags} = parseArgs({
     /** Only the web services under load; needs the same. */
     web: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
+    /** The lab is built in an empty folder, as on a machine that never had one. */
+    'new-machine': {type: 'boolean', default: false},
     /** How often the load is repeated. */
     rounds: {type: 'string', default: '3'},
     /** Of the web load: requests a second, each measured in turn, and sockets that listen. */
@@ -32,7 +35,7 @@ const {values: flags} = parseArgs({
     kinds: {type: 'string', default: loadKinds.join()},
     /** Of the web load: seconds that each round takes. */
     seconds: {type: 'string', default: '60'},
-    /** Of the console's figures only these: keys, idle, busy, stalled, logs, changes, memory. */
+    /** Of the console's figures only these: busy, stalled, logs, changes, memory. */
     only: {type: 'string', multiple: true, default: []},
   },
 });
@@ -47,11 +50,6 @@ async function hpcha(
   if (result.exitCode === undefined || result.exitCode > 3)
     throw new Error(`${argv.join(' ')}: ${result.exitCode}\n${result.stdout}\n${result.stderr}`);
   return {stdout: result.stdout, ms, exitCode: result.exitCode};
-}
-
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 }
 
 function figure(name: string, value: number, unit: string, note = ''): void {
@@ -96,44 +94,22 @@ async function rawInstall(config: string): Promise<number> {
   return performance.now() - started;
 }
 
-async function deployment(): Promise<string> {
-  const raw = await rawInstall(await freshLab());
-  const config = await freshLab();
-  const setup = await hpcha('setup', '--yes', '--config', config);
+async function deployment(): Promise<void> {
+  const since = performance.now();
+  const first = await freshLab();
+  const machinesMs = performance.now() - since;
+  const raw = await rawInstall(first);
+  const setup = await hpcha('setup', '--yes', '--config', await freshLab());
   if (setup.exitCode !== 0) throw new Error(setup.stdout);
-  const again = await hpcha('setup', '--yes', '--config', config);
-  figure('apt-get install of the same packages, in parallel', raw / 1000, 's');
-  figure('setup on bare machines', setup.ms / 1000, 's', setup.stdout.trimEnd().split('\n').at(-1));
-  figure('setup / apt-get', setup.ms / raw, 'ratio', 'at most 2.5');
-  figure('setup again', again.ms / 1000, 's', again.stdout.trimEnd().split('\n').at(-1));
-  return config;
-}
-
-async function looks(config: string): Promise<void> {
-  await hpcha('status', '--json', '--config', config);
-  const cold: number[] = [];
-  for (let round = 0; round < 5; round += 1) cold.push((await hpcha('status', '--json', '--config', config)).ms);
-  figure('status, cold, three controllers (median of 5)', median(cold), 'ms', 'at most 1000');
-  const bare: number[] = [];
-  for (let round = 0; round < 5; round += 1) bare.push((await hpcha('version')).ms);
-  figure('starting the program at all (median of 5)', median(bare), 'ms');
-
-  const loaded = await loadConfig(config, process.env);
-  const transport = openTransport(loaded.config, {secrets: loaded.secrets});
-  const signal = AbortSignal.timeout(60_000);
-  const deps = {config: loaded.config, transport, now: () => Date.now()};
-  try {
-    const warm: number[] = [];
-    let previous = await collect(lookProbes, deps, signal);
-    for (let round = 0; round < 11; round += 1) {
-      const started = performance.now();
-      previous = await collect(lookProbes, {...deps, previous}, signal);
-      if (round > 0) warm.push(performance.now() - started);
-    }
-    figure('full refresh, warm, three controllers (median of 10)', median(warm), 'ms', 'at most 200');
-  } finally {
-    await transport.close();
-  }
+  row({what: 'setup / apt-get install', value: setup.ms / 1000, unit: 's', floor: raw / 1000, times: 1.8});
+  if (flags['new-machine'])
+    row({
+      what: 'a first lab / debootstrap and download',
+      value: (machinesMs + setup.ms) / 1000,
+      unit: 's',
+      floor: machinesMs / 1000,
+      most: 300,
+    });
 }
 
 process.stdout.write(
@@ -144,15 +120,22 @@ if (flags.scale) {
   process.exit(0);
 }
 const ready = flags.deployed || flags.console || flags.web;
-const config = ready ? (await hpcha('lab', 'config', '--name', flags.name)).stdout.trim() : await deployment();
+// It has every Node read certificates at its start, and so makes each ratio look better.
+delete process.env['NODE_EXTRA_CA_CERTS'];
+const ownFolder = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
+if (ownFolder !== null) process.env['HPCHA_LAB_DIR'] = join(ownFolder, 'lab');
+if (!flags.console && !flags.web) line('what / its floor', 'reached', 'floor', 'ratio', 'aim');
+if (!ready) await deployment();
 const given = {lab: await openLab(flags.name), figure, node: process.execPath};
 if (flags.web) {
   const rates = flags.rates.split(',').map(Number);
   const kinds = loadKinds.filter((kind) => flags.kinds.split(',').includes(kind));
   const load = {rounds: Number(flags.rounds), sockets: Number(flags.sockets), seconds: Number(flags.seconds)};
   await webFigures(given, {...load, rates, kinds});
-} else {
-  if (!flags.console) await looks(config);
-  await consoleFigures(given, flags.only);
-}
+} else if (flags.console) await consoleFigures(given, flags.only);
+else
+  for (const figures of [startFigures, statusFigures, screenFigures])
+    await measure(figures.name, () => figures(given.lab));
 if (!flags.keep && !ready) await hpcha('lab', 'down', '--wipe', '--name', flags.name);
+
+if (ownFolder !== null && !flags.keep) rmSync(ownFolder, {recursive: true});

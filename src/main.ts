@@ -1,8 +1,24 @@
-// The composition root: this process's arguments, streams and signals to one command, and its exit code.
+// The composition root: this process's arguments, streams and signals to one command, and its exit code. It loads no more than that command needs.
 
-import {processIo} from './cli/io.ts';
+import {version} from './version.ts';
 
 const argv = process.argv.slice(2);
-// systemd starts a helper for each connection: for that nothing is loaded of all the other commands.
-const {runProgram} = argv[0] === 'helper' ? await import('./cli/serve-helper.ts') : await import('./cli/program.ts');
-process.exitCode = await runProgram(argv, processIo());
+
+async function run(): Promise<number> {
+  if (argv.length === 1 && argv[0] === 'version') {
+    process.stdout.write(`${version}\n`);
+    return 0;
+  }
+  const io = (await import('./cli/io.ts')).processIo();
+  const kept = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
+  // systemd starts a helper for each connection.
+  return (
+    kept ??
+    (argv[0] === 'helper' ? await import('./cli/serve-helper.ts') : await import('./cli/program.ts')).runProgram(
+      argv,
+      io,
+    )
+  );
+}
+
+process.exitCode = await run();

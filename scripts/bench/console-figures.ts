@@ -1,13 +1,12 @@
-// The console's figures (issue 3, done-when 1 to 3), measured on the child process in a real pty, on a real deployed lab.
+// The console under strain, measured on the child process in a real pty, on a real deployed lab.
 
 import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
-import {execa} from 'execa';
 import type {Lab} from '../../src/lab/handle.ts';
 import {bundle, projectRoot} from '../build/bundle.ts';
 import type {WatchedConsole} from './watched-console.ts';
-import {rssOf, watchConsole} from './watched-console.ts';
+import {watchConsole} from './watched-console.ts';
 
 const program = 'bin/hpcha-tui';
 const settleMs = 20_000;
@@ -17,7 +16,13 @@ const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0]
 export type Figure = (name: string, value: number, unit: string, note?: string) => void;
 type Given = {readonly lab: Lab; readonly figure: Figure; readonly node: string};
 
-const groups = {keys: startAndKeys, idle, busy, stalled, logs: logFlood, changes, memory} as const;
+const groups = {
+  busy,
+  stalled,
+  logs: logFlood,
+  changes,
+  memory: ({figure, node, lab}: Given) => soak(figure, node, lab.config),
+} as const;
 
 /** All of them, or those named, one after another, each with a console of its own. */
 export async function consoleFigures(given: Given, only: readonly string[] = []): Promise<void> {
@@ -43,55 +48,6 @@ async function withConsole<T>(
     await ui.close();
     rmSync(state, {recursive: true, force: true});
   }
-}
-
-async function startAndKeys(given: Given): Promise<void> {
-  const {figure} = given;
-  const first: number[] = [];
-  for (let round = 0; round < 5; round += 1) {
-    await withConsole(given, async (ui) => first.push(await ui.see(/q quit/, 30_000)), {NODE_OPTIONS: ''});
-  }
-  figure('first picture (median of 5)', quantile(first, 0.5), 'ms', 'at most 500');
-  const pressed = async (ui: WatchedConsole): Promise<void> => {
-    await ui.see(isGreen, 120_000);
-    const times: number[] = [];
-    for (let press = 0; press < 60; press += 1) {
-      const before = ui.screen();
-      const since = performance.now();
-      ui.press(press % 2 === 0 ? 'j' : 'k');
-      times.push(await ui.see((screen) => screen !== before, 5000, since));
-      await pause(80);
-    }
-    figure('key to paint, p95 of 60', quantile(times, 0.95), 'ms', 'at most 60');
-  };
-  await withConsole(given, pressed, {NODE_OPTIONS: ''});
-}
-
-/** Without the probe of the event loop, which wakes two hundred times a second; its lag is measured in a console of its own. */
-async function idle(given: Given): Promise<void> {
-  const {figure} = given;
-  await withConsole(
-    given,
-    async (ui) => {
-      await ui.see(isGreen, 120_000);
-      await pause(settleMs);
-      const [cpu, written, since] = [ui.cpuMs(), ui.written(), performance.now()];
-      await pause(60_000);
-      const seconds = (performance.now() - since) / 1000;
-      const now = ui.written();
-      figure('unchanged for a minute: writes', now.pieces - written.pieces, '', '0');
-      figure('unchanged for a minute: KB a second', (now.bytes - written.bytes) / 1024 / seconds, 'ratio', 'below 0.2');
-      figure('unchanged for a minute: % of a core', (ui.cpuMs() - cpu) / 10 / seconds, 'ratio', 'at most 1.5');
-    },
-    {NODE_OPTIONS: ''},
-  );
-  await withConsole(given, async (ui, lagFile) => {
-    await ui.see(isGreen, 120_000);
-    await pause(settleMs);
-    process.kill(ui.pid, 'SIGUSR2');
-    await pause(20_000);
-    figure('event loop lag, p99', lagOf(lagFile).p99, 'ms', 'at most 50');
-  });
 }
 
 /** An ordinary working hour: a job every two seconds, a row and a file every second, while the overview is open. */
@@ -193,27 +149,6 @@ async function changes(given: Given): Promise<void> {
   await withConsole(given, async (ui) => {
     await ui.see(isGreen, 180_000);
     await pause(15_000);
-    const dead = performance.now();
-    void lab.ssh('server2', 'systemctl kill --signal=KILL mariadb', {timeoutMs: 20_000});
-    figure(
-      'killed mariadbd on the screen',
-      await ui.see((screen) => !isGreen(screen), 15_000, dead),
-      'ms',
-      'at most 1500',
-    );
-    await ui.see(isGreen, 180_000);
-    await pause(15_000);
-    const holder = owner(ui.screen()) ?? 'server1';
-    const moved = performance.now();
-    void lab.ssh(holder, 'systemctl restart keepalived', {timeoutMs: 20_000});
-    figure(
-      'moved VIP on the screen',
-      await ui.see((screen) => ![undefined, holder].includes(owner(screen)), 15_000, moved),
-      'ms',
-      'at most 1500',
-    );
-    await ui.see(isGreen, 180_000);
-    await pause(15_000);
     const off = performance.now();
     const victim = ['server3', 'server2'].find((host) => host !== owner(ui.screen())) ?? 'server3';
     void lab.poweroff(victim);
@@ -221,48 +156,6 @@ async function changes(given: Given): Promise<void> {
     await lab.poweron(victim);
     await ui.see(isGreen, 240_000);
   });
-}
-
-async function memory(given: Given): Promise<void> {
-  const {figure, node, lab} = given;
-  figure('memory: node alone', await rssOfScript(node, ''), 'MiB');
-  figure(
-    'memory: node with Ink imported',
-    await rssOfScript(node, "await import('ink');"),
-    'MiB',
-    'V8 grows as it likes',
-  );
-  await withConsole(
-    given,
-    async (ui) => {
-      await ui.see(/q quit/, 30_000);
-      figure('memory: the first picture', ui.rssMiB(), 'MiB');
-      await ui.see(isGreen, 120_000);
-      figure('memory: one connection a controller, first answers', ui.rssMiB(), 'MiB');
-      await pause(60_000);
-      figure('memory: a minute later', ui.rssMiB(), 'MiB', 'at most 220');
-    },
-    {NODE_OPTIONS: ''},
-  );
-  await soak(figure, node, lab.config);
-}
-
-export async function rssOfScript(node: string, script: string): Promise<number> {
-  const child = execa(
-    node,
-    ['--input-type=module', '-e', `${script} console.log('ready'); setTimeout(() => {}, 60000)`],
-    {
-      cwd: projectRoot,
-      env: {NODE_ENV: 'production'},
-      reject: false,
-    },
-  );
-  await new Promise((resolve) => child.stdout.once('data', resolve));
-  await pause(500);
-  const found = rssOf(child.pid ?? 0);
-  child.kill();
-  await child;
-  return found;
 }
 
 /** Twelve thousand polls, about an hour of watching three controllers; the first two thousand warm up. */
@@ -311,9 +204,4 @@ function readIf(file: string): string {
 function lagOf(file: string): {readonly p99: number; readonly max: number} {
   const read: {readonly p99: number; readonly max: number} = JSON.parse(readFileSync(file, 'utf8'));
   return read;
-}
-
-function quantile(values: readonly number[], at: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * at))] ?? Number.NaN;
 }

@@ -7,6 +7,7 @@ import type {BuildResult} from 'esbuild';
 import {build} from 'esbuild';
 import {inlineTemplates} from './inline-templates.ts';
 import {lazyBuiltins} from './lazy-builtins.ts';
+import {quickDrawing} from './quick-drawing.ts';
 import {replaceModules} from './replace-modules.ts';
 
 export const projectRoot = path.resolve(fileURLToPath(new URL('../..', import.meta.url)));
@@ -24,6 +25,8 @@ export type BundleOptions = {
   readonly split: boolean;
   /** Leaves out blanks and comments. Names stay: the program shows some, and a stack is to be read. */
   readonly compact?: boolean;
+  /** Ink as it is published: for the floor of the bench. */
+  readonly plainInk?: boolean;
 };
 
 // CommonJS packages inside an ES module still call `require` and read `__dirname` (ssh2, mysql2, iconv-lite).
@@ -65,6 +68,7 @@ export async function bundle(options: BundleOptions): Promise<BuildResult<{metaf
     plugins: [
       replaceModules({'react-devtools-core': 'export default {connectToDevTools() {}};'}),
       inlineTemplates(),
+      ...(options.plainInk ? [] : [quickDrawing()]),
       lazyBuiltins(),
     ],
     legalComments: 'none',

@@ -3,7 +3,7 @@
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
 import type {ActionOffer} from '../core/action-offer.ts';
-import {drillIds} from './drills/catalogue.ts';
+import {drillTitles} from '../text/plans/runs.ts';
 import {storageOffers} from './offers-storage.ts';
 
 // What can be done about the virtual address, as data for menus and the command line.
@@ -264,7 +264,7 @@ export const offers = [
       {
         name: 'drill',
         kind: 'choice',
-        choices: drillIds,
+        choices: Object.keys(drillTitles),
         title: {en: 'which drill (drill list explains them)', ko: '훈련 번호 (drill list에 설명)'},
         required: true,
       },

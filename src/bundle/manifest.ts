@@ -3,7 +3,7 @@
 import {existsSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {z} from 'zod';
+import * as z from 'zod';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import type {SurveyFacts} from '../core/facts/host.ts';
 import type {Snapshot} from '../core/snapshot.ts';

@@ -3,7 +3,7 @@
 import {existsSync} from 'node:fs';
 import {copyFile, mkdir, writeFile} from 'node:fs/promises';
 import {join, resolve} from 'node:path';
-import {z} from 'zod';
+import * as z from 'zod';
 import {archiveKeyring, debianSources, hostMirrors, ubuntuSources} from '../bundle/apt-sources.ts';
 import {collectPackages} from '../bundle/collect.ts';
 import {manifestName} from '../bundle/manifest.ts';

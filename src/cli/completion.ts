@@ -2,13 +2,13 @@
 
 import {Argument, type Command} from 'commander';
 import {offerOf} from '../actions/offers.ts';
-import {phases} from '../actions/setup.ts';
 import {findConfig} from '../config/find-config.ts';
 import {type ActionField, flagOf} from '../core/action-offer.ts';
 import {isHpchaError} from '../core/error.ts';
 import {services} from '../core/service.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
+import {phaseWords} from './run/run-flags.ts';
 
 // What may stand next on a command line: from the command table, the actions' fields and the names of the cluster.
 
@@ -78,7 +78,7 @@ function valuesAfter(
   const option = optionOf(flag, command, program);
   if (option === undefined || option.isBoolean()) return undefined;
   if (option.argChoices !== undefined) return option.argChoices;
-  if (flag.endsWith('phase')) return phases.map(({number}) => String(number));
+  if (flag.endsWith('phase')) return phaseWords;
   if (flag === '--service') return services.filter((service) => service !== 'host');
   if (flag === '--target') return names.controllers;
   const field = offerOf(command.name())?.fields.find((one) => flagOf(one) === flag);

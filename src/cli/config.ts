@@ -14,7 +14,6 @@ import {readKey} from '../config/read-key.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
-import {sudoersFor} from '../probes/catalogue.ts';
 import {planWords} from '../text/plans.ts';
 import {translationNext, translationReport} from './config-translation.ts';
 import type {CliIo} from './io.ts';
@@ -230,6 +229,6 @@ export async function runConfigSudoers(
     throw new HpchaError({code: 'usage', where: 'config sudoers', what: `${user} is no name of an account`});
   }
   const {config} = await loadConfig(findConfig(given, io.env, io.cwd), io.env);
-  io.stdout(sudoersFor(config, user));
+  io.stdout((await import('../probes/catalogue.ts')).sudoersFor(config, user));
   return 0;
 }

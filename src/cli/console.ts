@@ -12,10 +12,10 @@ import {ExchangeLog} from '../monitor/exchange-log.ts';
 import {judge} from '../monitor/judge.ts';
 import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
 import {type Poller, startPoller} from '../monitor/poller.ts';
-import {type ActionRequest, askAction} from '../operate/plan-action.ts';
-import {startRun} from '../operate/start-run.ts';
+import type {ActionRequest} from '../operate/plan-action.ts';
+
 import {readStanding, StandingDrills} from '../runner/drill/drill-store.ts';
-import {previewPlan} from '../runner/preview.ts';
+
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../state/console-deps.ts';
@@ -190,6 +190,7 @@ async function planAction(
   const signal = AbortSignal.any([io.signal, closed]);
   progress('reading');
   const {config, secrets} = loaded;
+  const {askAction} = await import('../operate/plan-action.ts');
   const result: PlanResult = await askAction(request, {config, transport, state: stateDirectory(io.env)}, signal);
   if (result.kind === 'refusal') return {result, preview: []};
   requests.set(result.plan, request);
@@ -199,6 +200,7 @@ async function planAction(
   progress('previewing');
   const controllers = config.nodes.controllers.map(({hostname}) => hostname);
   const inspector = (host: string) => transport.connection(host).inspector;
+  const {previewPlan} = await import('../runner/preview.ts');
   const previews = await previewPlan(
     result.plan,
     {secrets, controllers, inspector, program: () => freshProgram()},
@@ -220,6 +222,7 @@ function operatorOf({loaded, answers, io, told}: Composition, requests: WeakMap<
       if (request === undefined) {
         throw new HpchaError({code: 'bug', where: 'console', what: 'this plan was not made by this console'});
       }
+      const {startRun} = await import('../operate/start-run.ts');
       const started = await startRun({
         ...{loaded, answers, request, plan, env: io.env},
         ...(reason === null ? {} : {reason}),

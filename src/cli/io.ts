@@ -1,7 +1,7 @@
 // What a command may touch of the world around it: streams, environment, terminal. Handed in, so that tests can watch.
 
-import {createInterface} from 'node:readline/promises';
 import {Writable} from 'node:stream';
+import {isatty} from 'node:tty';
 import {HpchaError} from '../core/error.ts';
 
 export type CliIo = {
@@ -51,7 +51,7 @@ export function processIo(): CliIo {
     env: process.env,
     cwd: process.cwd(),
     stdoutIsTty: process.stdout.isTTY === true,
-    stdinIsTty: process.stdin.isTTY === true,
+    stdinIsTty: isatty(0),
     ask: (question, options) => ask(question, {...options, signal: controller.signal}),
     signal: controller.signal,
   };
@@ -68,6 +68,7 @@ async function ask(question: string, options: AskOptions): Promise<string> {
       hint: 'answer by flags: --yes, and --confirm NAME --reason TEXT where the plan asks for them',
     });
   }
+  const {createInterface} = await import('node:readline/promises');
   const hidden = options.hidden === true;
   const output = new Writable({
     write(chunk, _encoding, done) {

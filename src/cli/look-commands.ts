@@ -20,6 +20,12 @@ export function addLookCommands(program: Command, bind: Bind): void {
       .command('status')
       .description('one look at the cluster, judged; the exit code is the verdict')
       .option('--all', 'every fact of every controller')
+      .addOption(
+        new Option(
+          '--keep',
+          'go on watching for ten minutes, so that the same command answers at once while all is well',
+        ).conflicts(['service', 'format']),
+      )
       .option('--service <name>', 'one service alone: glusterfs, mariadb, redis, slurm, keepalived, web, host')
       // As the replaced script had it.
       .addOption(new Option('--format <format>').choices(['full', 'compact', 'json']).hideHelp()),
@@ -95,7 +101,12 @@ async function lookAtStatus(io: CliIo, options: CommandOptions): Promise<number>
     ...(options.timeout === undefined ? {} : {timeout: options.timeout}),
   };
   return withStatusDeps(io, options, async (deps) => {
+    const keeper = options['keep'] === true && !options.watch ? await import('./status-keeper.ts') : null;
+    const argv = process.argv.slice(2);
+    if (keeper !== null && io.env['HPCHA_KEEPER'] !== undefined)
+      return keeper.keepWatching(argv, io, deps, options, wanted);
     let exitCode = await runStatus(deps, wanted);
+    if (exitCode === 0) await keeper?.leaveKeeper(argv, io);
     while (options.watch && (await pause(againAfterMs, io.signal))) {
       if (!options.json && !wanted.oldJson) io.stdout('\n');
       exitCode = await runStatus(deps, wanted);

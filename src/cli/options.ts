@@ -1,32 +1,38 @@
 // Ties a commander command to a function of ours, with the common flags in one typed shape.
 
 import type {Command} from 'commander';
-import * as z from 'zod';
-import {themeNames} from '../core/command.ts';
+import type {ThemeName} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import type {CliIo} from './io.ts';
 
-/** The flags that every command knows, wherever they stand, and the command's own beside them. */
-const commonSchema = z.looseObject({
-  config: z.array(z.string()).default([]),
-  json: z.boolean().default(false),
-  color: z.boolean().default(true),
-  timeout: z.number().optional(),
-  verbose: z.boolean().default(false),
-  lang: z.enum(['en', 'ko']).optional(),
-  theme: z.enum(themeNames).optional(),
-  watch: z.boolean().default(false),
-  operate: z.boolean().default(false),
-});
-
-export type CommandOptions = z.output<typeof commonSchema>;
+/** The flags that every command knows, wherever they stand, and the command's own beside them. commander has checked their values. */
+export type CommandOptions = {
+  readonly [own: string]: unknown;
+  readonly config: string[];
+  readonly json: boolean;
+  readonly color: boolean;
+  readonly timeout?: number | undefined;
+  readonly verbose: boolean;
+  readonly lang?: Language | undefined;
+  readonly theme?: ThemeName | undefined;
+  readonly watch: boolean;
+  readonly operate: boolean;
+};
 export type RunCommand = (io: CliIo, options: CommandOptions, words: readonly string[]) => Promise<number>;
 export type Bind = (command: Command, run: RunCommand) => Command;
 
 /** The flags of a command that was parsed, with the common ones. */
 export function readOptions(command: Command): CommandOptions {
-  return commonSchema.parse(command.optsWithGlobals());
+  return {
+    config: [],
+    json: false,
+    color: true,
+    verbose: false,
+    watch: false,
+    operate: false,
+    ...command.optsWithGlobals<Record<string, unknown>>(),
+  };
 }
 
 /** `done` receives the exit code. Words are the command's positional arguments; missing optional ones are left out. */

@@ -1,14 +1,14 @@
 // The command `setup`: everything, on all controllers, from one place; base is phase 0, multihead is phases 1–7.
 
 import {HpchaError} from '../core/error.ts';
-import {runWithFirstContact} from './first-contact.ts';
+
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
 import {type PhasesInput, phaseNumber, runFlags, withoutSkipped} from './run/run-flags.ts';
 
 export async function runSetup(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
-  return runWithFirstContact(io, {
+  return (await import('./first-contact.ts')).runWithFirstContact(io, {
     request: {
       action: 'phases',
       input: {...setupRange(options), ...(typeof options['nodes'] === 'string' && {nodes: options['nodes']})},
@@ -39,7 +39,7 @@ export function setupRange(options: CommandOptions): PhasesInput {
 export async function runStart(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
   const input = startRange(options);
-  return runWithFirstContact(io, {
+  return (await import('./first-contact.ts')).runWithFirstContact(io, {
     request: {action: 'phases', input, overrides: flags.overrides},
     options,
     flags,

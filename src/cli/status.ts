@@ -5,13 +5,16 @@ import {withStanding} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import {exitCodeOf} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
+import {formatAge} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {IncidentTracker} from '../incidents/tracker.ts';
+import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
 import {lookProbes, probesOf} from '../probes/registry.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
+import {planWords} from '../text/plans.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
@@ -54,17 +57,31 @@ export async function runStatus(deps: StatusDeps, options: StatusOptions): Promi
   );
   // Cancelled half-way: what was not read is lost, and a verdict on that would be about us, not about the cluster.
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'status', what: 'cancelled'});
-  const language = options.lang ?? 'en';
+  deps.stdout(statusOutput({...looked, judgement}, deps, options));
+  return exitCodeOf(judgement.level);
+}
+
+/** `ageMs`: of the oldest reading, where they were not made just now. */
+export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: StatusOptions, ageMs?: number): string {
+  const {lang: language = 'en', service} = options;
   if (options.oldJson === true) {
     const here = deps.config.nodes.controllers.find(({ip_address}) => isLocalAddress(ip_address));
-    deps.stdout(`${oldStatusJson({judgement, snapshot: looked.snapshot}, deps.config, here?.hostname)}\n`);
-  } else if (options.json === true) deps.stdout(`${statusJson(judgement)}\n`);
-  else {
-    const paint = makePaint({tty: deps.stdoutIsTty, color: options.color ?? true, noColor: deps.env['NO_COLOR']});
-    const shown = only === undefined ? {} : {only};
-    deps.stdout(statusText(judgement, {language, paint, all: options.all === true, ...shown}));
+    return `${oldStatusJson(looked, deps.config, here?.hostname)}\n`;
   }
-  return exitCodeOf(judgement.level);
+  if (options.json === true) {
+    const json = statusJson(looked.judgement);
+    return `${ageMs === undefined ? json : JSON.stringify({...JSON.parse(json), evidenceAgeMs: ageMs}, null, 2)}\n`;
+  }
+  const paint = makePaint({tty: deps.stdoutIsTty, color: options.color ?? true, noColor: deps.env['NO_COLOR']});
+  const text = statusText(looked.judgement, {
+    language,
+    paint,
+    all: options.all === true,
+    ...(service && {only: serviceNamed(service)}),
+  });
+  return ageMs === undefined
+    ? text
+    : `${text}${planWords(`kept: every controller answered just now; the oldest reading is ${formatAge(ageMs)} old`, language)}\n`;
 }
 
 function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof lookTwice>[1] {

@@ -4,12 +4,12 @@ import {HpchaError} from '../core/error.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
-import {planAndRun} from './run/plan-and-run.ts';
+
 import {runFlags} from './run/run-flags.ts';
 
 export async function runStop(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
-  return planAndRun(io, {
+  return (await import('./run/plan-and-run.ts')).planAndRun(io, {
     request: {action: 'stop', input: stopInput(options), overrides: flags.overrides},
     options,
     flags,

@@ -1,7 +1,7 @@
 // The file of an app or a job template (docs/apps.md), and `web.apps`.
 
 import {parseDocument} from 'yaml';
-import {z} from 'zod';
+import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
 import {builtInApps, fieldTypes} from '../core/web/apps.ts';
 import {decodeFile} from './yaml-source.ts';

@@ -1,6 +1,6 @@
 // The sections in which a site describes what is its own: users, Slurm's accounts and files, copied files, alerts.
 
-import {z} from 'zod';
+import * as z from 'zod';
 import {isAccountingOption} from './slurm-options.ts';
 import {
   absolutePath,

@@ -1,6 +1,6 @@
 // Kinds of values that several sections of the configuration have.
 
-import {z} from 'zod';
+import * as z from 'zod';
 import {Secret} from '../core/secret.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
 

@@ -91,6 +91,8 @@ export type Poller = {
   /** Something has changed: asks these tasks (all of them without keys) now and again a little later, when it has settled. */
   poke(keys?: readonly string[]): void;
   snapshot(): Snapshot;
+  /** Everything was asked, and nothing that was told or lost is still being looked into. */
+  isSettled(): boolean;
 };
 
 /** After a first bad answer the question is asked again at once: a hypothesis is confirmed or dropped (docs/services.md#second-sample). */
@@ -210,5 +212,7 @@ export function startPoller(options: PollerOptions): Poller {
       for (const [task, round] of rounds) if (keys === undefined || keys.includes(task.key)) poke(task, round);
     },
     snapshot: () => snapshot,
+    isSettled: () =>
+      unanswered.size === 0 && [...rounds.values()].every(({settling, answered}) => settling === 0 && answered),
   };
 }

@@ -66,13 +66,16 @@ const holeOf = /\{([*=]?)(\w+)\}/g;
 /** A word, or several with commas or `and` between them: names of controllers. */
 const words = String.raw`(\S+?(?:(?:, | and )\S+?)*)`;
 
-const exact = new Map(Object.entries(planTexts));
-
 /** The one that says the most itself comes first: `stop {unit} and mask it` before `stop {unit}`. */
-const patterns: readonly Pattern[] = Object.entries(planTexts)
-  .filter(([english]) => english.includes('{'))
-  .map(([english, korean]) => patternOf(english, korean))
-  .toSorted((a, b) => b.literal - a.literal);
+function sortedPatterns(): readonly Pattern[] {
+  patterns ??= Object.entries(planTexts)
+    .filter(([english]) => english.includes('{'))
+    .map(([english, korean]) => patternOf(english, korean))
+    .toSorted((a, b) => b.literal - a.literal);
+  return patterns;
+}
+
+let patterns: readonly Pattern[] | undefined;
 
 function patternOf(english: string, korean: string): Pattern {
   const holes = [...english.matchAll(holeOf)].map(
@@ -100,12 +103,12 @@ function literally(text: string): string {
 }
 
 function inKorean(text: string, depth: number): string | undefined {
-  const whole = exact.get(text);
+  const whole = Object.hasOwn(planTexts, text) ? planTexts[text] : undefined;
   if (whole !== undefined) return whole;
   if (depth === 0 || text.length > longest) return undefined;
   const several = severalOf(text, depth);
   if (several !== undefined) return several;
-  for (const pattern of patterns) {
+  for (const pattern of sortedPatterns()) {
     const found = text.startsWith(pattern.begins) ? pattern.match.exec(text) : null;
     const said = found === null ? undefined : filled(pattern, found.slice(1), depth);
     if (said !== undefined) return said;

@@ -161,3 +161,7 @@ function publicBytes(key: ParsedKey | PublicKeyEntry): Buffer {
   if (Buffer.isBuffer(inner)) return inner;
   return typeof inner === 'string' ? Buffer.from(inner, 'base64') : inner.getPublicSSH();
 }
+
+export function newClient(): ssh2.Client {
+  return new ssh2.Client();
+}

@@ -3,13 +3,13 @@
 import {connect as connectTcp} from 'node:net';
 import type {Duplex} from 'node:stream';
 import type {AnyAuthMethod, Client} from 'ssh2';
-import ssh2 from 'ssh2';
+
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {bounded} from './deadline.ts';
 import {messageOf, seconds, systemCode} from './errors.ts';
 import {type HostKeyCheck, openHostKeyCheck} from './host-keys.ts';
-import {findIdentities, type Identities, type IdentitySettings, passwordIdentity} from './identities.ts';
+import type {Identities, IdentitySettings} from './identities.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
 // Says in words why a login did not come about, by the stage that it had reached.
@@ -162,6 +162,8 @@ export async function connectSsh(
   signal: AbortSignal,
   password?: Secret,
 ): Promise<Client> {
+  // Loaded only now: the console's first picture does not wait for ssh2.
+  const {findIdentities, newClient, passwordIdentity} = await import('./identities.ts');
   const [check, identities] = await Promise.all([
     openHostKeyCheck({
       where: settings.host,
@@ -173,7 +175,7 @@ export async function connectSsh(
     }),
     password === undefined ? findIdentities(identitiesOf(settings)) : passwordIdentity(settings.user, password),
   ]);
-  const attempt = new Attempt(settings, check, identities, progress);
+  const attempt = new Attempt(newClient(), settings, check, identities, progress);
   const socket = via === undefined ? undefined : await via(signal);
   return attempt.run(socket, signal);
 }
@@ -187,14 +189,21 @@ class Attempt {
   readonly #settings: SshSettings;
   readonly #check: HostKeyCheck;
   readonly #identities: Identities;
-  readonly #client = new ssh2.Client();
+  readonly #client: Client;
   readonly #notes: string[] = [];
   readonly #progress: ConnectProgress;
   #refusal: unknown;
   /** What sshd says it takes, once it has refused something. */
   #taken: readonly string[] = [];
 
-  constructor(settings: SshSettings, check: HostKeyCheck, identities: Identities, progress: ConnectProgress) {
+  constructor(
+    client: Client,
+    settings: SshSettings,
+    check: HostKeyCheck,
+    identities: Identities,
+    progress: ConnectProgress,
+  ) {
+    this.#client = client;
     this.#progress = progress;
     this.#settings = settings;
     this.#check = check;

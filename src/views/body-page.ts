@@ -19,7 +19,22 @@ import {servicePage} from './services/service-page.ts';
 import {sitesPage} from './sites-page.ts';
 import {commandsPage, planStepPage, stepPage} from './step-page.ts';
 
+let last: (PageContext & {readonly page: Page}) | undefined;
+
+/** Asked three times for each state: whether it looks different, to draw it, and by the next key. */
 export function bodyPage(context: PageContext): Page {
+  const {state, style, size} = context;
+  if (
+    last?.state !== state ||
+    last.style !== style ||
+    last.size.width !== size.width ||
+    last.size.height !== size.height
+  )
+    last = {...context, page: pageOfLayer(context)};
+  return last.page;
+}
+
+function pageOfLayer(context: PageContext): Page {
   const layer = topLayer(context.state);
   switch (layer.kind) {
     case 'overview':

@@ -69,7 +69,8 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
     stderr,
     alternateScreen: true,
     incrementalRendering: true,
-    maxFps: 15,
+    // The store holds data back; a key that repeats is to be answered each time.
+    maxFps: 60,
     concurrent: false,
     // Explicit: with CI=1 in the environment Ink would draw nothing until the end.
     interactive: stdout.isTTY === true,

@@ -25,7 +25,7 @@ export function Block({rows, size}: {readonly rows: readonly Row[]; readonly siz
   const style = useStyle();
   const lines = Array.from({length: size.height}, (_, index) => paintRow(rows[index] ?? blankRow, size.width, style));
   return (
-    <Box flexDirection="column" flexShrink={0} width={size.width} height={size.height} overflow="hidden">
+    <Box flexDirection="column" flexShrink={0} width={size.width} height={size.height}>
       {lines.map((line, index) => (
         // Lines have no identity but their place.
         <Box key={index} flexShrink={0} width={size.width} height={1}>
@@ -80,7 +80,7 @@ export function Screen({state, style}: {readonly state: ConsoleState; readonly s
   const layout = screenLayout(columns, rows);
   return (
     <StyleContext value={style}>
-      <Box flexDirection="column" width={columns} height={rows} overflow="hidden">
+      <Box flexDirection="column" width={columns} height={rows}>
         {layout === null ? (
           <TooSmall size={{width: columns, height: rows}} />
         ) : (

@@ -16,7 +16,7 @@ import {ringOn, type ScreenChoice} from './terminal.ts';
  * (`--optimize-for-size`) saved another 40 MiB and cost a third of the processor time of each key and each poll.
  */
 export function keepHeapSmall(): void {
-  setFlagsFromString('--max-semi-space-size=4');
+  setFlagsFromString('--semi-space-growth-factor=1');
 }
 
 // Keeps a terminal that does not read (Ctrl-S, a frozen ssh) from stopping the whole program.
@@ -68,7 +68,6 @@ const signals = {SIGHUP: 129, SIGINT: 130, SIGTERM: 143} as const;
 /** Resolves with the exit code when the console has been left: 0, 70 for a bug, 128+n for a signal. */
 export async function runConsole(options: RunConsoleOptions): Promise<number> {
   const {terminal} = options;
-  keepHeapSmall();
   // Ink and React are loaded here and nowhere else: no other command pays for them.
   const {openConsole} = await import('../../views/open-console.tsx');
   const isStalled = unblockTerminal(terminal.stdout, terminal.stderr);
@@ -86,6 +85,8 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
   const sites = [first, ...otherSites.map((site) => openSite(site, life, targets))];
   const front = siteFront(first, sites.slice(1));
   const ui = openConsole({store: front.store, now: () => first.deps.now().at, ...options.choice, ...terminal});
+  // Only now: with another flag V8 refuses the compiled code of what is still to be loaded.
+  keepHeapSmall();
   const stopFeeding = sites.map((site) => feed(site, terminal));
   const stopMending = mendAfterResize(terminal.stdout, isStalled, () => ui.redraw());
   const stopTelling = tellSites(front, sites.length > 1);

@@ -1,17 +1,8 @@
 // The flags that every command that changes something shares.
 
 import type {Command} from 'commander';
-import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import type {CommandOptions} from '../options.ts';
-
-const flagsSchema = z.object({
-  dryRun: z.boolean().default(false),
-  yes: z.boolean().default(false),
-  confirm: z.string().optional(),
-  reason: z.string().max(500).optional(),
-  override: z.array(z.string()).default([]),
-});
 
 export type RunFlags = {
   readonly dryRun: boolean;
@@ -30,16 +21,24 @@ export function addRunFlags(command: Command): Command {
     .option('--override <code[:host]>', 'override one refusal that says it may be', collect, []);
 }
 
-export function runFlags(options: CommandOptions): RunFlags {
-  const {dryRun, yes, confirm, reason, override} = flagsSchema.parse(options);
-  const named = {...(confirm === undefined ? {} : {confirm}), ...(reason === undefined ? {} : {reason})};
-  return {dryRun, yes, overrides: override, ...named};
+/** Throws HpchaError `usage` for a reason that is too long. */
+export function runFlags({dryRun, yes, confirm, reason, override}: CommandOptions): RunFlags {
+  if (typeof reason === 'string' && reason.length > 500)
+    throw new HpchaError({code: 'usage', where: '--reason', what: 'at most 500 characters'});
+  const named = {...(typeof confirm === 'string' && {confirm}), ...(typeof reason === 'string' && {reason})};
+  return {dryRun: dryRun === true, yes: yes === true, overrides: listOf(override), ...named};
 }
+
+function listOf(flag: unknown): readonly string[] {
+  return Array.isArray(flag) ? flag.map(String) : [];
+}
+
+export const phaseWords: readonly string[] = [...'01234567'];
 
 /** A phase number, 0–7, and nothing that JavaScript reads as one: the empty text of a variable that is not set would be phase 0. */
 export function phaseNumber(text: unknown, flag: string): number | undefined {
   if (text === undefined) return undefined;
-  if (typeof text === 'string' && /^[0-7]$/.test(text)) return Number(text);
+  if (typeof text === 'string' && phaseWords.includes(text)) return Number(text);
   const what = `${flag} ${String(text)}: a phase is a number from 0 to 7`;
   const hint = '0 prepare, 1 glusterfs, 2 mariadb, 3 redis, 4 slurm, 5 keepalived, 6 web, 7 verify';
   throw new HpchaError({code: 'usage', where: 'phases', what, hint});
@@ -53,7 +52,7 @@ export function withoutSkipped(
   range: {readonly from: number; readonly to: number},
   options: CommandOptions,
 ): PhasesInput {
-  const given = z.array(z.string()).parse(options['skipPhase'] ?? []);
+  const given = listOf(options['skipPhase']);
   const numbers = new Set(given.map((one) => phaseNumber(one, '--skip-phase') ?? -1));
   const skip = [...numbers].filter((one) => one >= range.from && one <= range.to).sort();
   if (skip.length === 0) return range;

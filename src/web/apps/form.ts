@@ -1,6 +1,6 @@
 // From an app and what was typed into its form: the values within their limits, the options of sbatch, the script. Pure.
 
-import {z} from 'zod';
+import * as z from 'zod';
 import type {App, AppField} from '../../config/app-schema.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';

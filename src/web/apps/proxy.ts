@@ -9,7 +9,7 @@ import type {WebSocket} from '@fastify/websocket';
 import websocket from '@fastify/websocket';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import {createProxyServer} from 'http-proxy-3';
-import {z} from 'zod';
+import * as z from 'zod';
 import {heartbeatMs} from '../../core/web/apps.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

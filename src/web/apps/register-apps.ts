@@ -1,7 +1,7 @@
 // The routes of apps, templates and sessions in the service Jobs: each is one question to the helper.
 
 import type {FastifyRequest} from 'fastify';
-import {z} from 'zod';
+import * as z from 'zod';
 import {appNameSchema} from '../../config/app-schema.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

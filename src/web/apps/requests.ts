@@ -1,6 +1,6 @@
 // What may be asked about apps, templates and sessions. The routes and the helper check the same.
 
-import {z} from 'zod';
+import * as z from 'zod';
 import {appNameSchema, appSchema} from '../../config/app-schema.ts';
 import type {Role} from '../../core/web/accounts.ts';
 import type {UnixAccount} from '../helpers/as/unix-account.ts';

@@ -5,7 +5,7 @@ import {randomBytes} from 'node:crypto';
 import {once} from 'node:events';
 import {lstat, mkdir, open, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {z} from 'zod';
+import * as z from 'zod';
 import {programText} from '../../assets.ts';
 import {appSchema} from '../../config/app-schema.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';

@@ -3,7 +3,7 @@
 import {createHmac, randomBytes, timingSafeEqual} from 'node:crypto';
 import type {Socket} from 'node:net';
 import {connect} from 'node:net';
-import {z} from 'zod';
+import * as z from 'zod';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export const routeSchema = z.object({

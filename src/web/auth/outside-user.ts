@@ -1,7 +1,7 @@
 // What signing in by OIDC and by SAML share: whose user a person of the provider is, with which role, and the way back to the page.
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
-import {z} from 'zod';
+import * as z from 'zod';
 import type {OutsideReason} from '../../core/web/accounts.ts';
 import {includesRole, outsideReasonKey} from '../../core/web/accounts.ts';
 import {errorFields} from '../app/web-log.ts';

@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {generateServiceProviderMetadata, SAML, ValidateInResponseTo} from '@node-saml/node-saml';
 import {XMLParser} from 'fast-xml-parser';
-import {z} from 'zod';
+import * as z from 'zod';
 import type {WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';

@@ -1,0 +1,187 @@
+// Start and `status`, each beside its floor, and beside what people use instead.
+
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {setTimeout as pause} from 'node:timers/promises';
+import {execa} from 'execa';
+import {loadConfig} from '../../src/config/load.ts';
+import type {Look} from '../../src/core/argv.ts';
+import {quote} from '../../src/core/quoting.ts';
+import type {Lab} from '../../src/lab/handle.ts';
+import {collect} from '../../src/monitor/collect.ts';
+import {lookProbes} from '../../src/probes/registry.ts';
+import type {HostReader} from '../../src/transport/host.ts';
+import {openTransport} from '../../src/transport/open-transport.ts';
+import {Recorder} from '../../test/support/transcript.ts';
+import {withoutSymbols} from '../build/without-symbols.ts';
+import {inTurns, row} from './table.ts';
+
+const [program, packaged] = ['bin/hpcha-tui', 'dist/package/hpcha-tui'];
+
+/** Without execa, whose own milliseconds would make every ratio look better. Up to 3 an exit code is a verdict. */
+async function run(file: string, ...words: string[]): Promise<void> {
+  const [code] = await once(spawn(file, words, {stdio: 'ignore', timeout: 300_000}), 'exit');
+  if (code === null || code > (file === program ? 3 : 0))
+    throw new Error(`${file} ${words.join(' ').slice(0, 200)}: ${code}`);
+}
+
+export async function startFigures({config}: Lab): Promise<void> {
+  const ms = await inTurns(11, {
+    node: () => run(process.execPath, '-e', '0'),
+    version: () => run(program, 'version'),
+    help: () => run(program, '--help'),
+    check: () => run(program, 'config', 'check', '--config', config),
+    packaged: () => run(packaged, 'config', 'check', '--config', config),
+  });
+  row({what: 'version / node -e 0', value: ms('version'), unit: 'ms', floor: ms('node'), times: 2});
+  row({what: '--help / node -e 0', value: ms('help'), unit: 'ms', floor: ms('node'), times: 2});
+  row({what: 'config check / version', value: ms('check'), unit: 'ms', floor: ms('version'), times: 2});
+  row({what: 'the same, packaged / checkout', value: ms('packaged'), unit: 'ms', floor: ms('check'), times: 1});
+  row({
+    what: 'packaged program / stripped node',
+    value: statSync(packaged).size / 2 ** 20,
+    unit: 'MiB',
+    floor: withoutSymbols(readFileSync(process.execPath)).length / 2 ** 20,
+    most: 110,
+  });
+}
+
+/** For each controller's address a script of all that one look reads there. */
+async function sameReads(file: string): Promise<readonly (readonly [string, string])[]> {
+  const {config, secrets} = await loadConfig(file, {});
+  const transport = openTransport(config, {secrets});
+  const recorder = new Recorder(transport);
+  const looks: (readonly [string, Look])[] = [];
+  const connection = (host: string) => {
+    const faces = recorder.transport.connection(host);
+    const note = (look: Look): Look => {
+      looks.push([host, look]);
+      return look;
+    };
+    const reader: HostReader = {
+      ...faces.reader,
+      look: (look, signal) => faces.reader.look(note(look), signal),
+      lookAll: (all, signal) => faces.reader.lookAll(all.map(note), signal),
+    };
+    return {...faces, reader};
+  };
+  await collect(lookProbes, {config, transport: {connection}, now: Date.now}, AbortSignal.timeout(60_000)).finally(() =>
+    transport.close(),
+  );
+  const quoted = (words: readonly string[]) => words.map((word) => quote.shellQuoted(word)).join(' ');
+  return config.nodes.controllers.map(({hostname, ip_address}) => {
+    const {sql = {}, redis = {}} = recorder.transcript('', 0).hosts[hostname] ?? {};
+    const commands = [
+      ...looks.filter(([host]) => host === hostname).map(([, {argv}]) => quoted(argv)),
+      quoted(['mariadb', '-e', Object.keys(sql).join(';')]),
+      ...Object.keys(redis).map((words) => quoted(['redis-cli', '-p', ...words.split(' ')])),
+    ];
+    return [
+      ip_address,
+      `export REDISCLI_AUTH=${quoted([config.redis.password?.reveal() ?? ''])}\n${commands.join(' &\n')}\nwait\n`,
+    ];
+  });
+}
+
+export async function statusFigures({config, paths}: Lab): Promise<void> {
+  const work = mkdtempSync(join(tmpdir(), 'hpcha-bench-'));
+  const options = [
+    '-F',
+    'none',
+    '-i',
+    join(paths.dir, 'id_ed25519'),
+    '-o',
+    `UserKnownHostsFile=${join(paths.dir, 'known_hosts')}`,
+    '-o',
+    'User=root',
+    '-o',
+    'BatchMode=yes',
+  ];
+  const reads = await sameReads(config);
+  for (const [address, script] of reads) writeFileSync(join(work, address), script);
+  const addresses = reads.map(([address]) => address);
+  const loop = (between: string) =>
+    run(
+      'sh',
+      '-ec',
+      `for host in ${addresses.join(' ')}; do ssh "$@" $host sh <$0/$host ${between} done; wait`,
+      work,
+      ...options,
+    );
+  const status = ['status', '--json', '--config', config];
+  const cold = await inTurns(5, {
+    status: () => run(program, ...status),
+    parallel: () => loop('&'),
+    loop: () => loop(';'),
+  });
+  row({
+    what: 'status, cold / the same by parallel ssh',
+    value: cold('status'),
+    unit: 'ms',
+    floor: cold('parallel'),
+    times: 1.2,
+  });
+
+  // Our own child, so that it ends with this measurement.
+  const keeper = spawn(program, [...status, '--keep'], {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
+  try {
+    for (let tries = 0; tries < 10; tries += 1) {
+      await pause(3000);
+      if ((await execa(program, [...status, '--keep'], {reject: false})).stdout.includes('evidenceAgeMs')) break;
+    }
+    const master = [
+      '-o',
+      'ControlMaster=auto',
+      '-o',
+      'ControlPersist=15',
+      '-S',
+      join(work, 'master'),
+      addresses[0] ?? '',
+    ];
+    const kept = await inTurns(9, {
+      status: () => run(program, ...status, '--keep'),
+      floor: () => run(program, 'version').then(() => run('ssh', ...options, ...master, 'true')),
+    });
+    row({
+      what: 'status --keep, again / version and kept ssh',
+      value: kept('status'),
+      unit: 'ms',
+      floor: kept('floor'),
+      times: 2,
+    });
+    keeper.kill();
+
+    row({what: 'a shell loop over ssh / status', value: cold('loop'), unit: 'ms', floor: cold('status')});
+    if (!existsSync('/usr/bin/ansible'))
+      await run('apt-get', 'install', '-y', '--no-install-recommends', 'ansible-core');
+    const others = await inTurns(3, {
+      ansible: () =>
+        run(
+          'env',
+          'LC_ALL=C.UTF-8',
+          'ansible',
+          'all',
+          '-i',
+          addresses.join(),
+          `--ssh-common-args=${options.join(' ')}`,
+          '-m',
+          'script',
+          '-a',
+          `${work}/{{inventory_hostname}} executable=/bin/sh`,
+        ),
+      status: () => run(program, ...status),
+    });
+    row({
+      what: 'ansible -m script, connections kept / status',
+      value: others('ansible'),
+      unit: 'ms',
+      floor: others('status'),
+    });
+  } finally {
+    keeper.kill();
+    rmSync(work, {recursive: true});
+  }
+}
