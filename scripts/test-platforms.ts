@@ -144,15 +144,13 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
   const {findings} = await untilGreen(file, 300_000);
   const again = await timed('setup again', async () => assert.match(await run('setup'), /^0 changed/m));
   const versions = await record(release, file);
-  const back = await timed('power cut of all', async () => {
-await lab.save('cut');
-await untilGreen(file, 600_000);
-});
-// A Redis cluster leaves its masters where a failover put them, and says so.
-const spread = async (): Promise<void> => {
-if ((await statusOf(file)).status.findings.some(({code}) => code === 'RedisClusterColocatedMasters')) await confirmed('switch-redis');
-};
-let outages = '';
+
+  // A Redis cluster leaves its masters where a failover put them, and says so.
+  const spread = async (): Promise<void> => {
+    if ((await statusOf(file)).status.findings.some(({code}) => code === 'RedisClusterColocatedMasters'))
+      await confirmed('switch-redis');
+  };
+  let outages = '';
   await timed('D14', async () => {
     const {report}: {readonly report: DrillReport} = JSON.parse(
       (await cli(await sure('drill', 'run', 'D14', '--json'), {timeoutMs: 1_200_000})).stdout,
@@ -180,9 +178,17 @@ let outages = '';
     assert.equal(await sql('server3', 'SET wsrep_sync_wait = 1; SELECT id FROM kept.t'), '7');
   });
   await spread();
-await untilCalm(file, 120_000);
+  await untilCalm(file, 120_000);
   const tests = await timed('test --all', () => confirmed('test', '--all'));
-  
+
+  await spread();
+  const back = await timed('power cut of all', async () => {
+    // The moves of the tests before would count as flapping.
+    for (const machine of (await lab.state()).machines)
+      await lab.ssh(machine.name, 'truncate -cs0 /var/log/hpcha/vrrp-events.log');
+    await lab.save('cut');
+    await untilGreen(file, 600_000);
+  });
   if (!process.argv.includes('--keep')) await succeed('lab', 'down', '--wipe', '--name', name);
   return [
     release,

@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import {closeSync, mkdtempSync, openSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
+import {programText} from '../assets.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {isHpchaError} from '../core/error.ts';
 import type {Snapshot} from '../core/snapshot.ts';
@@ -19,10 +20,7 @@ import {existingProgram} from './own-program.ts';
 
 // The lab's power for drills, and its supervisor: what a controller without power cannot do for itself, this machine does.
 
-/** Waits, and gives the power back unless it was called off; a process of its own, so that nobody's end ends it. */
-const supervise = `i=0
-while [ "$i" -lt "$2" ] && [ -e "$1/armed" ]; do sleep 1; i=$((i + 1)); done
-if [ -e "$1/armed" ]; then shift 2; exec "$@"; fi`;
+const supervise = programText('drill/supervise.sh');
 
 /** null unless the configuration says `lab: true` and a lab of that name on this machine has exactly these controllers. */
 export async function labPower(config: ClusterConfig): Promise<Power | null> {

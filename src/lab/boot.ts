@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import {mkdir, open, readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {join} from 'node:path';
+import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
 import {hierarchies, machineGroups, makeGroups} from './cgroups.ts';
 import {attempt, lastLines, searchPath} from './command-line.ts';
@@ -27,25 +28,7 @@ export type LauncherInput = {
   readonly nspawn: readonly string[];
 };
 
-/**
- * Moves itself into the machine's control groups first, so that nothing of the machine is ever outside of them; mounts disk and
- * overlay; at the first boot copies the identity; then becomes nspawn, with the same pid.
- */
-const SCRIPT = `
-set -eu
-while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs"; shift; done; shift
-image=$1 disk=$2 root=$3 base=$4 identity=$5 password=$6 options=$7; shift 7
-mount -o "$options" "$image" "$disk"
-mkdir -p "$disk/upper" "$disk/work" "$disk/data"
-mount -t overlay overlay -o "lowerdir=$base,upperdir=$disk/upper,workdir=$disk/work" "$root"
-if [ ! -e "$disk/identified" ]; then
-  cp -a "$identity/." "$root/"
-  for home in "$identity"/home/*; do user=\${home##*/}; chroot "$root" chown -R "$user:$user" "/home/$user"; done
-  { printf 'operator2:'; cat "$password"; } | chroot "$root" chpasswd
-  : > "$disk/identified"
-fi
-exec "$@"
-`;
+const SCRIPT = programText('lab/boot.sh');
 
 /**
  * argv of the launcher. Its mount namespace is its own: nspawn keeps an unreachable copy of every mount it was born with

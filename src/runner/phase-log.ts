@@ -1,5 +1,6 @@
 // The log that an administrator finds on every controller: /var/log/multihead_cluster/phaseN_<name>.log, plain text.
 
+import {programText} from '../assets.ts';
 import {script} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Permit} from '../core/operation.ts';
@@ -13,13 +14,7 @@ const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepal
 /** Most of one phase of one run that is copied, in characters; the journal keeps the rest. */
 const longest = 256 * 1024;
 
-/** Appends; one older file of at most 2 MiB is kept beside it, so that the disk stays bounded without logrotate too. */
-const append = `set -e
-mkdir -p -m 0755 "$1"
-f="$1/$2"
-if [ -e "$f" ] && [ "$(stat -c %s "$f")" -gt 2097152 ]; then mv "$f" "$f.1"; fi
-umask 027
-cat >> "$f"`;
+const append = programText('runner/append-log.sh');
 
 export function phaseLogName(phase: number): string {
   return `phase${phase}_${phaseNames[phase] ?? 'other'}.log`;

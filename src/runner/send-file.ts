@@ -27,15 +27,7 @@ const quickMs = 500;
 const slowMs = 1_000;
 
 const append = 'set -e; umask 077; mkdir -p -m 0755 "${1%/*}"; base64 -d >> "$1"';
-const unpack = `set -e
-umask 077
-gzip -dc "$1" > "$2.new"
-rm -f "$1"
-echo "$3  $2.new" | sha256sum --quiet -c -
-chown root:root "$2.new"
-chmod 0755 "$2.new"
-sync "$2.new"
-mv "$2.new" "$2"`;
+const unpack = programText('runner/unpack.sh');
 
 const digests = new Map<string, Promise<string>>();
 const packs = new Map<string, Promise<Buffer>>();

@@ -1,6 +1,9 @@
 // Desktop, notebook, shells and templates in a real browser: used, left, found again, closed to others, and under load.
 
+import {once} from 'node:events';
 import {readFileSync} from 'node:fs';
+import {createServer} from 'node:http';
+import {type AddressInfo, connect} from 'node:net';
 import {basename, join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, beforeEach, expect, it} from 'vitest';
@@ -184,7 +187,7 @@ it('new app: the file of the manual; and one whose program the nodes lack', asyn
 
 it('template: from a job, shared, with an upload and a licence', async () => {
   const {id: job} = await api(kim, 'POST', '', {
-    script: '#!/bin/sh\ncat "$mesh" >solved.txt; echo " $SLURM_JOB_LICENSES" >>solved.txt\n',
+    script: '#!/bin/sh\ncat "$mesh" >solved.txt; echo " $(squeue -h -j $SLURM_JOB_ID -o %W)" >>solved.txt\n',
     options: {name: 'solver'},
   });
   await expect.poll(async () => (await site.lab.ssh('server1', `sacct -B -j ${job}`)).stdout, soon).toContain('mesh');
@@ -213,7 +216,7 @@ it('template: from a job, shared, with an upload and a licence', async () => {
 it('desktop: Hangul, clipboard and size', async () => {
   await start('Desktop');
   await expect
-    .poll(async () => (await site.lab.ssh('node001', 'pgrep -P "$(pgrep -n lxterminal)" bash')).exitCode, soon)
+    .poll(async () => (await site.lab.ssh('node001', 'pgrep -P "$(pgrep -n x-terminal)" bash')).exitCode, soon)
     .toBe(0);
   await page.evaluate('navigator.clipboard.writeText("붙임")');
   await open('Desktop');
@@ -231,10 +234,42 @@ it('desktop: Hangul, clipboard and size', async () => {
   await type('\n');
   await inFiles('desk.txt', '한글 붙임');
   await page.mouse.down();
-  await page.mouse.move(0, 40, {steps: 5});
+  await page.mouse.move(330, 260, {steps: 30});
   await page.mouse.up();
+  await picture('selected');
   await page.keyboard.press('Control+Shift+C');
   await expect.poll(() => page.evaluate('navigator.clipboard.readText()'), soon).toContain('한글 붙임');
+});
+
+it('desktop: over a line of 60 ms', async () => {
+  const line = createServer().on('connect', (_, near) => {
+    const far = connect({host: `${site.net}.100`, port: 443, noDelay: true}, () =>
+      near.write('HTTP/1.1 200 OK\r\n\r\n'),
+    );
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ] as const)
+      from
+        .on('data', (data) => setTimeout(() => to.write(data), 30))
+        .on('error', () => to.destroy())
+        .on('end', () => to.end());
+  });
+  await once(line.listen(0, '127.0.0.1').unref(), 'listening');
+  await page.goto('about:blank');
+  const far = (
+    await browser.page({width: 1280, height: 860, proxy: `http://127.0.0.1:${(line.address() as AddressInfo).port}`})
+  ).page;
+  await signInOn(far, browser.origin, kim.name, kim.password);
+  await far.goto(`${browser.origin}/apps/session/${(await sessions()).find(({app}) => app === 'desktop')?.id}`);
+  await far.locator('canvas[width="1280"]').click();
+  await far.evaluate(`{ window.times = []; let since; addEventListener('keydown', () => { since = performance.now(); }, true);
+    const screen = document.querySelector('canvas').getContext('2d'), draw = screen.drawImage;
+    screen.drawImage = (...all) => { if (since) times.push(performance.now() - since); since = 0; draw.apply(screen, all); }; 0 }`);
+  await far.keyboard.type('date +far >far.txt\n', {delay: 300});
+  await inFiles('far.txt', 'far');
+  say(`key to picture: ${await far.evaluate('Math.round(times.sort((a, b) => a - b)[times.length >> 1])')} ms`);
+  await far.close();
 });
 
 it('closed to a second user: ports, sockets, secrets, paths', async () => {

@@ -1,5 +1,6 @@
 // heal-gluster: starts bricks that lack a process, heals, and waits until nothing is pending (docs/services.md#gluster-heal).
 
+import {programText} from '../../assets.ts';
 import {entryOf} from '../../core/gluster-peer.ts';
 import type {Check} from '../../core/operation.ts';
 import type {PlanResult, Stage} from '../../core/plan.ts';
@@ -10,12 +11,7 @@ import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {against, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
-/** The self-heal daemon finds a brick that has just been started after seconds, and until then glusterd says that no heal can begin. */
-const healScript = `i=0
-until said=$(gluster --mode=script volume heal "$1" 2>&1); do
-  i=$((i+1)); [ $i -lt 15 ] || { echo "$said" >&2; exit 1; }; sleep 2
-done
-echo "$said"`;
+const healScript = programText('glusterfs/heal.sh');
 
 /** Refused while entries are in split brain: no heal decides those. */
 export function planHeal(context: ActionContext<object>): PlanResult {

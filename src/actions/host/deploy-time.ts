@@ -1,5 +1,6 @@
 // Steps for the clock: chrony on every machine; controllers agree with each other also when no outside server answers.
 
+import {programText} from '../../assets.ts';
 import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
@@ -86,14 +87,7 @@ function watchOnlyStep(stage: string, on: HostName): Step {
 
 // The step for the time zone: only where the configuration names one.
 
-/**
- * By its files alone. timedatectl tells the kernel too, which belongs to the machine below a container: the first time after a boot that
- * may move the clock by the whole difference to UTC (Linux, settimeofday(2), the warp clock).
- */
-const setZone = `zone=/usr/share/zoneinfo/$1
-[ -f "$zone" ] || { echo "$zone is not there: install the package tzdata" >&2; exit 1; }
-ln -sfn "$zone" /etc/localtime.new && mv -fT /etc/localtime.new /etc/localtime || exit 1
-[ ! -e /etc/timezone ] || echo "$1" >/etc/timezone`;
+const setZone = programText('host/set-zone.sh');
 
 export function timezoneSteps(stage: string, on: HostName, {cluster}: ClusterConfig): readonly Step[] {
   if (cluster.timezone === undefined) return [];

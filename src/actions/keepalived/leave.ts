@@ -1,5 +1,6 @@
 // Stops keepalived, the owner of the address last; and the maintenance flag, with which a controller gives the address away.
 
+import {programText} from '../../assets.ts';
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {Check} from '../../core/operation.ts';
@@ -25,23 +26,9 @@ export function stopKeepalived({snapshot, config}: ActionContext<StopInput>): St
 
 // Steps around the maintenance flag: a controller with it gives the address away and takes none (docs/services.md#vip-move).
 
-/**
- * Who and why come from the lock's own record on that controller (op.json), so that a plan needs no names and no clock in it.
- * The note is written before the flag: whoever sees the flag can read whose it is. $1: seconds until it expires; $2: a reason.
- */
-const setScript = `set -e
-d=/run/hpcha
-field() { sed -n 's/.*"'"$1"'":"\\(\\([^"\\\\]\\|\\\\.\\)*\\)".*/\\1/p' "$d/op.json" 2>/dev/null | head -n 1; }
-now=$(date +%s)
-reason=$(field reason); [ -n "$reason" ] || reason=$2
-printf '{"owner":"%s","reason":"%s","since":%s000,"until":%s000}\\n' "$(field operator)" "$reason" "$now" "$((now + $1))" > "$d/vrrp.maint.new"
-mv "$d/vrrp.maint.new" "$d/vrrp.maint.json"
-echo 1 > "$d/vrrp.maint"`;
+const setScript = programText('keepalived/set-maintenance.sh');
 
-const clearScript = `d=/run/hpcha
-mkdir -p "$d"
-echo 0 > "$d/vrrp.maint"
-rm -f "$d/vrrp.maint.json"`;
+const clearScript = programText('keepalived/clear-maintenance.sh');
 
 export type FlagStep = {
   readonly stage: string;

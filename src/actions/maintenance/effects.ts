@@ -1,6 +1,7 @@
 // What would break, and what would only move, if one controller went down now: the N−1 question (docs/services.md#failure-tolerance).
 
 import {galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf} from '../../cluster/mariadb.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -29,7 +30,7 @@ export function partingEffects(
   const {services} = controller;
   return [
     ...unseen(snapshot, config, host),
-    ...(services.mariadb ? databaseEffects(snapshot, config, host, make) : []),
+    ...(services.mariadb || controller === arbitratorOf(config) ? databaseEffects(snapshot, config, host, make) : []),
     ...(services.glusterfs ? volumeEffects(snapshot, config, host, make) : []),
     ...(services.redis ? redisEffects(snapshot, config, host, make, parting) : []),
     ...(services.slurm ? slurmEffects(snapshot, config, host, make) : []),
@@ -55,7 +56,8 @@ function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostNa
   const evidence = galeraEvidence(snapshot, config);
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
-  const isSilent = own?.kind === 'unseen' || (own?.kind === 'seen' && isUp(own.facts) && own.facts.status === null);
+  // An arbitrator votes, and answers no question.
+  const isSilent = own?.kind !== 'seen' || (isUp(own.facts) && own.facts.status === null);
   if (!isSilent && !primary.some((each) => each.host === host)) return [];
   const [first] = primary;
   if (first === undefined) return [make('mariadb', 'PartServiceUnknown', 'critical', {service: 'MariaDB'})];

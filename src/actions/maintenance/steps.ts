@@ -1,5 +1,6 @@
 // Steps that take a controller out of each service in the order in which nothing is lost, and bring it back in the reverse one.
 
+import {programText} from '../../assets.ts';
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
@@ -119,12 +120,7 @@ function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
   });
 }
 
-/** By their own pids: TERM lets a brick tell its clients that it goes, so that they do not wait for a timeout. */
-const endBricks = `pids=$(pgrep -x 'glusterfsd|glusterfs') || exit 0
-kill -TERM $pids
-for i in 1 2 3 4 5 6 7 8 9 10; do pgrep -x 'glusterfsd|glusterfs' >/dev/null || exit 0; sleep 1; done
-echo "still there after 10 s: $(pgrep -lx 'glusterfsd|glusterfs' | tr '\\n' ' ')" >&2
-exit 1`;
+const endBricks = programText('glusterfs/end-bricks.sh');
 
 export function returnSteps(
   {hostname: on, services}: ControllerConfig,

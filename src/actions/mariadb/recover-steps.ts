@@ -1,5 +1,6 @@
 // Steps that bring Galera back without a bootstrap from disk: recover positions, wait, stop idle servers, make a component Primary.
 
+import {programText} from '../../assets.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -19,20 +20,7 @@ export const waitStage: Stage = {
   mode: 'parallel',
 };
 
-/** The server's own recovery, as every start of it does first (docs/services.md#galera-facts): not read-only, so never beside a server. */
-const recoverScript = `set -u
-mkdir -p -m 0755 /run/hpcha/galera
-if pgrep -x 'mariadbd|mysqld' >/dev/null; then echo "a database server runs here" >&2; exit 1; fi
-said=$(galera_recovery 2>/run/hpcha/galera/recovery.log)
-rc=$?
-position=$(printf '%s\\n' "$said" | sed -n 's/.*--wsrep_start_position=//p' | tail -n 1)
-uuid=\${position%%:*}
-seqno=$(printf '%s\\n' "\${position#*:}" | tr ',' '\\n' | grep -E '^-?[0-9]+$' | head -n 1)
-if [ $rc -eq 0 ] && [ -n "$uuid" ] && [ -n "$seqno" ]; then line="$uuid $seqno"
-else line="error galera_recovery ended with $rc: $(grep -aE 'ERROR|rror:|XA ' /run/hpcha/galera/recovery.log | tail -n 1 | cut -c1-300)"; fi
-printf '%s\\n' "$line" > /run/hpcha/galera/recovered.new
-mv /run/hpcha/galera/recovered.new /run/hpcha/galera/recovered
-printf '%s\\n' "$line"`;
+const recoverScript = programText('mariadb/recover.sh');
 
 /** A transient unit, so that a lost connection leaves no half-done recovery behind it. */
 export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
@@ -65,33 +53,7 @@ export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
   );
 }
 
-/** If enough of the last Primary's members find each other again, Galera makes them Primary without anybody's help. Thirty
- * seconds without that, with the same members all the time, are recorded; any change begins them anew.
- */
-const waitScript = `set -u
-mkdir -p -m 0755 /run/hpcha/galera
-look() { mariadb --connect-timeout=2 -N -B -e "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status','wsrep_cluster_size','wsrep_incoming_addresses')"; }
-value() { printf '%s\\n' "$now" | awk -v key="$1" '$1 == key {print $2}'; }
-before=; since=$(date +%s); end=$((since + 90))
-while [ "$(date +%s)" -lt $end ]; do
-  now=$(look) || { echo "the database does not answer" >&2; exit 1; }
-  if [ "$(value wsrep_cluster_status)" = Primary ]; then
-    rm -f /run/hpcha/galera/waited
-    echo "Galera re-formed its Primary component by itself: nothing has to be bootstrapped"
-    exit 0
-  fi
-  members="$(value wsrep_cluster_size) $(value wsrep_incoming_addresses | tr ',' '\\n' | LC_ALL=C sort | paste -sd, -)"
-  [ "$members" = "$before" ] || { before=$members; since=$(date +%s); }
-  if [ $(($(date +%s) - since)) -ge "$1" ]; then
-    printf '%s\\n' "$members" > /run/hpcha/galera/waited.new
-    mv /run/hpcha/galera/waited.new /run/hpcha/galera/waited
-    echo "still not Primary after $1 s with the same members"
-    exit 0
-  fi
-  sleep 1
-done
-echo "its members kept changing for 90 s: a link between them flaps" >&2
-exit 1`;
+const waitScript = programText('mariadb/wait.sh');
 
 export function waitSteps(hosts: readonly HostName[], seconds: number): readonly Step[] {
   return hosts.map((on) =>
@@ -248,12 +210,7 @@ export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
   );
 }
 
-const endScript = `set -u
-state=$(systemctl show --value -p ActiveState mariadb.service)
-case $state in activating|deactivating) ;; *) echo "it does not wait any longer: mariadb.service is $state" >&2; exit 1;; esac
-if pgrep -x 'wsrep_sst_.*|mariabackup|mariadb-backup|mbstream' >/dev/null; then echo "it receives a state transfer" >&2; exit 1; fi
-systemctl stop --no-block mariadb.service
-systemctl kill --signal=KILL mariadb.service`;
+const endScript = programText('mariadb/end.sh');
 
 /**
  * A server that waits for its last component does not hear SIGTERM, and its unit never sends SIGKILL (seen with MariaDB 10.11.19: a

@@ -1,5 +1,6 @@
 // Holding, releasing and cancelling a job of Slurm in any form that squeue names it, and how to see that it is done.
 
+import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {SlurmJobId} from '../../core/slurm-job.ts';
@@ -18,50 +19,13 @@ const settled = {
   cancel: `^(gone|((${over}) [0-9]+;)+)$`,
 } as const;
 
-/**
- * $1 squeue, $2 whom it is asked for, $3 the part that counts: nothing (all), `+1`, `waiting`, or tasks `1,3-5`; $4 what is ordered. An array is
- * held when what still waits of it is held: tasks that run or have ended have no say in that.
- */
-const jobLook = `if out=$("$1" --noheader --array --states=all --jobs="$2" --format="%i|%K|%T %Q;" 2>&1)
-then printf '%s\\n' "$out" | awk -F'|' -v part="$3" -v order="$4" '
-  function isMeant(n, i, ranges, ends) {
-    if (part == "" || part == "waiting") return part == "" || $3 ~ /^PENDING /
-    if (part ~ /^[+]/) return substr($1, length($1) - length(part) + 1) == part
-    n = split(part, ranges, ",")
-    for (i = 1; i <= n; i++) {
-      split(ranges[i] "-" ranges[i], ends, "-")
-      if ($2 + 0 >= ends[1] + 0 && $2 + 0 <= ends[2] + 0) return 1
-    }
-    return 0
-  }
-  NF > 2 && isMeant() && !seen[$3]++ { all = all $3; if ($3 ~ /^PENDING /) waits = waits $3 }
-  END { printf "%s", order != "cancel" && waits != "" ? waits : all == "" ? "gone" : all }'
-else case $out in *"Invalid job id"*) echo gone;; *) printf %s "$out";; esac; fi`;
+const jobLook = programText('slurm/read-job.sh');
 
-/** $1 squeue, $2 a step: whether it is still listed. */
-const stepLook = `if out=$("$1" --noheader --steps="$2" --format=%i 2>&1)
-then [ -n "$out" ] && printf %s "$out" || echo gone
-else case $out in *"Invalid job id"*) echo gone;; *) printf %s "$out";; esac; fi`;
+const stepLook = programText('slurm/read-step.sh');
 
-/**
- * $1 squeue, $2 the job's number, $3 scontrol, $4 hold or release. Of an array only what waits: scontrol reports an error for each task that has
- * ended. Its list of tasks knows neither a limit nor a step width. Not `--array`: that leaves out the last task of a list with a step width
- * (bitstring.c, bitfmt2int, 20.11 to 26.05).
- */
-const orderWaiting = `tasks=$(SLURM_BITSTR_LEN=0 "$1" --noheader --states=PENDING --jobs="$2" --format=%K | awk '
-  function add(tasks) { list = list (list == "" ? "" : ",") tasks }
-  !/^[0-9]/ { next }
-  { sub(/%.*/, "") }
-  !/:/ { add($1); next }
-  { split($1, ends, /[-:]/); for (task = ends[1] + 0; task <= ends[2] + 0; task += ends[3]) add(task) }
-  END { printf "%s", list }')
-exec "$3" "$4" "$2\${tasks:+_[$tasks]}"`;
+const orderWaiting = programText('slurm/order-waiting.sh');
 
-/** $1 squeue, $2 scancel, $3 the job's number, $4 the component. While it waits, a heterogeneous job is cancelled as a whole or not at all. */
-const cancelComponent = `if [ -n "$("$1" --noheader --states=PENDING --jobs="$3" --format=%i)" ]
-then exec "$2" "$3"
-else exec "$2" "$3$4"
-fi`;
+const cancelComponent = programText('slurm/cancel-component.sh');
 
 /** `bin` ends in a slash or is empty; `job` is any id that squeue prints. Throws TypeError for what is none. */
 export function jobOperation(bin: string, job: string, mode: JobOrder): Operation {

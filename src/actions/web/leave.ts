@@ -1,10 +1,11 @@
 // Stops the web services: nginx first, so that browsers are told at once; then the services, their helpers and the history.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, observersOf} from '../../config/order.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
+import {hostnames} from '../compose.ts';
 import {step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {helpers} from './deploy.ts';
@@ -23,7 +24,13 @@ export function stopWeb(context: ActionContext<StopInput>): StopPart {
     steps: [
       ...(everywhere ? hosts.map(takeMarkAway) : []),
       ...unitStops({stage: front, unit: proxyUnit, hosts}),
-      ...others.flatMap((unit) => unitStops({stage: services, unit, hosts})),
+      ...others.flatMap((unit) =>
+        unitStops({
+          stage: services,
+          unit,
+          hosts: unit === prometheus.unit ? hosts : hostnames(observersOf(context.config)),
+        }),
+      ),
     ],
     against: [],
     decidedBy: everywhere ? {web: 'nowhere in service'} : {},

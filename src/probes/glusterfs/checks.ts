@@ -1,5 +1,6 @@
 // Checks of Gluster that plans may name: the pool, the volume's shape, its bricks, what is left to heal.
 
+import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {CheckResult} from '../../core/operation.ts';
@@ -12,15 +13,9 @@ import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type Vo
 /** Heal summaries ask every brick. */
 const slowMs = 20_000;
 
-/** glusterd makes `.glusterfs` when it creates a volume or takes a brick in again; a forced start writes only the volume's id. */
-const standing = `pgrep -x glusterd >/dev/null || { echo idle; exit; }
-[ -d "$1" ] || { echo absent; exit; }
-[ -d "$1/.glusterfs" ] && echo used || echo blank`;
+const standing = programText('glusterfs/standing.sh');
 
-/** Where the path, or the nearest folder above it that is there, is mounted. */
-const nearestMount = `p=$1
-while [ ! -e "$p" ] && [ "$p" != / ]; do p=$(dirname "$p"); done
-stat -c %m "$p"`;
+const nearestMount = programText('glusterfs/nearest-mount.sh');
 
 async function xml(context: CheckContext, words: readonly string[], signal: AbortSignal): Promise<string> {
   const argv: Argv = ['gluster', '--xml', '--mode=script', ...words];

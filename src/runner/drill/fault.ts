@@ -1,5 +1,6 @@
 // The fault itself: armed before it is done, done on one or all of its hosts, taken back by the script that was armed.
 
+import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
@@ -16,33 +17,11 @@ import {pause} from './stream.ts';
  */
 const persist = 'i=0; until sh "$1"; do i=$((i+1)); if [ ! -e "$1" ] || [ $i -ge 60 ]; then exit 1; fi; sleep 10; done';
 
-/**
- * $1 run, $2 seconds, $3 what the timer runs; stdin: the restore script. Prints `armed` only when the timer was seen to run. What the timer
- * starts are plain words: systemd reads the unit again whenever something is masked, as drills do, and takes what was quoted in it for
- * something else (systemd 252: "Ignoring unknown escape sequences", and the script is no script any more).
- */
-const armScript = `set -e
-d=/var/lib/hpcha/drill/$1
-mkdir -p -m 0700 "$d" /run/hpcha
-cat > "$d/restore.sh"
-printf '%s\n' "$3" > "$d/until-restored.sh"
-chmod 0700 "$d/restore.sh" "$d/until-restored.sh"
-date +%s > /var/lib/hpcha/drill.last
-systemd-run --quiet --collect --unit "hpcha-drill-$1-restore" --on-active="$2" --timer-property=AccuracySec=500ms sh "$d/until-restored.sh" "$d/restore.sh"
-systemctl is-active --quiet "hpcha-drill-$1-restore.timer"
-echo "$1" > "/run/hpcha/drill-$1"
-echo armed`;
+const armScript = programText('drill/arm.sh');
 
-/** $1 run. The same script that the timer would run; the timer is stopped only when it went through. The log is what it said. */
-const restoreNow = `d=/var/lib/hpcha/drill/$1
-sh "$d/restore.sh"; rc=$?
-[ $rc -ne 0 ] || systemctl stop "hpcha-drill-$1-restore.timer" 2>/dev/null || true
-tail -n 20 "$d/restore.log" 2>/dev/null
-exit $rc`;
+const restoreNow = programText('drill/restore.sh');
 
-const clear = `systemctl stop "hpcha-drill-$1-restore.timer" 2>/dev/null || true
-rm -rf "/var/lib/hpcha/drill/$1" "/run/hpcha/drill-$1"
-rmdir /var/lib/hpcha/drill 2>/dev/null || true`;
+const clear = programText('drill/clear.sh');
 
 /** Idempotent, logs, and takes its own mark away only when the restoring went through. */
 export function restoreScript(runId: string, body: string): string {

@@ -1,5 +1,6 @@
 // The `directory` operation: a directory with its mode and owner, and unwritable while nothing is mounted on it.
 
+import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {DirectoryOperation, MountOperation} from '../../core/operation.ts';
@@ -8,25 +9,9 @@ import type {HostInspector} from '../../transport/host.ts';
 import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 import {octal, plainDiff} from './files.ts';
 
-/** Prints `none`, `other`, `mounted`, or mode|owner|group|immutable|some of what lies in it. findmnt reads a table, it does not touch the mount. */
-const look = `
-if findmnt -n --mountpoint "$1" >/dev/null 2>&1; then echo mounted; exit 0; fi
-[ -e "$1" ] || [ -L "$1" ] || { echo none; exit 0; }
-[ -d "$1" ] || { echo other; exit 0; }
-i=no; case "$(lsattr -d "$1" 2>/dev/null | cut -d' ' -f1)" in *i*) i=yes;; esac
-is=$(stat -L -c "%a|%U|%G|$i" "$1") || exit 1
-echo "$is|$(ls -A "$1" | head -n 4 | tr '\\n' ' ')"
-`;
+const look = programText('runner/read-directory.sh');
 
-/** With a zero more than a mode has, chmod also takes away the set-group-ID bit that a new directory has from the one above it (chmod(1)). */
-const make = `
-set -e
-[ -d "$1" ] && chattr -i "$1" 2>/dev/null || true
-mkdir -p "$1"
-chown "$3:$4" "$1"
-chmod "0$2" "$1"
-if [ "$5" = yes ]; then chattr +i "$1"; fi
-`;
+const make = programText('runner/make-directory.sh');
 
 type Seen =
   | {readonly kind: 'none'}
@@ -99,14 +84,7 @@ function described(wanted: DirectoryOperation): string {
 
 // The `mount` operation: one line of /etc/fstab and the mount itself.
 
-/**
- * By its unit, as at boot. What `mount` starts belongs to the session that called it: at the next shutdown a file system in user space would
- * end with that session, before those who still write there have stopped.
- */
-const start = `unit=$(systemd-escape -p --suffix=mount "$1") || exit 1
-systemctl start "$unit" && exit 0
-journalctl -u "$unit" -n 5 -o cat --no-pager >&2
-exit 1`;
+const start = programText('runner/start-mount.sh');
 
 export const mountKind: OperationKind<MountOperation> = {
   async inspect(mount, {inspector}, signal) {

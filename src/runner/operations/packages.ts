@@ -1,6 +1,7 @@
 // The `package` operation: what is missing gets installed, and nothing that a package ships is started by that.
 
 import {randomBytes} from 'node:crypto';
+import {programText} from '../../assets.ts';
 import {aptFailure} from '../../core/apt-failure.ts';
 import {script} from '../../core/argv.ts';
 import {isPackageName} from '../../core/distribution.ts';
@@ -56,43 +57,7 @@ systemctl daemon-reload
 exit $code
 `;
 
-/**
- * Half-configured packages of an earlier attempt are finished first. The package lists are fetched only when there are none,
- * when they are a week old, or when apt cannot find or fetch something with them: fetching costs seconds a machine.
- * needrestart (Ubuntu) would restart services behind our back: it is told not to.
- */
-const inner = `
-export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
-wait="-o DPkg::Lock::Timeout=300 $source"
-keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
-install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
-update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
-if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
-  n=0
-  until dpkg --configure -a --force-confdef --force-confold; do
-    n=$((n+1)); [ $n -lt 5 ] || break; sleep 2
-  done
-  [ -z "$(dpkg --audit 2>&1)" ] || apt-get $wait $keep install -y -q -f
-fi
-fresh=$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -7 2>/dev/null | head -n 1)
-updated=no
-if [ -z "$fresh" ]; then update || true; updated=yes; fi
-log=$(mktemp /run/hpcha/apt.XXXXXX)
-install "$@" > "$log"; code=$?
-cat "$log"
-if [ $code -ne 0 ] && [ $updated = no ] && grep -Eq 'Unable to locate|no installation candidate|Failed to fetch|Unable to fetch|unmet dependencies|was not found' "$log"; then
-  update || true
-  install "$@"; code=$?
-fi
-if [ $code -ne 0 ] && grep -Eq 'dpkg was interrupted|fix-broken|unmet dependencies' "$log"; then
-  dpkg --configure -a --force-confdef --force-confold
-  apt-get $wait $keep install -y -q -f && { install "$@"; code=$?; }
-fi
-rm -f "$log"
-# An old sshd cannot start the sessions of a new one. Those that are open stay.
-[ "$verb" = install ] || { systemctl daemon-reload; systemctl try-restart ssh.service; sync -f /var/lib/dpkg; }
-exit $code
-`;
+const inner = programText('packages/install.sh');
 
 /** Names must already be known to be package names: they go into a script. Without any, everything is upgraded. */
 export function installScript(names: readonly string[], fromBundle = false): string {
@@ -110,27 +75,9 @@ ${outer(names)}`;
 /** Under /run: gone with a reboot, like the job itself. */
 const directory = '/run/hpcha/jobs';
 
-/**
- * `--collect` lets systemd forget the unit also when it failed; what is left is its output and its exit code in two files.
- * The exit code is renamed into place, so that it is there whole or not at all.
- */
-const begin = `set -e
-mkdir -p -m 0700 "$1"
-cat > "$1/$2.sh"
-: > "$1/$2.out"
-systemd-run --quiet --collect --unit "hpcha-job-$2" \\
-  --property="StandardOutput=file:$1/$2.out" --property="StandardError=file:$1/$2.out" \\
-  sh -c 'sh "$1/$2.sh"; echo $? > "$1/$2.new"; mv "$1/$2.new" "$1/$2.rc"' hpcha-job "$1" "$2"`;
+const begin = programText('packages/begin.sh');
 
-/** Waits about $3 seconds; prints the exit code, `running`, or `gone` when the unit vanished without leaving one. A systemd that is being upgraded says nothing. */
-const wait = `end=$(($(date +%s) + $3))
-while [ ! -e "$1/$2.rc" ] && [ "$(date +%s)" -lt "$end" ]; do
-  for i in 1 2 3 4 5 6 7 8; do [ -e "$1/$2.rc" ] || sleep 0.1; done
-  if [ ! -e "$1/$2.rc" ] && systemctl is-active "hpcha-job-$2" 2>/dev/null | grep -qxE 'inactive|failed|unknown'; then
-    sleep 0.2; [ -e "$1/$2.rc" ] || { echo gone; tail -n 3 "$1/$2.out" 2>/dev/null; exit 0; }
-  fi
-done
-if [ -e "$1/$2.rc" ]; then cat "$1/$2.rc"; tail -c 16000 "$1/$2.out"; else echo running; tail -n 1 "$1/$2.out"; fi`;
+const wait = programText('packages/wait.sh');
 
 const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
 

@@ -1,5 +1,6 @@
 // The `unit` operation: a systemd unit started or stopped, enabled or not, masked or not; only what differs is touched.
 
+import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {MarkName, RestartOperation, UnitOperation} from '../../core/operation.ts';
@@ -151,25 +152,9 @@ async function carryOut(
 
 const directory = '/var/lib/hpcha/pending';
 
-/** Made durable (file and directory synced) before the change that it announces is begun. */
-const leave = `set -e
-mkdir -p "$1"
-cd "$1"
-shift
-for f in "$@"; do
-  shift
-  [ -e "$f" ] || set -- "$@" "$f"
-done
-[ $# -gt 0 ] || exit 0
-now=$(date -u +%Y-%m-%dT%H:%M:%SZ)
-for f in "$@"; do echo "$now" > "$f"; done
-sync "$@" .`;
+const leave = programText('runner/leave-marks.sh');
 
-/** Without the directory there is no mark: a single phase on a machine that phase 0 never saw. */
-const remove = `set -e
-[ -d "$1" ] || exit 0
-rm -f "$1/$2"
-sync "$1"`;
+const remove = programText('runner/remove-marks.sh');
 
 export async function leaveMarks(
   names: readonly MarkName[],

@@ -77,11 +77,8 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
     if (route.stripPath) request.raw.url = request.url.replace(/^\/app\/\w+/, '');
     proxyRequest(request, reply.hijack(), tunnel);
   };
-  app.all(
-    '/app/:id/*',
-    {onRequest: [context.gate.requireAppUser(port), forward], schema: {hide: true}},
-    () => undefined,
-  );
+  for (const path of ['/app/:id', '/app/:id/*'])
+    app.all(path, {onRequest: [context.gate.requireAppUser(port), forward], schema: {hide: true}}, () => undefined);
 }
 
 /** A shell is no reading: while Redis changes its master, it waits to hear that nobody has signed out. */

@@ -1,6 +1,7 @@
 // A session and what a refresh token means for it: continue, hand out the same again, believe, or end it because it was copied.
 
 import * as z from 'zod';
+import {programText} from '../../assets.ts';
 import type {WebRedis} from '../redis.ts';
 import {epochKey, revokedKey} from '../session/revocation.ts';
 import {accessSeconds, type RefreshToken} from './tokens.ts';
@@ -76,16 +77,9 @@ const sessionKey = (sid: string): string => `hpcha:web:session:{${sid}}`;
 /** Until the last token that was given out is over, and some: clocks differ, and a lost write may be believed for a minute. */
 const revokedSeconds = accessSeconds + 300;
 
-const advanceScript = `
-if redis.call('HGET', KEYS[1], 'generation') ~= ARGV[1] then return 0 end
-redis.call('HSET', KEYS[1], 'generation', ARGV[2], 'rotatedAt', ARGV[3], 'agent', ARGV[4])
-redis.call('PEXPIRE', KEYS[1], ARGV[5])
-return 1`;
+const advanceScript = programText('web/advance-session.lua');
 
-const raiseScript = `
-local kept = tonumber(redis.call('GET', KEYS[1]) or '0')
-if kept < tonumber(ARGV[1]) then redis.call('SET', KEYS[1], ARGV[1], 'EX', ARGV[2]) end
-return 1`;
+const raiseScript = programText('web/raise-epoch.lua');
 
 const storedSchema = z.object({
   userId: z.string(),

@@ -56,15 +56,27 @@ export function readActiveJobs(output: string, mark: string, isCut = false): rea
   return readMarkedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}).map(jobOf);
 }
 
+const places = new Map(columns.map((name, index) => [name, index]));
+const printable = /^[ -~]*$/;
+
 function jobOf(row: readonly string[]): Job {
-  const field = (name: (typeof columns)[number]): string => cleanText((row[columns.indexOf(name)] ?? '').trim());
+  const field = (name: (typeof columns)[number]): string => {
+    const text = (row[places.get(name) ?? -1] ?? '').trim();
+    return printable.test(text) ? text : cleanText(text);
+  };
   const state = field('State');
   const phase = phaseOf(state);
   const {exitCode, signal} = exitOf(field('exit_code'));
   const workDir = textOrNull(field('WorkDir'));
   const nodeList = textOrNull(field('NodeList'));
-  const names = {id: field('JobArrayID'), rawId: field('JobID'), name: field('Name'), user: field('UserName')};
-  const job = {...names, workDir, nodeList};
+  const job = {
+    id: field('JobArrayID'),
+    rawId: field('JobID'),
+    name: field('Name'),
+    user: field('UserName'),
+    workDir,
+    nodeList,
+  };
   return {
     id: job.id,
     name: job.name,

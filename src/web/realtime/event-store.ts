@@ -1,5 +1,6 @@
 // Where events are kept between controllers: one bounded Redis Stream, what was told last of each subject, and who may write.
 
+import {programText} from '../../assets.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Known, Told} from './derive-events.ts';
 import type {LiveEvent} from './live-event.ts';
@@ -47,13 +48,7 @@ export const streamLength = 10_000;
 /** A script blocks Redis while it runs: thousands of jobs are told in several. */
 const mostAtOnce = 200;
 
-const holdScript = `
-local holder = redis.call('GET', KEYS[1])
-if holder == false or holder == ARGV[1] then
-  redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
-  return 1
-end
-return 0`;
+const holdScript = programText('web/hold-events.lua');
 
 /** ARGV: holder, lease, length of the stream, then triples: subject, known ('' forgets it), event ('' tells nothing). */
 const tellScript = `

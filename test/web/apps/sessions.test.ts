@@ -17,7 +17,7 @@ import type {Claims} from '../../../src/web/session/verify-token.ts';
 import {debianProgram} from '../../web-ui/browser/open-browser.ts';
 import type {HelpedService, Who} from '../support/helped-service.ts';
 import {asRoot, makeHelpedService, uids} from '../support/helped-service.ts';
-import {makeTestKey, newSid, signToken, testClaims, testOrigin} from '../support/test-service.ts';
+import {makeTestKey, newSid, signToken, testOrigin} from '../support/test-service.ts';
 
 const echo = `exec python3 -c '
 import http.server, json, os, socketserver
@@ -138,7 +138,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
 
   it('serves an app’s pages at their own origin only, without the cookies of the site', async () => {
     const id = await running('alice', 'echo');
-    const post = async (who: Who, more = {}) => {
+    const post = async (who: Who, more = {}, path = 'a%20b?c') => {
       const headers = {
         cookie: `${(await site.headers(who))['cookie']}; own=0`,
         host: 'cluster.example:8443',
@@ -147,7 +147,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
       };
       return (
         await once(
-          request(`${base}/api/jobs/app/${id}/a%20b?c`, {method: 'POST', headers, agent: false}).end(
+          request(`${base}/api/jobs/app/${id}/${path}`, {method: 'POST', headers, agent: false}).end(
             'x'.repeat(30_000),
           ),
           'response',
@@ -157,6 +157,8 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     const answer = await post('alice');
     expect(await json(answer)).toEqual([`/app/${id}/a%20b?c`, 'own=0', 30_000]);
     expect(answer.headers['set-cookie']).toEqual(['own=1']);
+    for (const path of ['', '?a', 'b/'])
+      expect(await json(await post('alice', {}, path))).toContain(`/app/${id}/${path}`);
     const refused = [
       await post('bob'),
       await post('alice', {host: 'cluster.example'}),

@@ -1,0 +1,17 @@
+# Moves itself into the machine's control groups first, so that nothing of the machine is ever outside of them; mounts disk and
+# overlay; at the first boot copies the identity; then becomes nspawn, with the same pid.
+
+set -eu
+while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs"; shift; done; shift
+image=$1 disk=$2 root=$3 base=$4 identity=$5 password=$6 options=$7; shift 7
+mount -o "$options" "$image" "$disk"
+mkdir -p "$disk/upper" "$disk/work" "$disk/data"
+mount -t overlay overlay -o "lowerdir=$base,upperdir=$disk/upper,workdir=$disk/work" "$root"
+if [ ! -e "$disk/identified" ]; then
+  cp -a "$identity/." "$root/"
+  for home in "$identity"/home/*; do user=${home##*/}; chroot "$root" chown -R "$user:$user" "/home/$user"; done
+  { printf 'operator2:'; cat "$password"; } | chroot "$root" chpasswd
+  : > "$disk/identified"
+fi
+exec "$@"
+

@@ -1,0 +1,35 @@
+# Half-configured packages of an earlier attempt are finished first. The package lists are fetched only when there are none,
+# when they are a week old, or when apt cannot find or fetch something with them: fetching costs seconds a machine.
+# needrestart (Ubuntu) would restart services behind our back: it is told not to.
+
+export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
+wait="-o DPkg::Lock::Timeout=300 $source"
+keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
+install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
+update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
+if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
+  n=0
+  until dpkg --configure -a --force-confdef --force-confold; do
+    n=$((n+1)); [ $n -lt 5 ] || break; sleep 2
+  done
+  [ -z "$(dpkg --audit 2>&1)" ] || apt-get $wait $keep install -y -q -f
+fi
+fresh=$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -7 2>/dev/null | head -n 1)
+updated=no
+if [ -z "$fresh" ]; then update || true; updated=yes; fi
+log=$(mktemp /run/hpcha/apt.XXXXXX)
+install "$@" > "$log"; code=$?
+cat "$log"
+if [ $code -ne 0 ] && [ $updated = no ] && grep -Eq 'Unable to locate|no installation candidate|Failed to fetch|Unable to fetch|unmet dependencies|was not found' "$log"; then
+  update || true
+  install "$@"; code=$?
+fi
+if [ $code -ne 0 ] && grep -Eq 'dpkg was interrupted|fix-broken|unmet dependencies' "$log"; then
+  dpkg --configure -a --force-confdef --force-confold
+  apt-get $wait $keep install -y -q -f && { install "$@"; code=$?; }
+fi
+rm -f "$log"
+# An old sshd cannot start the sessions of a new one. Those that are open stay.
+[ "$verb" = install ] || { systemctl daemon-reload; systemctl try-restart ssh.service; sync -f /var/lib/dpkg; }
+exit $code
+

@@ -1,0 +1,9 @@
+# Prints `none`, `other`, `mounted`, or mode|owner|group|immutable|some of what lies in it. findmnt reads a table, it does not touch the mount.
+
+if findmnt -n --mountpoint "$1" >/dev/null 2>&1; then echo mounted; exit 0; fi
+[ -e "$1" ] || [ -L "$1" ] || { echo none; exit 0; }
+[ -d "$1" ] || { echo other; exit 0; }
+i=no; case "$(lsattr -d "$1" 2>/dev/null | cut -d' ' -f1)" in *i*) i=yes;; esac
+is=$(stat -L -c "%a|%U|%G|$i" "$1") || exit 1
+echo "$is|$(ls -A "$1" | head -n 4 | tr '\n' ' ')"
+

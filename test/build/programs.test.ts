@@ -1,0 +1,17 @@
+// Every program that is sent to machines can be read by its interpreter.
+
+import {spawnSync} from 'node:child_process';
+import {globSync} from 'node:fs';
+import {join} from 'node:path';
+import {expect, it} from 'vitest';
+import {programText} from '../../src/assets.ts';
+import {agentProgram} from '../../src/transport/agent-program.ts';
+
+it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))('%s', (name) => {
+  expect(spawnSync('sh', ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');
+});
+
+it('the agent, with its own answers', () => {
+  expect(String(agentProgram)).toContain('sub slurp');
+  expect(spawnSync('perl', ['-c'], {input: agentProgram}).status).toBe(0);
+});
