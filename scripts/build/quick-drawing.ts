@@ -1,5 +1,6 @@
 // Spares Ink the cell grid and the tables of Unicode for frames that are made of whole rows, as all of ours are (docs/decisions/0006-screens-made-of-rows.md).
 
+import {readFileSync} from 'node:fs';
 import {basename, join} from 'node:path';
 import type {Plugin} from 'esbuild';
 
@@ -45,6 +46,10 @@ export function quickDrawing(): Plugin {
                 pluginData: {contents: standIns[path], resolveDir},
               },
       );
+      // Yoga would fetch its own data: address, and load Node's whole HTTP client for that.
+      build.onLoad({filter: /yoga-wasm-base64-esm\.js$/}, ({path}) => ({
+        contents: `const fetch = undefined;${readFileSync(path, 'utf8')}`,
+      }));
       build.onLoad({filter: /.*/, namespace: name}, ({pluginData}) => pluginData);
     },
   };

@@ -1,7 +1,7 @@
 // The manual page hpcha-tui(1), from the table of commands that `--help` prints.
 
 import type {Command} from 'commander';
-import {exitCodeHelp} from '../../src/cli/print-error.ts';
+import {exitCodeHelp} from '../../src/cli/program.ts';
 import {version} from '../../src/version.ts';
 
 /** In the language of man(7). `program` as src/cli/program.ts builds it. */

@@ -1,7 +1,7 @@
 // What a command may touch of the world around it: streams, environment, terminal. Handed in, so that tests can watch.
 
 import {Writable} from 'node:stream';
-import {isatty} from 'node:tty';
+
 import {HpchaError} from '../core/error.ts';
 
 export type CliIo = {
@@ -51,7 +51,8 @@ export function processIo(): CliIo {
     env: process.env,
     cwd: process.cwd(),
     stdoutIsTty: process.stdout.isTTY === true,
-    stdinIsTty: isatty(0),
+    // Opens stdin now: after a helper has taken its descriptor, execa's look at it would throw EEXIST.
+    stdinIsTty: process.stdin.isTTY === true,
     ask: (question, options) => ask(question, {...options, signal: controller.signal}),
     signal: controller.signal,
   };

@@ -28,12 +28,6 @@ export function exitCodeOfError(code: ErrorCode): number {
   return codes[code];
 }
 
-/** For `--help`. */
-export const exitCodeHelp = `Exit codes
-  of a look:  0 ok, 1 warning, 2 critical, 3 unknown
-  of a run:   0 done, 1 failed, 3 unknown how it ended, 130 cancelled
-  of errors: 64 usage, 65 bad data, 69 unreachable, 70 bug, 75 lock held, 77 refused, 78 configuration`;
-
 /** The text or JSON of a failure and the exit code that goes with it. */
 export function describeError(
   thrown: unknown,
@@ -55,4 +49,8 @@ export function describeError(
     if (cause instanceof Error && cause.stack !== undefined) lines.push(cause.stack);
   }
   return {text: `${lines.join('\n')}\n`, exitCode};
+}
+
+export function describeNote(note: string, language: Language): string {
+  return `${runWords[language].level.info}: ${planWords(note, language)}\n`;
 }

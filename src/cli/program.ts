@@ -4,8 +4,7 @@ import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
-import {planWords} from '../text/plans.ts';
-import {runWords} from '../text/runs.ts';
+
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
 import {refuseChangesInWatch, refuseRepeatedValues, refuseSpareWords} from './argument-checks.ts';
@@ -15,7 +14,7 @@ import type {CliIo} from './io.ts';
 import {addLookCommands, addReplayCommands} from './look-commands.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
 import {languageOfArguments, makeBind} from './options.ts';
-import {describeError, exitCodeHelp} from './print-error.ts';
+
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
@@ -34,19 +33,20 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   try {
     const today = translateLine(program, argv);
     const language = languageOfArguments(argv, io.env);
-    for (const note of today.notes) io.stderr(`${runWords[language].level.info}: ${planWords(note, language)}\n`);
+    for (const note of today.notes) io.stderr((await import('./print-error.ts')).describeNote(note, language));
     await program.parseAsync([...today.argv], {from: 'user'});
   } catch (thrown) {
-    exitCode = failed(thrown, argv, io);
+    exitCode = await failed(thrown, argv, io);
   }
   return exitCodeFor(program, argv, exitCode);
 }
 
 /** Says why a command line came to nothing; returns its exit code. */
-function failed(thrown: unknown, argv: readonly string[], io: CliIo): number {
+async function failed(thrown: unknown, argv: readonly string[], io: CliIo): Promise<number> {
   if (thrown instanceof CommanderError) return thrown.exitCode === 0 ? 0 : 64;
   const json = argv.includes('--json');
   const verbose = argv.includes('-v') || argv.includes('--verbose');
+  const {describeError} = await import('./print-error.ts');
   const described = describeError(thrown, {json, verbose, language: languageOfArguments(argv, io.env)});
   (json ? io.stdout : io.stderr)(described.text);
   return described.exitCode;
@@ -127,3 +127,9 @@ function seconds(text: string): number {
   }
   return value;
 }
+
+/** For `--help`. */
+export const exitCodeHelp = `Exit codes
+  of a look:  0 ok, 1 warning, 2 critical, 3 unknown
+  of a run:   0 done, 1 failed, 3 unknown how it ended, 130 cancelled
+  of errors: 64 usage, 65 bad data, 69 unreachable, 70 bug, 75 lock held, 77 refused, 78 configuration`;

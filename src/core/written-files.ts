@@ -18,3 +18,8 @@ export function editableFiles(slurmPrefix: string | undefined): readonly string[
 
 /** One empty file for each part that is done of an upgrade or a restore of several runs. */
 export const underWayFolder = '/var/lib/hpcha/under-way';
+
+/** Of a file of `slurm.include`: under a name of its own, so that it can be none of Slurm's other files. */
+export function includedPath({slurm}: {readonly slurm: {readonly prefix?: string | undefined}}, local: string): string {
+  return `${slurmFolder(slurm.prefix)}/site-${local.replace(/.*\//s, '').replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
+}

@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv, Look} from '../core/argv.ts';
+import {includedPath} from '../core/written-files.ts';
 import {glusterLooks} from './glusterfs/commands.ts';
 import {
   auditTailLook,
@@ -13,9 +14,11 @@ import {
 } from './host/commands.ts';
 import * as keepalived from './keepalived/read.ts';
 import {galeraLooks, galeraRecoveryLooks, galeraStateLook} from './mariadb/commands.ts';
+import {grepTargets} from './option-files.ts';
 import {defineLook} from './read-kit.ts';
 import {redisUnitsLook} from './redis/read.ts';
 import * as slurm from './slurm/commands.ts';
+import {slurmInclude} from './slurm/conf.ts';
 import {streamLooks} from './streams.ts';
 import {surveyLooks} from './survey/commands.ts';
 import {webLooks} from './web/read.ts';
@@ -52,6 +55,10 @@ function slurmLooks(config: ClusterConfig): readonly Look[] {
   return [
     slurm.slurmUnitsLook,
     slurm.slurmConfLook(place),
+    ...slurmIncludes(config).map((path, index) => ({
+      ...slurm.slurmConfLook(place, grepTargets(path)),
+      name: `slurm-include-${index}`,
+    })),
     slurm.slurmConfDigestLook(place),
     slurm.mungeKeyDigestLook,
     slurm.slurmPingLook(place),
@@ -71,6 +78,15 @@ function slurmLooks(config: ClusterConfig): readonly Look[] {
     slurm.slurmAccountingLook(place),
     slurm.slurmJobsLook(place),
     slurm.slurmBegunJobsLook(place),
+  ];
+}
+
+function slurmIncludes(config: ClusterConfig): readonly string[] {
+  const {include = [], lines = []} = config.slurm;
+  const includeOf = slurmInclude(config.cluster.name.toLowerCase());
+  return [
+    ...include.map((local) => includedPath(config, local)),
+    ...lines.flatMap((text) => includeOf({file: slurm.slurmConfPath(config.slurm), text}) ?? []),
   ];
 }
 

@@ -233,10 +233,11 @@ it('desktop: Hangul, clipboard and size', async () => {
   await page.keyboard.press('Shift', {delay: 1000});
   await type('\n');
   await inFiles('desk.txt', '한글 붙임');
+  await page.mouse.move(640, 430);
   await page.mouse.down();
   await page.mouse.move(330, 260, {steps: 30});
   await page.mouse.up();
-  await picture('selected');
+
   await page.keyboard.press('Control+Shift+C');
   await expect.poll(() => page.evaluate('navigator.clipboard.readText()'), soon).toContain('한글 붙임');
 });
@@ -275,7 +276,11 @@ it('desktop: over a line of 60 ms', async () => {
 it('closed to a second user: ports, sockets, secrets, paths', async () => {
   const asLee = async (command: string) =>
     (await site.lab.ssh('node001', 'runuser -l lee', {input: command})).stdout.trim();
-  const ports = (await site.on('node001', "ss -Hltne | awk '/uid:2001/ {print $4}' | cut -d: -f2")).split('\n');
+  // But for a kernel's own, at which it only takes in what its children print, behind a random key (ipykernel, iostream.py).
+  expect(Number(await site.on('node001', 'ss -Hltne src 127.0.0.1 | grep -c uid:2001 || true'))).toBeLessThanOrEqual(1);
+  const ports = (
+    await site.on('node001', "ss -Hltne not src 127.0.0.1 | awk '/uid:2001/ {print $4}' | cut -d: -f2")
+  ).split('\n');
   const running = (await sessions()).filter(({state, isJob}) => state === 'running' && isJob);
   expect(ports).toHaveLength(running.length);
   for (const port of ports)

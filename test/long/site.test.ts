@@ -4,6 +4,7 @@ import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {SMTPServer} from 'smtp-server';
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
+import type {Finding} from '../../src/core/finding.ts';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
 import {ownLab, startLoad} from '../lab/support/own-lab.ts';
@@ -201,14 +202,25 @@ it('holds, releases, shortens and cancels an array in a browser', async () => {
 it('survives each loss, and tells of it once', async () => {
   await site.calm();
   expect((await statusOf(site.config)).status.tolerance['cluster']).toBe(1);
+  // The services that alert may read less than a console does.
+  for (const host of ['server1', 'server2', 'server3'])
+    await expect
+      .poll(
+        async () =>
+          JSON.parse(await site.on(host, 'curl -s localhost:5010/internal/snapshot')).judgement.findings.filter(
+            ({level}: Finding) => level === 'unknown',
+          ),
+        soon,
+      )
+      .toEqual([]);
   await site.run('test-alerts');
   expect(subjects().filter((each) => each?.includes('test from'))).toHaveLength(3);
   const load = await startLoad(site, ['server1', 'server2']);
   const {poweroff, poweron, cut, mend} = site.lab;
   for (const [host, lose, regain] of [
+    ['server3', poweroff, poweron],
     ['server1', poweroff, poweron],
     ['server2', poweroff, poweron],
-    ['server3', poweroff, poweron],
     ['server1', cut, mend],
     ['server3', cut, mend],
   ] as const) {

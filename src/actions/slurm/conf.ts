@@ -1,12 +1,12 @@
 // The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
 
-import {basename} from 'node:path';
 import {controllersOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {includedPath} from '../../core/written-files.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
@@ -105,11 +105,6 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
   return [
     `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), byVersion, options), ...last].join('\n')}\n`,
   ];
-}
-
-/** Under a name of its own, so that it can be none of Slurm's other files. */
-export function includedPath(config: ClusterConfig, local: string): string {
-  return `${slurmPlaces(config).etc}/site-${basename(local).replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
 }
 
 function impliedOptions(config: ClusterConfig): Options {

@@ -13,9 +13,9 @@ import type {HostName} from '../../core/service.ts';
 import type {SlurmLine} from '../../core/slurm-conf.ts';
 import {slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {includedPath} from '../../core/written-files.ts';
 import {distributionOn, siteText, unreadableFiles} from '../platform.ts';
 import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
-import {includedPath} from './conf.ts';
 import {accountStep, chosenAccounts} from './deploy-accounts.ts';
 import {accountingHosts, slurmPlaces} from './paths.ts';
 

@@ -6,6 +6,8 @@ import {resolveConfig} from '../../../src/config/resolve.ts';
 import {clusterSchema} from '../../../src/config/schema.ts';
 import {patterns} from '../../../src/probes/catalogue.ts';
 import {galeraStatusQuery} from '../../../src/probes/mariadb/commands.ts';
+import {grepTargets} from '../../../src/probes/option-files.ts';
+import {slurmConfLook} from '../../../src/probes/slurm/commands.ts';
 import {unitShowLook} from '../../../src/probes/units.ts';
 import {lookPolicy} from '../../../src/web/helpers/look/run-look-helper.ts';
 
@@ -69,4 +71,12 @@ describe('the look helper', () => {
     expect(() => policy.redis(6379, ['CONFIG', 'GET', 'requirepass'])).toThrow(/no look/);
     expect(() => policy.redis(3306, ['INFO'])).toThrow(/no look/);
   });
+});
+
+it('lets the live view read what slurm.conf includes, and no other file', () => {
+  const slurm = {...config.slurm, include: ['/home/a/our qos.conf'], lines: ['Include nodes.conf']};
+  const read = (path: string) => lookPolicy({...config, slurm}).look(slurmConfLook(slurm, grepTargets(path)).argv);
+  for (const name of ['site-our_qos.conf', 'nodes.conf'])
+    expect(read(`/etc/slurm/${name}`).argv).toContain(`/etc/slurm/${name}`);
+  expect(() => read('/etc/slurm/slurmdbd.conf')).toThrow();
 });

@@ -33,14 +33,21 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
         known = text;
       };
       desktop.current = rfb;
-      rfb.addEventListener('connect', () => rfb.focus());
+      // Only its first answer tells that the server takes Unicode: before that, Hangul would arrive as question marks.
+      const answered = ({data}: MessageEvent<ArrayBuffer>): void => {
+        if (data.byteLength === 0) return;
+        socket.removeEventListener('message', answered);
+        screen.addEventListener('focusin', () => void offer());
+        rfb.focus();
+      };
+      rfb.addEventListener('connect', () => socket.addEventListener('message', answered));
       rfb.addEventListener('clipboard', ({detail: {text}}) => {
         setClipboard(text);
         navigator.clipboard.writeText(text).then(() => {
           known = text;
         }, withheld);
       });
-      screen.addEventListener('focusin', () => void offer());
+
       return () => {
         rfb.disconnect();
         screen.remove();
