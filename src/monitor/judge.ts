@@ -11,7 +11,7 @@ import {type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {judgeGluster} from '../probes/glusterfs/judge.ts';
 import {judgeHost} from '../probes/host/judge.ts';
-import {clusterTolerance, type JudgeInput, type JudgePart, type JudgeService} from '../probes/judge-kit.ts';
+import {clusterTolerance, type JudgeInput, type JudgePart, type JudgeService, noneCell} from '../probes/judge-kit.ts';
 import {judgeKeepalived} from '../probes/keepalived/judge.ts';
 import {judgeGalera} from '../probes/mariadb/judge.ts';
 import {judgeRedis} from '../probes/redis/judge.ts';
@@ -48,7 +48,7 @@ const judges: Readonly<Record<ServiceId, JudgeService>> = {
  */
 export function judge(input: JudgeInput): Judgement {
   const parts = mapServices((id) => (id === 'host' ? judges[id](input) : unlessNowhere(input, id, judges[id](input))));
-  const services = mapServices((id) => parts[id].verdict);
+  const services = mapServices((id) => withOffCells(input, id, parts[id].verdict));
   const cross = judgeCrossService(input, services);
   const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
   const findings = sortFindings(
@@ -131,4 +131,20 @@ function withoutSetup(finding: Finding): Finding {
   if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
     return {...rest, remedy: 'adopt'};
   return finding.service === 'mariadb' ? {...rest, remedy: 'bootstrap-galera'} : rest;
+}
+
+/** A cell that is missing reads as one that is still being asked for. */
+function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdict): ServiceVerdict {
+  const off = config.nodes.controllers.filter(
+    ({hostname, services}) => id !== 'host' && !services[id] && verdict.controllers[hostname] === undefined,
+  );
+  return off.length === 0
+    ? verdict
+    : {
+        ...verdict,
+        controllers: {
+          ...verdict.controllers,
+          ...Object.fromEntries(off.map(({hostname}) => [hostname, noneCell('not-enabled')])),
+        },
+      };
 }

@@ -62,9 +62,9 @@ describe('a cluster that 7729b70 deployed', () => {
     const plan = planOf(planPhases({snapshot: bareSnapshot(config), config, input: {from: 0, to: 7}, overrides: []}));
     const then = pinned<{hash: string; steps: readonly string[]}>('setup-plan.json');
     const now = planSurface(plan);
-    // Corrected or added since. None restarts a service that keeps data.
+    // Corrected or added since. Only the watch restarts something: slurmctld, one after the other.
     const since =
-      /install packages|the firewall table$|nftables.service.d|mount the volume|write the write check|copies the databases|make the databases|keep a copy of/;
+      /slurmctld-watch$|install packages|the firewall table$|nftables.service.d|mount the volume|write the write check|copies the databases|make the databases|keep a copy of/;
     const rest = (steps: readonly string[]) => steps.filter((step) => !since.test(step));
     expect(rest(now)).toEqual(rest(then.steps));
     expect(plan.steps.map(({id}) => id)).toEqual(expect.arrayContaining(then.steps.map((step) => step.split(' ')[0])));

@@ -1,5 +1,6 @@
 // A controller loses its power: `status` judges the rest, the console shows it in time and lives on, and all is green again without help.
 
+import {type ChildProcess, spawn} from 'node:child_process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
 import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
@@ -7,16 +8,21 @@ import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 
 let world: DeployedLab;
 let watching: ScreenTest;
+let keeper: ChildProcess;
+const keeping = () => ['status', '--json', '--keep', '--config', world.config];
+const keptStatus = async () => JSON.parse((await cli(keeping())).stdout);
 
 beforeAll(async () => {
   world = await deployedLab();
   await untilGreen(world.config, 60_000);
+  keeper = spawn(program, keeping(), {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   watching = await openScreen({command: [program, '--watch', '--config', world.config]});
   await watching.see(/✔ ok · may lose 1 more controller[\s\S]*q quit/, 60_000);
 }, 1_200_000);
 
 afterAll(async () => {
   watching?.close();
+  keeper?.kill();
   const machines = await world.lab.status();
   for (const machine of machines) if (machine.power !== 'on') await world.lab.poweron(machine.name);
 });
@@ -29,6 +35,17 @@ async function lossOnScreen(): Promise<{readonly tookMs: number; readonly firstL
   const lines = await watching.see(/[?✖] server3 [\s\S]*lost/, 10_000);
   return {tookMs: performance.now() - since, firstLine: lines[0] ?? ''};
 }
+
+it('status --keep answers from what is watched, with its age, and never over a fault', async () => {
+  await expect
+    .poll(keptStatus, {timeout: 90_000, interval: 1000})
+    .toMatchObject({verdict: 'ok', evidenceAgeMs: expect.any(Number)});
+  await world.lab.ssh('server3', 'systemctl stop redis-sentinel');
+  const seen = await keptStatus().finally(() => world.lab.ssh('server3', 'systemctl start redis-sentinel'));
+  keeper.kill();
+  expect([seen.verdict, seen.evidenceAgeMs]).toEqual(['warning', undefined]);
+  await untilGreen(world.config, 60_000);
+}, 180_000);
 
 describe('after lab poweroff server3', () => {
   it('console and status show it in 6 s, and judge each service’s loss', async () => {

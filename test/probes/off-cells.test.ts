@@ -1,0 +1,18 @@
+// A service that a controller does not run says so there.
+
+import {expect, it} from 'vitest';
+import {services} from '../../src/core/service.ts';
+import {judge} from '../../src/monitor/judge.ts';
+import {initialSnapshot} from '../../src/monitor/poll-tasks.ts';
+import {configOf} from '../actions/support/cluster.ts';
+
+it.each(services.filter((id) => id !== 'host'))('%s', (id) => {
+  const all = configOf(3);
+  const controllers = all.nodes.controllers.map((each, index) => ({
+    ...each,
+    services: {...each.services, [id]: index === 0},
+  }));
+  const config = {...all, nodes: {...all.nodes, controllers}};
+  const judged = judge({snapshot: initialSnapshot({config, now: () => 0}), config, history: []});
+  expect(judged.services[id].controllers[controllers[2]?.hostname ?? '']?.word.en).toBe('off');
+});
