@@ -7,7 +7,7 @@
 # bytes; `ID x EXITCODE\n`; `ID t 0\n` when the deadline has passed. Every command has a process group of its own with an empty
 # stdin; at its deadline the group gets TERM, a second later KILL. A command that cannot be killed (sudo's child, a process that
 # hangs in the kernel) is reported at its deadline and does not delay the others. When stdin closes (the console or the connection
-# is gone) or the program is told to end, it kills everything at once.
+# is gone) or the program is told to end, it kills everything at once. Every look gets its `x` in the end: until then it is not asked again.
 
 use strict; use Socket; use POSIX ();
 my $lim = shift; my (%k, %own, %same); my ($in, $said, $gone) = ('', '', 0); our @burst;
@@ -66,5 +66,5 @@ while (1) {
     my $now = time;
     if ($now >= $k->{t}) {
       if (!$k->{l}) { $k->{l} = 1; out("$k->{i} t 0\n"); kill 'TERM', -$k->{p}; $k->{t} = $now + 1 }
-      else { kill 'KILL', -$k->{p}; $k->{t} = $now + 5; delete $k{$k->{i}} if defined $k->{c} } } } }
+      else { kill 'KILL', -$k->{p}; $k->{t} = defined $k->{c} ? 9e99 : $now + 5 } } } }
 

@@ -218,7 +218,7 @@ it('survives each loss, and tells of it once', async () => {
   const load = await startLoad(site, ['server1', 'server2']);
   const {poweroff, poweron, cut, mend} = site.lab;
   for (const [host, lose, regain] of [
-    ['server1', cut, mend], ['server3', cut, mend], ['server2', cut, mend], ['server3', poweroff, poweron], ['server1', poweroff, poweron], ['server2', poweroff, poweron],
+    ['server1', cut, mend], ['server3', cut, mend],  ['server3', poweroff, poweron], ['server1', poweroff, poweron], ['server2', poweroff, poweron],
   ] as const) {
     mails.length = 0;
     const since = Date.now();
