@@ -218,7 +218,11 @@ it('survives each loss, and tells of it once', async () => {
   const load = await startLoad(site, ['server1', 'server2']);
   const {poweroff, poweron, cut, mend} = site.lab;
   for (const [host, lose, regain] of [
-    ['server1', cut, mend], ['server3', cut, mend],  ['server3', poweroff, poweron], ['server1', poweroff, poweron], ['server2', poweroff, poweron],
+    ['server1', cut, mend],
+    ['server3', cut, mend],
+    ['server3', poweroff, poweron],
+    ['server1', poweroff, poweron],
+    ['server2', poweroff, poweron],
   ] as const) {
     mails.length = 0;
     const since = Date.now();
@@ -237,16 +241,26 @@ it('survives each loss, and tells of it once', async () => {
         ];
       }, soon)
       .toEqual(['warning', 0, []]);
-    const job = await site.on(host === 'server1' ? 'server2' : 'server1', 'runuser -l kim', 'sbatch --parsable --hold --wrap true');
-await regain(host);
+    const job = await site.on(
+      host === 'server1' ? 'server2' : 'server1',
+      'runuser -l kim',
+      'sbatch --parsable --hold --wrap true',
+    );
+    await regain(host);
     await site.calm();
-expect(await site.on('server1', `squeue -h -j ${job} -o %T`)).toBe('PENDING');
+    expect(await site.on('server1', `squeue -h -j ${job} -o %T`)).toBe('PENDING');
     await expect.poll(() => subjects().join(), {timeout: 180_000}).toContain(`over: ${host}`);
     process.stdout.write(
       `${host} ${lose === cut ? 'cut' : 'off'}: mail after ${tookMs} ms, over after ${Date.now() - since} ms: ${subjects().join(' | ')}\n`,
     );
-    // A slurmctld that hangs while it hands control back is an incident of its own.
-expect.soft(subjects().filter((each) => each?.includes(`: ${host} `))).toHaveLength(2);
+    // It is told once more where it turns critical; and a slurmctld that hangs while it hands control back is an incident of its own.
+    expect
+      .soft(
+        subjects()
+          .flatMap((each) => /(\w+): server\d /.exec(each ?? '')?.[0] ?? [])
+          .join(''),
+      )
+      .toMatch(new RegExp(`^(warning: ${host} )?(critical: ${host} )?over: ${host} $`));
     for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
   }
   for (const host of ['server1', 'server2']) await cut(host);

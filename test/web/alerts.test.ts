@@ -8,13 +8,14 @@ import {bareSnapshot, configOf, running, seen, withReadings} from '../actions/su
 import {recordedCluster, withoutAnswer} from '../support/recorded-cluster.ts';
 
 /** server3 is silent from second 70 to 130; what the other two send. */
-async function sent({alerts = {}, silenced = false, broken = '', kind = 'controller'}) {
+async function sent({alerts = {}, silenced = false, broken = '', kind = 'controller', headsNow = ''}) {
   const well = await recordedCluster();
   const {judgement, snapshot} = withoutAnswer(well, 'server3', 20_000);
   const told = new IncidentTracker(well.config).follow(judgement, snapshot);
   const incidents = (told.incidents ?? [])
     .slice(0, 1)
     .map((each) => ({...each, kind: kind as never, confirmed: true, level: 'warning' as const}));
+  const findings = told.findings.map((each) => (each.heads && headsNow ? {...each, code: headsNow} : each));
   const config = configOf(3, {alerts: {channels: [{type: 'email'}], ...alerts}});
   const hosts = ['server1', 'server2'];
   const messages: string[] = [];
@@ -36,7 +37,7 @@ async function sent({alerts = {}, silenced = false, broken = '', kind = 'control
   );
   for (; second < 200; second += 1) {
     for (const each of notifiers)
-      each.follow(second >= 70 && second < 130 ? {...told, incidents} : well.judgement, hosts);
+      each.follow(second >= 70 && second < 130 ? {...told, findings, incidents} : well.judgement, hosts);
     await Promise.resolve();
     for (const each of notifiers) each.hear(notifiers.flatMap((other) => other.notices()));
   }
@@ -49,6 +50,7 @@ it.each([
   [{silenced: true}, []],
   [{alerts: {quiet_hours: '22:00-07:00'}}, []],
   [{kind: 'path'}, []],
+  [{headsNow: 'ManagementPathLost'}, []],
 ])('with %j sends %j', async (given, expected) => {
   expect(await sent(given)).toEqual(expected);
 });

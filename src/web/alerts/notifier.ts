@@ -127,6 +127,8 @@ export class Notifier {
       if (!isNews || this.#deps.isSilenced(cause.where) || (level !== 'critical' && this.#isQuiet())) return [];
       const what = findingText(cause, voice.language);
       const head = judgement.findings.find(({heads}) => heads === incident.id) ?? cause;
+      // A slow answer soon after a loss opens that incident again, but nobody is gone.
+      if (before === undefined && head.code === 'ManagementPathLost' && key !== 'unseen') return [];
       const remedy =
         consequencesOf(incident.id, judgement).find((each) => each.level === 'critical')?.remedy ??
         cause.remedy ??
