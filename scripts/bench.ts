@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {execa} from 'execa';
 import {openLab} from '../src/lab/handle.ts';
-import {startFigures, statusFigures} from './bench/command-figures.ts';
+import {labFigure, startFigures, statusFigures} from './bench/command-figures.ts';
 import {consoleFigures} from './bench/console-figures.ts';
 import {screenFigures} from './bench/screen-figures.ts';
 import {line, measure, row} from './bench/table.ts';
@@ -125,7 +125,10 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 const ownFolder = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
 if (ownFolder !== null) process.env['HPCHA_LAB_DIR'] = join(ownFolder, 'lab');
 if (!flags.console && !flags.web) line('what / its floor', 'reached', 'floor', 'ratio', 'aim');
-if (!ready) await deployment();
+if (!ready) {
+  await deployment();
+  await measure('lab', () => labFigure(flags.name));
+}
 const given = {lab: await openLab(flags.name), figure, node: process.execPath};
 if (flags.web) {
   const rates = flags.rates.split(',').map(Number);

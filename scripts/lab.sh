@@ -7,17 +7,24 @@ name=${1:-lab}
 sh scripts/prepare.sh
 PATH=$PWD/node_modules/.bin:$PATH
 export PATH
-echo "==> build" >&2
-node scripts/build.ts >&2
-# What controllers run is one file: made here with progress to see, not in the middle of the deployment.
-node scripts/package.ts >&2
+program=dist/package/hpcha-tui
+if [ ! -f $program ] || [ -n "$(find src web templates programs scripts package-lock.json -newer $program -print -quit)" ]; then
+  echo "==> build" >&2
+  node scripts/build.ts >&2
+  # What controllers run is one file: made here with progress to see, not in the middle of the deployment.
+  node scripts/package.ts >&2
+fi
 
 echo "==> lab: three controllers and a compute node" >&2
 bin/hpcha-tui lab up --install-host-packages --controllers 3 --compute 1 --name "$name"
 config=$(bin/hpcha-tui lab config --name "$name")
 
-echo "==> deploy" >&2
-bin/hpcha-tui setup --config "$config" --yes
+wanted=$(stat -c %Y $program; cksum <"$config")
+if [ "$(cat "$config.deployed" 2>/dev/null)" != "$wanted" ] || ! bin/hpcha-tui status --config "$config" >/dev/null; then
+  echo "==> deploy" >&2
+  bin/hpcha-tui setup --config "$config" --yes
+  echo "$wanted" >"$config.deployed"
+fi
 
 cat >&2 <<END
 

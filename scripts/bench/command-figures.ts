@@ -185,3 +185,8 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
     rmSync(work, {recursive: true});
   }
 }
+
+export async function labFigure(name: string): Promise<void> {
+  const ms = await inTurns(1, {again: () => run('sh', '-c', 'sh scripts/lab.sh "$0"; [ $? -le 3 ]', name)});
+  row({what: 'npm run lab, a second time', value: ms('again') / 1000, unit: 's', most: 15});
+}

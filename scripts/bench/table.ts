@@ -5,8 +5,10 @@ type Row = {
   readonly value: number;
   readonly unit: string;
   readonly floor?: number;
-} & /** `times`: of the floor; `most`: in the unit. Neither: only told. */
-{readonly times?: number; readonly most?: number};
+} /** `times`: of the floor; `most`: in the unit. Neither: only told. */ & {
+  readonly times?: number;
+  readonly most?: number;
+};
 
 const shown = (value: number): string => value.toFixed(value < 20 && !Number.isInteger(value) ? 1 : 0);
 
