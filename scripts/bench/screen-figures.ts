@@ -97,8 +97,8 @@ async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> 
 
 async function idle(ui: WatchedConsole): Promise<void> {
   const top = watchConsole('top', [], {columns: 80, rows: 24});
-  // V8 is still compiling what the keys made hot.
-  await pause(5000);
+  // V8 still compiles what the keys made hot, and then shrinks its heap once.
+await pause(30_000);
   const [cpu, topCpu, {pieces}] = [ui.cpuMs(), top.cpuMs(), ui.written()];
   await pause(60_000);
   row({what: 'idle: writes in a minute', value: ui.written().pieces - pieces, unit: '', most: 0});

@@ -194,6 +194,9 @@ export type ChangeWatchDeps = {
   told(host: HostName, open: boolean, why: string | null): void;
 };
 
+/** Of those who told of the change: behind the costly questions about everything else their answers would wait. */
+const headStartMs = 600;
+
 type Ear = {readonly open: Set<string>; heard: boolean};
 
 /** Opens two streams a controller and keeps them open. A controller that cannot be followed is polled as before. */
@@ -203,9 +206,15 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
   const ears = new Map<HostName, Ear>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
 
-  const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
+  let rest: NodeJS.Timeout | undefined;
+const wake = (keys: readonly string[] | undefined): void => {
+deps.poke(keys ?? hosts.flatMap((host) => ['reach', 'keepalived', 'mariadb'].map((probe) => `${probe}@${host}`)));
+if (keys !== undefined) return;
+rest ??= setTimeout(() => {rest = undefined; deps.poke(undefined);}, headStartMs).unref();
+};
+const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
     const sink = {
-      onLine: (line: string) => deps.poke(tasksOf(wakeOf(line), host, hosts)),
+      onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
         if (state.kind === 'open') ear.open.add(look.name);
         else ear.open.delete(look.name);
