@@ -262,6 +262,7 @@ const browserPackages = [
   'recharts',
   'tus-js-client',
   '@novnc/novnc',
+  '@novnc/novnc/lib/rfb',
   '@xterm/xterm',
   '@xterm/xterm/css/xterm.css',
   '@xterm/addon-fit',
