@@ -98,7 +98,7 @@ async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> 
 async function idle(ui: WatchedConsole): Promise<void> {
   const top = watchConsole('top', [], {columns: 80, rows: 24});
   // V8 still compiles what the keys made hot, and then shrinks its heap once.
-await pause(30_000);
+  await pause(30_000);
   const [cpu, topCpu, {pieces}] = [ui.cpuMs(), top.cpuMs(), ui.written()];
   await pause(60_000);
   row({what: 'idle: writes in a minute', value: ui.written().pieces - pieces, unit: '', most: 0});

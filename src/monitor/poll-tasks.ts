@@ -207,12 +207,15 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   const ears = new Map<HostName, Ear>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
 
   let rest: NodeJS.Timeout | undefined;
-const wake = (keys: readonly string[] | undefined): void => {
-deps.poke(keys ?? hosts.flatMap((host) => ['reach', 'keepalived', 'mariadb'].map((probe) => `${probe}@${host}`)));
-if (keys !== undefined) return;
-rest ??= setTimeout(() => {rest = undefined; deps.poke(undefined);}, headStartMs).unref();
-};
-const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
+  const wake = (keys: readonly string[] | undefined): void => {
+    deps.poke(keys ?? hosts.flatMap((host) => ['reach', 'keepalived', 'mariadb'].map((probe) => `${probe}@${host}`)));
+    if (keys !== undefined) return;
+    rest ??= setTimeout(() => {
+      rest = undefined;
+      deps.poke(undefined);
+    }, headStartMs).unref();
+  };
+  const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
     const sink = {
       onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {

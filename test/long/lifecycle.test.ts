@@ -21,7 +21,18 @@ afterAll(() => life.end());
 describe('under load', () => {
   let load: Awaited<ReturnType<typeof startLoad>>;
   let job = '';
+  /** And does what the refusal advises to whoever will not wait for TCP. */
+  const kill = async (host: string) => {
+    await life.lab.poweroff(host);
+    await load.serves();
+    for (const {name, power} of await life.lab.status())
+      if (power === 'on') await life.lab.ssh(name, `ss -K dst ${life.net}.10${host.at(-1)}`);
+  };
   const change = async (words: string, ...but: string[]) => {
+    // Right after a death the pool of Gluster does not know of it yet.
+    await expect
+      .poll(async () => (await life.attempt(`node ${words} --dry-run`)).stderr, soon)
+      .not.toContain('refused');
     await life.run(`node ${words}`);
     await load.serves();
     await life.calm(...but);
@@ -45,14 +56,12 @@ describe('under load', () => {
   it('gains a fourth', () => life.run(`node add server4 --address ${life.net}.104 --like server3`));
   it('gains a fifth', () => change(`add server5 --address ${life.net}.105 --like server3`));
   it('replaces a dead one under another name', async () => {
-    await life.lab.poweroff('server2');
-    await load.serves();
+    await kill('server2');
     await change(`replace server2 --with server6 --address ${life.net}.106`);
   });
   it('lets the first and the last go', async () => {
     await life.run('node remove server1');
-    await life.lab.poweroff('server5');
-    await load.serves();
+    await kill('server5');
     await change('remove server5');
     await life.lab.poweroff('server1');
     await life.lab.poweron('server1');

@@ -37,7 +37,7 @@ export function arbitratorSteps(
   const content = render('mariadb/garb', {
     nodes: nodes.join(' '),
     cluster: galeraName(config),
-    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions.join('; ')}`,
+    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions(config).join('; ')}`,
   });
   const settled = [check('unit-active', {unit}), checkOn(first, 'galera-size', {size: galeraSize(config)})];
   return [
@@ -90,12 +90,25 @@ export function arbitratorSteps(
  * How soon a silent member is given up: 2.5 s of stalled writes after an abrupt loss instead of 6.
  * The same on servers and arbitrator, because each judges the others by its own.
  */
-export const evsOptions: readonly string[] = [
-  'evs.keepalive_period=PT0.5S',
-  'evs.suspect_timeout=PT1.5S',
-  'evs.inactive_timeout=PT3S',
-  'evs.inactive_check_period=PT0.25S',
-];
+function evsOptions(config: ClusterConfig): readonly string[] {
+  const agreeing = agreementOptions(config) ?? ['evs.inactive_timeout=PT3S'];
+  return [
+    'evs.keepalive_period=PT0.5S',
+    'evs.suspect_timeout=PT1.5S',
+    ...agreeing,
+    'evs.inactive_check_period=PT0.25S',
+  ];
+}
+
+/**
+ * More than three need several rounds to agree on a new view, and Galera gives them half of inactive_timeout: with 1.5 s, four survivors
+ * of five fell apart for good. These can be set on a running server, in this order.
+ */
+export function agreementOptions(config: ClusterConfig): readonly string[] | undefined {
+  return galeraSize(config) > 3
+    ? ['evs.inactive_timeout=PT15S', 'evs.install_timeout=PT7.5S', 'evs.join_retrans_period=PT0.25S']
+    : undefined;
+}
 
 export const mariadbUnit = 'mariadb.service';
 /** Left where a running server's settings changed; a server at rest reads its settings when it is started. */
@@ -195,7 +208,7 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allCan(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPool(snapshot, controller.hostname, config),
-    providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions].join('; '),
+    providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions(config)].join('; '),
   };
 }
 

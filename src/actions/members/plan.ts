@@ -19,6 +19,7 @@ import type {ActionContext} from '../action.ts';
 import type {Part} from '../compose.ts';
 import {hostnames, inOrder, insertBefore, objection, part, untried} from '../compose.ts';
 import {planMaintenance} from '../maintenance.ts';
+import {agreementOptions} from '../mariadb/deploy-server.ts';
 import {distributionOn, platformNotes, surveyOf} from '../platform.ts';
 import {masterOf, redisNodes} from '../redis/masters.ts';
 import {allPhases, planSetup} from '../setup.ts';
@@ -92,6 +93,7 @@ export function planMembers(context: Context): PlanResult {
           target,
           goes.filter((host) => nodes.has(host)),
         ),
+        isOfControllers ? timeToAgree(snapshot, target) : inOrder(),
         away?.plan ?? inOrder(),
         retired(context),
         whole,
@@ -125,6 +127,21 @@ function withoutRestart(each: Step): Step {
   return operation.kind === 'file' && operation.path === serverSettingsFile
     ? {...each, operation: {...operation, marks: []}}
     : each;
+}
+
+/** Before the members change, and without a restart. */
+function timeToAgree(snapshot: Snapshot, config: ClusterConfig): Part {
+  const options = agreementOptions(config);
+  const title = 'give the databases time to agree';
+  return part(
+    'members-galera',
+    title,
+    galeraEvidence(snapshot, config).flatMap((each) =>
+      options && each.kind === 'seen' && isPrimary(each.facts)
+        ? {on: each.host, title, operation: converge('mariadb/provider-options', 'set', ...options)}
+        : [],
+    ),
+  );
 }
 
 function stillServes(snapshot: Snapshot, host: HostName): boolean {

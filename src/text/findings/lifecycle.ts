@@ -20,16 +20,16 @@ export const lifecycleMessages: Messages = {
     ko: '이 프로그램은 Redis 클러스터의 슬롯을 옮기지 않습니다. 새 컨트롤러를 redis: false로 파일에 적거나, 고장 난 서버를 같은 이름으로 교체하십시오.',
   },
   MembersStillAlive: {
-    en: 'The others still hear from {where}, and its services cannot be stopped from here. Switch it off, or make it reachable and use node remove.',
-    ko: '다른 컨트롤러가 아직 {where}와(과) 통신 중이며 여기서는 그 서비스를 멈출 수 없습니다. 전원을 끄거나, 접속되게 한 뒤 node remove를 사용하십시오.',
+    en: 'The others still hear from {host}, and its services cannot be stopped from here. Switch it off, or make it reachable and use node remove. If it is off: Gluster may take 15 minutes to notice, or none after ss -K dst ITS-ADDRESS on the others.',
+    ko: '다른 컨트롤러가 아직 {host}와(과) 통신 중이며 여기서는 그 서비스를 멈출 수 없습니다. 전원을 끄거나, 접속되게 한 뒤 node remove를 사용하십시오. 이미 꺼져 있다면 Gluster가 알아차리는 데 15분까지 걸립니다. 다른 컨트롤러에서 ss -K dst 해당주소 명령을 실행하면 바로 반영됩니다.',
   },
   MembersTooFew: {
     en: '{service} would be left with {left} members, and lose its quorum with any one of them. Add another controller first.',
     ko: '{service} 구성원이 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다. 먼저 다른 컨트롤러를 추가하십시오.',
   },
   MembersKeepOff: {
-    en: '{where} does not learn that it is out, and would claim the virtual address and Slurm. Never start it on this network with its old disk.',
-    ko: '{where}은(는) 자신이 제외된 것을 모르므로 가상 주소와 Slurm을 차지하려 합니다. 기존 디스크로 이 네트워크에서 다시 켜지 마십시오.',
+    en: '{host} does not learn that it is out, and would claim the virtual address and Slurm. Never start it on this network with its old disk.',
+    ko: '{host}은(는) 자신이 제외된 것을 모르므로 가상 주소와 Slurm을 차지하려 합니다. 기존 디스크로 이 네트워크에서 다시 켜지 마십시오.',
   },
   UpgradeThere: {
     en: 'All machines run {to} already. For newer packages of it: hpcha-tui upgrade',
@@ -48,8 +48,8 @@ export const lifecycleMessages: Messages = {
     ko: 'Slurm {wanted}은(는) {now}의 대기열과 회계 DB를 읽지 못합니다. 먼저 {between}을(를) 설치해 실행하거나, 계정은 유지하고 이력은 내보내십시오: hpcha-tui upgrade --to {to} --empty-queue',
   },
   UpgradeForgets: {
-    en: 'Slurm begins anew with its accounts and QOS: without usage, reservations and drained nodes, and with job 1 unless slurm.options has FirstJobId. Its history is kept in {folder} on {where}.',
-    ko: 'Slurm이 계정과 QOS만 가지고 새로 시작합니다. 사용량, 예약, drain 상태는 사라지고, slurm.options에 FirstJobId가 없으면 작업 번호는 1부터입니다. 이력은 {where}의 {folder}에 보관합니다.',
+    en: 'Slurm begins anew with its accounts and QOS: without usage, reservations and drained nodes, and with job 1 unless slurm.options has FirstJobId. Its history is kept in {folder} on {host}.',
+    ko: 'Slurm이 계정과 QOS만 가지고 새로 시작합니다. 사용량, 예약, drain 상태는 사라지고, slurm.options에 FirstJobId가 없으면 작업 번호는 1부터입니다. 이력은 {host}의 {folder}에 보관합니다.',
   },
   BackupNoRepository: {
     en: 'There are no snapshots without backup.repository and backup.password. Write them into the file, then: hpcha-tui start --phase 2',

@@ -86,4 +86,5 @@ export const lifecycleTexts: PlanTexts = {
   'these alone again: hpcha-tui setup --nodes {nodes}': '이 노드만 다시 실행: hpcha-tui setup --nodes {nodes}',
   'gluster peer detach {host}': '풀에서 {host} 제외',
   'gluster {verb} {*any}': 'gluster {verb} {any} 실행',
+  'give the databases time to agree': '데이터베이스 멤버 합의 대기 시간 늘리기',
 };

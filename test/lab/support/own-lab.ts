@@ -112,7 +112,7 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
         (
           await on(
             host,
-            `mariadb -Ne "SET wsrep_sync_wait=1; SELECT CONCAT('row', id) FROM shop.sold"; ${redis} smembers sold; cat /mnt/glusterfs/work/*`,
+            `set -e; mariadb -Ne "SET wsrep_sync_wait=1; SELECT CONCAT('row', id) FROM shop.sold"; ${redis} smembers sold; cat /mnt/glusterfs/work/*`,
           )
         ).split('\n'),
       );
