@@ -141,15 +141,17 @@ describe('looks at once', () => {
   });
 
   it('a look whose output is closed only after its kill is asked again then', async () => {
-const flag = join(dir, 'closed-late');
-const late = look(['sh', '-c', `[ -e ${flag} ] && exec echo again; touch ${flag}; setsid sleep 4 & wait`], {timeoutMs: 300});
-const looks = asking();
-// Beside one that answers, or the program would be given up as a whole.
-expect((await looks.all([late, look(['true'])], never)).map(({kind}) => kind)).toEqual(['error', 'output']);
-await expect.poll(async () => short(await one(looks, late)), {timeout: 8000}).toBe('0 again\n');
-}, 15_000);
+    const flag = join(dir, 'closed-late');
+    const late = look(['sh', '-c', `[ -e ${flag} ] && exec echo again; touch ${flag}; setsid sleep 4 & wait`], {
+      timeoutMs: 300,
+    });
+    const looks = asking();
+    // Beside one that answers, or the program would be given up as a whole.
+    expect((await looks.all([late, look(['true'])], never)).map(({kind}) => kind)).toEqual(['error', 'output']);
+    await expect.poll(async () => short(await one(looks, late)), {timeout: 8000}).toBe('0 again\n');
+  }, 15_000);
 
-it('a look that was given up is not started again while others of its batch still work', async () => {
+  it('a look that was given up is not started again while others of its batch still work', async () => {
     const startsFile = join(dir, 'early-starts');
     const flag = join(dir, 'early-flag');
     const script = `echo x >> ${startsFile}; trap "" TERM; while [ ! -e ${flag} ]; do sleep 0.02; done`;

@@ -69,8 +69,8 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
     write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {
       scontrol,
       conf: pingConfPath(controllers[index]?.ip_address ?? ''),
-timeout: config.slurm.controller_timeout,
-others: controllers.toSpliced(index, 1).map(({ip_address}) => ip_address),
+      timeout: config.slurm.controller_timeout,
+      others: controllers.toSpliced(index, 1).map(({ip_address}) => ip_address),
     }),
     write(`/etc/systemd/system/${watchUnit}`, 'slurm/slurmctld-watch.service', '0644', ['slurmctld'], {state, index}),
   ];

@@ -1,10 +1,10 @@
 // What apps in the browser need outside of the web services: their folders on the volume, packages, and each node's inventory.
 
-import type {Text} from '../../core/secret.ts';
 import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
+import type {Text} from '../../core/secret.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {appFolders, appPackages, sessionPackages} from '../../core/web/apps.ts';
 import {plannedComputeNodes} from '../platform.ts';

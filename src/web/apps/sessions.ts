@@ -234,9 +234,11 @@ export async function endSession(user: AppUser, id: string): Promise<null> {
   const session = (await listSessions(user)).find((each) => each.id === id);
   if (session === undefined) throw new WebRefusal('session-unknown');
   if (isOver(session)) await rm(dirname(session.log), {recursive: true, force: true});
-  else if (!(await answers(user, id, 'end'))) {await orderJob(user.run, (await jobOf(user, id)).id, 'cancel');
-// Else it would read as failed, once Slurm has forgotten the job.
-await writeFile(join(dirname(session.log), 'state.json'), JSON.stringify({ended: 'ended'}));}
+  else if (!(await answers(user, id, 'end'))) {
+    await orderJob(user.run, (await jobOf(user, id)).id, 'cancel');
+    // Else it would read as failed, once Slurm has forgotten the job.
+    await writeFile(join(dirname(session.log), 'state.json'), JSON.stringify({ended: 'ended'}));
+  }
   return null;
 }
 

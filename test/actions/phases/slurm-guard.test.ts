@@ -140,8 +140,8 @@ describe('the watch beside a slurmctld', () => {
       .replace(/^state=\$1\nown=\$2\n/m, '')
       .replace(/^listens\(\).*$/m, '')
       .replace(/^process\(\) \{[\s\S]*?^\}/m, '')
-        .replace(/^reaches\(\).*$/m, 'reaches() { [ -z "$cut" ]; }')
-.replace(/^clock\(\).*$/m, '');
+      .replace(/^reaches\(\).*$/m, 'reaches() { [ -z "$cut" ]; }')
+      .replace(/^clock\(\).*$/m, '');
     const fakes = [
       `state=${state} own=1 now=1000 turn=0 began=$(date +%s)`,
       'date() { echo $((began + 2 * turn)); }',
@@ -191,16 +191,16 @@ describe('the watch beside a slurmctld', () => {
   });
 
   it.each([
-['in control, cut off', 'beat', 'state=/nonexistent cut=1', `turn 22: ${kill}`],
-['in control, without the volume but heard by all', 'beat', 'state=/nonexistent', ''],
-['in control, beside a dead standby', 'beat', 'cut=1; beat', ''],
-['in control, between two heartbeats', 'beat', 'cut=1; rm -f $state/heartbeat', ''],
-['standing by, cut off', anotherWrites, 'state=/nonexistent cut=1', ''],
-])('kills only whoever would come back with an old queue: %s', (_, before, after, killed) => {
-expect(watched(30, 30, ':', `if [ $turn -le 20 ]; then ${before}; else ${after}; fi`)).toBe(killed);
-});
+    ['in control, cut off', 'beat', 'state=/nonexistent cut=1', `turn 22: ${kill}`],
+    ['in control, without the volume but heard by all', 'beat', 'state=/nonexistent', ''],
+    ['in control, beside a dead standby', 'beat', 'cut=1; beat', ''],
+    ['in control, between two heartbeats', 'beat', 'cut=1; rm -f $state/heartbeat', ''],
+    ['standing by, cut off', anotherWrites, 'state=/nonexistent cut=1', ''],
+  ])('kills only whoever would come back with an old queue: %s', (_, before, after, killed) => {
+    expect(watched(30, 30, ':', `if [ $turn -le 20 ]; then ${before}; else ${after}; fi`)).toBe(killed);
+  });
 
-it('lets one be that has only been started, for two minutes', () => {
+  it('lets one be that has only been started, for two minutes', () => {
     expect(watched(0, 60, ':', anotherWrites)).toBe('');
     expect(watched(0, 80, ':', anotherWrites)).toBe(`turn 61: ${kill}`);
   });

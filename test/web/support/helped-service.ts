@@ -18,8 +18,8 @@ export type HelpedService = {
   readonly service: TestService;
   readonly helper: AsSocket;
   readonly mount: string;
-/** Sessions that were signed out. */
-readonly ended: Set<string>;
+  /** Sessions that were signed out. */
+  readonly ended: Set<string>;
   readonly home: (who: Who) => string;
   /** Headers of a browser signed in as somebody. */
   readonly headers: (who: Who, claims?: Partial<Claims>) => Promise<Record<string, string>>;
@@ -47,7 +47,15 @@ export async function makeHelpedService(
   const helper = await openAsSocket(testSettings(key.tokenKey, settings), accounts);
   const now = (): number => Date.now();
   const ended = new Set<string>();
-const service = await makeTestService(register(helper.socketPath), {name, settings, key, now, standing: ({sid}) => ended.has(sid) ? 'ended' : 'valid'}); return {ended,
+  const service = await makeTestService(register(helper.socketPath), {
+    name,
+    settings,
+    key,
+    now,
+    standing: ({sid}) => (ended.has(sid) ? 'ended' : 'valid'),
+  });
+  return {
+    ended,
     service,
     helper,
     mount,
