@@ -7,7 +7,7 @@ import path from 'node:path';
 import {parseArgs} from 'node:util';
 import {openLab} from '../src/lab/handle.ts';
 import type {WatchedConsole} from './bench/watched-console.ts';
-import {watchConsole} from './bench/watched-console.ts';
+import {isGreen, watchConsole} from './bench/watched-console.ts';
 import {gridSvg} from './screenshot/grid-svg.ts';
 
 const {values} = parseArgs({
@@ -16,7 +16,6 @@ const {values} = parseArgs({
 const size = {columns: 110, rows: 32};
 const program = 'bin/hpcha-tui';
 const patience = 180_000;
-const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');
 
 /** Waits until the screen fits and has stood still for a moment. */
 async function settled(ui: WatchedConsole, wanted: RegExp | ((screen: string) => boolean)): Promise<void> {

@@ -6,13 +6,12 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {parseArgs} from 'node:util';
 import {openLab} from '../src/lab/handle.ts';
-import {watchConsole} from './bench/watched-console.ts';
+import {isGreen, watchConsole} from './bench/watched-console.ts';
 
 const {values} = parseArgs({
   options: {name: {type: 'string', default: 'lab'}, out: {type: 'string', default: 'examples/failover.hpcha'}},
 });
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');
 
 const lab = await openLab(values.name);
 const state = mkdtempSync(path.join(tmpdir(), 'hpcha-record-'));

@@ -8,7 +8,7 @@ import {parseArgs} from 'node:util';
 import {openLab} from '../src/lab/handle.ts';
 import {acted} from '../test/lab/support/acts.ts';
 import {untilGreen} from '../test/lab/support/cli.ts';
-import {watchConsole} from './bench/watched-console.ts';
+import {isGreen, watchConsole} from './bench/watched-console.ts';
 import {type Stagehand, scenes} from './incidents/scenes.ts';
 
 const {values, positionals} = parseArgs({
@@ -16,7 +16,6 @@ const {values, positionals} = parseArgs({
   allowPositionals: true,
 });
 const lab = await openLab(values.name);
-const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');
 
 async function on(host: string, script: string): Promise<void> {
   const {exitCode, stderr} = await lab.ssh(host, script, {timeoutMs: 180_000});

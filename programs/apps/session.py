@@ -77,10 +77,9 @@ def end(why):
             os._exit(why == "failed")
 
 
-def hang_up(*connections):
-    for each in connections:
-        with suppress(OSError):
-            each.shutdown(socket.SHUT_RDWR)
+def hang_up(connection):
+    with suppress(OSError):
+        connection.shutdown(socket.SHUT_RDWR)
 
 
 class Terminal:
@@ -175,8 +174,8 @@ def listen(serve):
 
 
 def watch_idleness(limit):
-    pause, before = min(30, limit or 30), 0
-    while not limit or time.monotonic() - used_at < limit:
+    pause, before = min(30, limit), 0
+    while time.monotonic() - used_at < limit:
         time.sleep(pause)
         spent = processor_seconds()
         if spent - before > pause / 10:
@@ -195,7 +194,8 @@ def main():
         os.execv("/bin/bash", ["bash", "-l", str(folder / "script")])
     signal.signal(signal.SIGTERM, lambda *_: beside(end, "ended"))
     beside(listen, relay if fd is None else Terminal(fd).serve)
-    beside(watch_idleness, settings["idleSeconds"])
+    if settings["idleSeconds"]:
+        beside(watch_idleness, settings["idleSeconds"])
     while True:
         pid, status = os.wait()
         if pid == app:

@@ -6,12 +6,11 @@ import path from 'node:path';
 import type {Lab} from '../../src/lab/handle.ts';
 import {bundle, projectRoot} from '../build/bundle.ts';
 import type {WatchedConsole} from './watched-console.ts';
-import {watchConsole} from './watched-console.ts';
+import {isGreen, watchConsole} from './watched-console.ts';
 
 const program = 'bin/hpcha-tui';
 const settleMs = 20_000;
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');
 
 export type Figure = (name: string, value: number, unit: string, note?: string) => void;
 type Given = {readonly lab: Lab; readonly figure: Figure; readonly node: string};

@@ -7,9 +7,8 @@ import {setTimeout as pause} from 'node:timers/promises';
 import type {Lab} from '../../src/lab/handle.ts';
 import {bundle} from '../build/bundle.ts';
 import {measure, quantile, row} from './table.ts';
-import {type WatchedConsole, watchConsole} from './watched-console.ts';
+import {isGreen, type WatchedConsole, watchConsole} from './watched-console.ts';
 
-const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');
 const holderOn = (screen: string): string | undefined => /VIP \S+ on (server\d+)\s/.exec(screen)?.[1];
 const cursorOn = (screen: string): string | undefined => /^ ?› (\w+ \d*)/m.exec(screen)?.[1];
 

@@ -5,7 +5,7 @@ type Row = {
   readonly value: number;
   readonly unit: string;
   readonly floor?: number;
-} /** `times`: of the floor; `most`: in the unit. Neither: only told. */ & {
+  /** `times`: of the floor; `most`: in the unit. Neither: only told. */
   readonly times?: number;
   readonly most?: number;
 };

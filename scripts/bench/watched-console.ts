@@ -111,3 +111,5 @@ export function rssOf(pid: number): number {
   const line = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return Number(line?.[1] ?? Number.NaN) / 1024;
 }
+
+export const isGreen = (screen: string): boolean => /✔ ok/.test(screen.split('\n')[0] ?? '');

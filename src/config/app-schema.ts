@@ -4,7 +4,7 @@ import {parseDocument} from 'yaml';
 import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
 import {builtInApps, fieldTypes} from '../core/web/apps.ts';
-import {decodeFile} from './yaml-source.ts';
+import {unixText} from './yaml-source.ts';
 
 const words = z.string().min(1).max(120);
 const message = z.union([words, z.strictObject({en: words, ko: words})]);
@@ -59,11 +59,7 @@ export const appsSchema = z.strictObject({
 
 /** The app, or the first thing that is wrong with its file. */
 export function parseApp(bytes: Buffer): App | {readonly fault: string} {
-  const document = parseDocument(
-    decodeFile(bytes)
-      .text.replace(/^\uFEFF/, '')
-      .replaceAll('\r\n', '\n'),
-  );
+  const document = parseDocument(unixText(bytes));
   try {
     if (document.errors[0] !== undefined) throw document.errors[0];
     const {data, error} = appSchema.safeParse(document.toJS());

@@ -4,7 +4,7 @@ import {readFile, stat} from 'node:fs/promises';
 import {resolve} from 'node:path';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {ClusterConfig} from './schema.ts';
-import {decodeFile} from './yaml-source.ts';
+import {unixText} from './yaml-source.ts';
 
 const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
 
@@ -30,10 +30,7 @@ export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNul
   const read = async (path: string) => {
     if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
     return {
-      text: decodeFile(await readFile(path))
-        .text.replace(/^\uFEFF/, '')
-        .replaceAll('\r\n', '\n')
-        .replace(/(?<=[^\n])$/, '\n'),
+      text: unixText(await readFile(path)).replace(/(?<=[^\n])$/, '\n'),
     };
   };
   const paths = [...(slurm.include ?? []), ...slurmKeys.map((key) => slurm[key]), web.nginx_include].filter(

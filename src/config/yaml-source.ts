@@ -320,3 +320,10 @@ function withPlainDollars(key: string, value: unknown): unknown {
     ? value.replaceAll('$', () => '$$')
     : value;
 }
+
+/** The text without a byte order mark, and with the line ends of Unix. */
+export function unixText(bytes: Uint8Array): string {
+  return decodeFile(bytes)
+    .text.replace(/^\uFEFF/, '')
+    .replaceAll('\r\n', '\n');
+}

@@ -209,8 +209,8 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   let rest: NodeJS.Timeout | undefined;
   const wake = (keys: readonly string[] | undefined): void => {
     deps.poke(keys ?? hosts.flatMap((host) => ['reach', 'keepalived', 'mariadb'].map((probe) => `${probe}@${host}`)));
-    if (keys !== undefined) return;
-    rest ??= setTimeout(() => {
+    if (keys !== undefined || rest !== undefined) return;
+    rest = setTimeout(() => {
       rest = undefined;
       deps.poke(undefined);
     }, headStartMs).unref();

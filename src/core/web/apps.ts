@@ -34,3 +34,15 @@ export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const
 
 /** A session's socket says something at least so often in both directions: a controller without power says no goodbye. */
 export const heartbeatMs = 1000;
+
+/** Why a session is over, as programs/apps/session.py tells it. */
+export const sessionEnds = ['ended', 'idle', 'failed'] as const;
+
+/** `unknown`: Slurm does not answer. */
+export const sessionStates = ['waiting', 'starting', 'running', 'unknown', ...sessionEnds] as const;
+
+export type SessionState = (typeof sessionStates)[number];
+
+export function isOver({state}: {readonly state: SessionState}): boolean {
+  return sessionEnds.some((end) => end === state);
+}

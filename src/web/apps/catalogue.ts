@@ -16,7 +16,7 @@ import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {errnoOf} from '../helpers/as/files/walk.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
-import {askJob} from '../jobs/ask-jobs.ts';
+import {askOwnJob} from '../jobs/ask-jobs.ts';
 import type {SlurmCommand} from '../jobs/run-slurm.ts';
 import {runSlurm} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
@@ -172,8 +172,7 @@ export async function removeTemplate(user: AppUser, id: string): Promise<null> {
 
 /** slurmctld has a script until MinJobAge, the accounting only where it is told to keep it. Throws `script-gone`, `job-foreign`. */
 export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
-  const job = await askJob(run, id);
-  if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  const job = await askOwnJob(run, id);
   const number = parseJobId(id)?.job ?? id;
   const scriptBy = async (command: SlurmCommand, ...words: string[]) =>
     /^#!.*/ms.exec((await runSlurm(run, command, words)).stdout)?.[0];

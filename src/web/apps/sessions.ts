@@ -8,8 +8,10 @@ import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
 import {appSchema} from '../../config/app-schema.ts';
+import {jsonOrUndefined} from '../../core/json.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
+import {isOver, type SessionState, sessionEnds} from '../../core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {orderJob, sbatch} from '../helpers/as/jobs.ts';
 import {askActive} from '../jobs/ask-jobs.ts';
@@ -38,15 +40,14 @@ const recordSchema = z.object({
 
 /** Written by programs/apps/session.py. */
 const stateSchema = z
-  .object({host: z.string(), port: z.int().min(1024).max(65_535), ended: z.enum(['ended', 'idle', 'failed'])})
+  .object({host: z.string(), port: z.int().min(1024).max(65_535), ended: z.enum(sessionEnds)})
   .partial();
 
 type SessionRecord = z.output<typeof recordSchema>;
 
 export type AppSession = SessionRecord & {
   readonly id: string;
-  /** `unknown`: Slurm does not answer. */
-  readonly state: 'waiting' | 'starting' | 'running' | 'unknown' | 'ended' | 'idle' | 'failed';
+  readonly state: SessionState;
   readonly host: string | null;
   readonly job: Job | null;
   readonly log: string;
@@ -60,7 +61,6 @@ const beginningMs = 30_000;
 const slurmPatienceMs = 4000;
 
 const commentOf = (id: string): string => `hpcha-session:${id}`;
-const isOver = ({state}: AppSession): boolean => ['ended', 'idle', 'failed'].includes(state);
 
 /** Throws `sessions-exposed` where somebody else could put a session there, or read a secret. */
 async function sessionsFolder({home, account}: AppUser): Promise<string> {
@@ -73,11 +73,7 @@ async function sessionsFolder({home, account}: AppUser): Promise<string> {
 
 /** The files are the user's: one that is damaged is as one that is missing. */
 async function readJson<T>(file: string, schema: z.ZodType<T>): Promise<T | undefined> {
-  try {
-    return schema.safeParse(JSON.parse(await readFile(file, 'utf8'))).data;
-  } catch (thrown) {
-    return thrown instanceof SyntaxError ? undefined : (ifAbsent(thrown) ?? undefined);
-  }
+  return schema.safeParse(jsonOrUndefined((await readFile(file, 'utf8').catch(ifAbsent)) ?? '')).data;
 }
 
 function readSession(folder: string) {

@@ -57,13 +57,9 @@ export function readActiveJobs(output: string, mark: string, isCut = false): rea
 }
 
 const places = new Map(columns.map((name, index) => [name, index]));
-const printable = /^[ -~]*$/;
 
 function jobOf(row: readonly string[]): Job {
-  const field = (name: (typeof columns)[number]): string => {
-    const text = (row[places.get(name) ?? -1] ?? '').trim();
-    return printable.test(text) ? text : cleanText(text);
-  };
+  const field = (name: (typeof columns)[number]): string => cleanText((row[places.get(name) ?? -1] ?? '').trim());
   const state = field('State');
   const phase = phaseOf(state);
   const {exitCode, signal} = exitOf(field('exit_code'));

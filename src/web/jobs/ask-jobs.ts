@@ -181,6 +181,13 @@ export async function askJob(run: SlurmRun, id: string): Promise<Job> {
   return found;
 }
 
+/** The same, and throws `job-foreign` for a job of another account than the one that asks. */
+export async function askOwnJob(run: SlurmRun, id: string): Promise<Job> {
+  const job = await askJob(run, id);
+  if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  return job;
+}
+
 export function pickJob(jobs: readonly Job[], asked: SlurmJobId): Job | null {
   const meant = jobsOf(jobs, asked);
   const same = meant.find(({id}) => isSame(parseJobId(id), asked));

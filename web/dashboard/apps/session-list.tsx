@@ -4,6 +4,7 @@ import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
 import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
+import {isOver} from '../../../src/core/web/apps.ts';
 import {waitingReason} from '../../../src/text/job-reasons.ts';
 import type {App, AppSession} from '../../shared/api/apps.ts';
 import {askSessions, endSession, extendSession, launchApp} from '../../shared/api/apps.ts';
@@ -32,10 +33,6 @@ const levels = {
   idle: 'warning',
   failed: 'critical',
 } as const;
-
-export function isOver({state}: AppSession): boolean {
-  return state === 'ended' || state === 'idle' || state === 'failed';
-}
 
 let renewal: number | undefined;
 

@@ -3,6 +3,7 @@
 import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {lazy, Suspense, useEffect, useState} from 'react';
+import {isOver} from '../../../src/core/web/apps.ts';
 import {askSessions} from '../../shared/api/apps.ts';
 import {Asked} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
@@ -11,7 +12,7 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
 import type {LinkState} from './session-link.ts';
-import {isOver, keepSignedIn, SessionFacts} from './session-list.tsx';
+import {keepSignedIn, SessionFacts} from './session-list.tsx';
 
 const Desktop = lazy(async () => ({default: (await import('./desktop-screen.tsx')).DesktopScreen}));
 const Shell = lazy(async () => ({default: (await import('./terminal-screen.tsx')).TerminalScreen}));

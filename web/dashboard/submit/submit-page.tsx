@@ -3,13 +3,12 @@
 import {Button} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useRef, useState} from 'react';
-import {ask} from '../../shared/api/ask.ts';
-import type {Failure} from '../../shared/api/failure.ts';
 import {submitJob} from '../../shared/api/jobs.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
+import {useOrder} from '../../shared/resource/use-order.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -26,9 +25,9 @@ export function SubmitPage(): ReactNode {
   const [script, setScript] = useState(before.script);
   const form = useRef<HTMLFormElement>(null);
   const latest = useRef(before.script);
-  const [failure, setFailure] = useState<Failure | null>(null);
+  const {busy, failure, order} = useOrder();
   const [fault, setFault] = useState<string | null>(null);
-  const [busy, setBusy] = useState(false);
+
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
 
   const faults = fieldFaults(failure, optionNames);
@@ -43,12 +42,7 @@ export function SubmitPage(): ReactNode {
       return;
     }
     setFault(null);
-    setFailure(null);
-    setBusy(true);
-    const answer = await ask(submitJob(script.replaceAll('\r\n', '\n'), options));
-    setBusy(false);
-    if (answer.kind === 'ok') go(`jobs/${encodeURIComponent(answer.value.id)}`);
-    else setFailure(answer.failure);
+    await order(submitJob(script.replaceAll('\r\n', '\n'), options), ({id}) => go(`jobs/${encodeURIComponent(id)}`));
   };
 
   return (

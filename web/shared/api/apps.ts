@@ -1,7 +1,7 @@
 // Apps, templates and sessions as the Job API shows them, and the questions about them.
 
 import type {Message} from '../../../src/core/message.ts';
-import {fieldTypes} from '../../../src/core/web/apps.ts';
+import {fieldTypes, sessionStates} from '../../../src/core/web/apps.ts';
 import type {Question} from './ask.ts';
 import {job} from './jobs.ts';
 import type {Of, Shape} from './shape.ts';
@@ -52,7 +52,7 @@ const session = object({
   serve,
   values: record(string),
   partition: maybe(string),
-  state: oneOf('waiting', 'starting', 'running', 'unknown', 'ended', 'idle', 'failed'),
+  state: oneOf(...sessionStates),
   host: maybe(string),
   job: maybe(job),
   log: string,

@@ -5,7 +5,7 @@ import {begunLength, splitMotions, terminalText} from '../../../core/terminal-te
 import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../files/path-rules.ts';
-import {askActive, askJob, askStatistics, jobsOf, listJobs, pickJob} from '../../jobs/ask-jobs.ts';
+import {askActive, askJob, askOwnJob, askStatistics, jobsOf, listJobs, pickJob} from '../../jobs/ask-jobs.ts';
 import {type Job, longestScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {statisticsOf} from '../../jobs/job-statistics.ts';
 import {KeptEnded} from '../../jobs/kept-ended.ts';
@@ -60,8 +60,7 @@ const lookAgainMs = 200;
  * so. Throws `job-foreign`, `job-over`, `job-unheld`, `job-unsettled`.
  */
 export async function orderJob(run: SlurmRun, id: string, order: Order): Promise<Job> {
-  const before = await askJob(run, id);
-  if (before.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  const before = await askOwnJob(run, id);
   if (before.phase === 'ended') throw new WebRefusal('job-over', {id, state: before.state});
   const asked = parseJobId(id);
   if (asked === null) throw new WebRefusal('job-unknown', {id});
@@ -82,7 +81,8 @@ export async function orderJob(run: SlurmRun, id: string, order: Order): Promise
 async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'>): Promise<Job> {
   const {id} = request;
   const asked = parseJobId(id);
-  if (asked === null || (await askJob(run, id)).user !== run.account.name) throw new WebRefusal('job-foreign', {id});
+  if (asked === null) throw new WebRefusal('job-foreign', {id});
+  await askOwnJob(run, id);
   const target = jobToOrder(asked) ?? asked.job;
   const words =
     request.kind === 'requeue'
@@ -170,8 +170,7 @@ export type OutputTail = {
 
 /** Throws `output-missing` where there is no such file (yet), `path-outside` where it lies outside of the user's roots. */
 export async function tailOutput(run: SlurmRun, place: Place, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
-  const job = await askJob(run, asked.id);
-  if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id: asked.id});
+  const job = await askOwnJob(run, asked.id);
   const path = asked.stream === 'stdout' ? job.stdout : job.stderr;
   if (path === null) throw new WebRefusal('output-missing', {id: asked.id});
   const handle = await openFile(place, parsePath(path)).catch((thrown: unknown) => {
