@@ -68,10 +68,7 @@ export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: 
     const here = deps.config.nodes.controllers.find(({ip_address}) => isLocalAddress(ip_address));
     return `${oldStatusJson(looked, deps.config, here?.hostname)}\n`;
   }
-  if (options.json === true) {
-    const json = statusJson(looked.judgement);
-    return `${ageMs === undefined ? json : JSON.stringify({...JSON.parse(json), evidenceAgeMs: ageMs}, null, 2)}\n`;
-  }
+  if (options.json === true) return `${statusJson(looked.judgement, ageMs)}\n`;
   const paint = makePaint({tty: deps.stdoutIsTty, color: options.color ?? true, noColor: deps.env['NO_COLOR']});
   const text = statusText(looked.judgement, {
     language,

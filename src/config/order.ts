@@ -116,3 +116,8 @@ export function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostN
       : [range];
   });
 }
+
+/** As slurmctld keeps it beside its state and slurmdbd in its tables: in small letters, however slurm.conf writes it. */
+export function slurmClusterName(config: ClusterConfig): string {
+  return (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
+}

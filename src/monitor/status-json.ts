@@ -11,7 +11,7 @@ import {findingText} from '../text/findings.ts';
 const toleranceOrder = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
 
 /** Programs read it: its words are English whatever the operator speaks. */
-export function statusJson(judgement: Judgement): string {
+export function statusJson(judgement: Judgement, evidenceAgeMs?: number): string {
   const {services} = judgement;
   const tolerance: Record<string, number | null> = {cluster: judgement.tolerance};
   for (const id of toleranceOrder) tolerance[id] = services[id].tolerance;
@@ -44,6 +44,7 @@ export function statusJson(judgement: Judgement): string {
     ...(judgement.incidents === undefined
       ? {}
       : {incidents: judgement.incidents.filter((each) => currentStage(each) !== 'over').map(incidentJson)}),
+    evidenceAgeMs,
   });
 }
 

@@ -1,5 +1,6 @@
 // The closed catalogue as a whole: every command that a look may send to a host of a given cluster, and the rights it needs.
 
+import {slurmClusterName} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv, Look} from '../core/argv.ts';
 import {includedPath} from '../core/written-files.ts';
@@ -83,7 +84,7 @@ function slurmLooks(config: ClusterConfig): readonly Look[] {
 
 function slurmIncludes(config: ClusterConfig): readonly string[] {
   const {include = [], lines = []} = config.slurm;
-  const includeOf = slurmInclude(config.cluster.name.toLowerCase());
+  const includeOf = slurmInclude(slurmClusterName(config));
   return [
     ...include.map((local) => includedPath(config, local)),
     ...lines.flatMap((text) => includeOf({file: slurm.slurmConfPath(config.slurm), text}) ?? []),

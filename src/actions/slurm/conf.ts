@@ -1,6 +1,6 @@
 // The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
 
-import {controllersOf, hasGpus} from '../../config/order.ts';
+import {controllersOf, hasGpus, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -10,7 +10,7 @@ import {includedPath} from '../../core/written-files.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
-import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPlaces} from './paths.ts';
 
 export type Tracking = 'cgroup' | 'linuxproc';
 

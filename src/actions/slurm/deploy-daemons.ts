@@ -1,6 +1,6 @@
 // Starting and restarting Slurm's daemons in their order: accounting, the controller in front, its standbys, the nodes.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
@@ -11,7 +11,7 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
-import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPlaces} from './paths.ts';
 
 /** Creating the accounting tables on a slow disk takes a while the first time. */
 const accountingTimeoutMs = 180_000;

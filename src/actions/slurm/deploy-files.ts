@@ -1,6 +1,6 @@
 // The files of Slurm on one machine: slurm.conf, units, logs, and what keeps two slurmctld from being in control at once.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Text} from '../../core/secret.ts';
@@ -11,7 +11,7 @@ import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
 import {step, writeStep} from '../step.ts';
 import {withOptions} from './conf.ts';
-import {accountingHosts, type SlurmPlaces, slurmClusterName, slurmPlaces} from './paths.ts';
+import {accountingHosts, type SlurmPlaces, slurmPlaces} from './paths.ts';
 
 // What keeps two slurmctld from being in control at once: a gate before the first one starts, and a watch that ends one that hangs.
 

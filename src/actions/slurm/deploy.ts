@@ -1,6 +1,6 @@
 // Phase 4: Slurm with several controllers on shared state, accounting on Galera, compute nodes over ssh.
 
-import {controllersOf, isSameMachine} from '../../config/order.ts';
+import {controllersOf, isSameMachine, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -38,7 +38,7 @@ import {
 import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
 import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
 import {associationSteps, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
-import {accountingHosts, slurmClusterName, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPlaces} from './paths.ts';
 
 // What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.
 

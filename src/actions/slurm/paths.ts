@@ -32,11 +32,6 @@ export function slurmPlaces(config: ClusterConfig): SlurmPlaces {
   };
 }
 
-/** As slurmctld keeps it beside its state and slurmdbd in its tables: in small letters, however slurm.conf writes it. */
-export function slurmClusterName(config: ClusterConfig): string {
-  return (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
-}
-
 /**
  * Hosts of slurmdbd, active first: the first two controllers that have Slurm and a database of their own (one writer at a time, on the
  * local database). The active one is the second of them: losing the controller that is in control does not take accounting away at the same

@@ -1,6 +1,6 @@
 // The way to a distribution's next release. Everything stops: two series of slurmctld cannot share a state, nor all of MariaDB a cluster.
 
-import {controllerNamed, controllersOf} from '../../config/order.ts';
+import {controllerNamed, controllersOf, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Versions} from '../../core/capabilities.ts';
@@ -34,7 +34,7 @@ import {copyTimeoutMs, upToDate} from '../mariadb/backup.ts';
 import {distributionOn, plannedHosts, platformNotes, surveyOf} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {goneSettings} from '../slurm/deploy-site.ts';
-import {accountingHosts, slurmClusterName, slurmPlaces} from '../slurm/paths.ts';
+import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
 import type {StepSpec} from '../step.ts';
 import {check, converge, shellProgram, timeouts} from '../step.ts';
 import {planStop} from '../stop.ts';

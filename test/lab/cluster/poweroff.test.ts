@@ -10,7 +10,7 @@ let world: DeployedLab;
 let watching: ScreenTest;
 let keeper: ChildProcess;
 const keeping = () => ['status', '--json', '--keep', '--config', world.config];
-const keptStatus = async () => JSON.parse((await cli(keeping())).stdout);
+const keptStatus = async () => JSON.parse((await cli(keeping())).stdout.split('\n')[0] ?? '');
 
 beforeAll(async () => {
   world = await deployedLab();

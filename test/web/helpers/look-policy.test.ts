@@ -74,9 +74,14 @@ describe('the look helper', () => {
 });
 
 it('lets the live view read what slurm.conf includes, and no other file', () => {
-  const slurm = {...config.slurm, include: ['/home/a/our qos.conf'], lines: ['Include nodes.conf']};
+  const slurm = {
+    ...config.slurm,
+    include: ['/home/a/our qos.conf'],
+    cluster_name: 'Old',
+    lines: ['Include nodes.conf', 'Include %c.conf'],
+  };
   const read = (path: string) => lookPolicy({...config, slurm}).look(slurmConfLook(slurm, grepTargets(path)).argv);
-  for (const name of ['site-our_qos.conf', 'nodes.conf'])
+  for (const name of ['site-our_qos.conf', 'nodes.conf', 'old.conf'])
     expect(read(`/etc/slurm/${name}`).argv).toContain(`/etc/slurm/${name}`);
   expect(() => read('/etc/slurm/slurmdbd.conf')).toThrow();
 });
