@@ -9,13 +9,19 @@ import {isDeepStrictEqual} from 'node:util';
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {publicConfigText} from '../config/public-config.ts';
+import type {ControllerConfig} from '../config/schema.ts';
 import {withStanding} from '../core/drill/report.ts';
 import type {Reading} from '../core/reading.ts';
+import {seenValue} from '../core/reading.ts';
+import {readingOf} from '../core/snapshot.ts';
 import {judge} from '../monitor/judge.ts';
 import {initialSnapshot, pollTasks, watchChanges, watchedMs} from '../monitor/poll-tasks.ts';
 import type {Poller} from '../monitor/poller.ts';
 import {startPoller} from '../monitor/poller.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
+import {hostUnitsLook, managedUnits} from '../probes/host/commands.ts';
+import {attempt} from '../probes/probe.ts';
+import {parseUnitShow, withUnitNames} from '../probes/units.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
 import {ownCommand} from '../runner/spawn-runner.ts';
 import type {CliIo} from './io.ts';
@@ -117,18 +123,29 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
       latest = {judgement, snapshot};
     },
   });
+  /** Also the ping. Asked, not waited for: journald wakes its readers up to 250 ms after it has written. */
+  const runsTheSame = async ({hostname}: ControllerConfig): Promise<boolean> => {
+    const reader = withUnitNames(transport.connection(hostname).reader, config);
+    const units = await attempt(
+      async (signal) => [
+        ...parseUnitShow((await reader.look(hostUnitsLook(), signal)).stdout, managedUnits, hostname).values(),
+      ],
+      {where: hostname, timeoutMs: pingMs, now, signal: AbortSignal.timeout(pingMs)},
+    );
+    return (
+      latest !== null &&
+      units.kind === 'seen' &&
+      isDeepStrictEqual(units.value, seenValue(readingOf(latest.snapshot, 'host', hostname))?.units)
+    );
+  };
   return {
-    /** Sure: every controller answers now, all would have told of a change, none has, and no reading is overdue. */
+    /** Sure: every controller runs the processes that were judged, all would have told of a change, none has, and no reading is overdue. */
     async ifSure(): Promise<(JudgedSnapshot & {readonly ageMs: number}) | null> {
-      const pings = await Promise.all(
-        tasks
-          .filter(({key}) => key.startsWith('reach@'))
-          .map((task) => task.read(poller.snapshot(), AbortSignal.timeout(pingMs))),
-      );
+      const same = await Promise.all(config.nodes.controllers.map(runsTheSame));
       if (
         latest === null ||
         !poller.isSettled() ||
-        !pings.every(({answered}) => answered) ||
+        same.includes(false) ||
         !tasks.every(({key}) => changes.covers(key))
       )
         return null;

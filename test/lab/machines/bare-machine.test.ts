@@ -14,7 +14,7 @@ const name = 'labbare';
 const root = labRoot(process.env);
 const quiet = (): void => undefined;
 const executable = resolve(import.meta.dirname, '../../../dist/package/hpcha-tui');
-const readme = readFileSync(resolve(import.meta.dirname, '../../../README.md'), 'utf8');
+const manual = readFileSync(resolve(import.meta.dirname, '../../../docs/installation.md'), 'utf8');
 /** Nothing of the machine may be found by accident: no PATH, no variable of a shell. */
 const alone = 'env -i PATH=/nonexistent /root/hpcha-tui';
 
@@ -39,12 +39,6 @@ async function onBare(command: string): Promise<string> {
   const {exitCode, stdout, stderr} = await lab.ssh('server1', command);
   expect(exitCode, stderr).toBe(0);
   return stdout.trim();
-}
-
-/** Figure of the README's sentence about the executable, for example `(\d+) MiB`. */
-function promised(pattern: RegExp): number {
-  const about = /a single executable that needs nothing else[\s\S]*?\n\n/.exec(readme)?.[0] ?? '';
-  return Number(pattern.exec(about)?.[1] ?? Number.NaN);
 }
 
 describe('the single executable', () => {
@@ -89,8 +83,8 @@ describe('the single executable', () => {
     await expect.poll(look, {timeout: 20_000}).toMatch(/^HTTP\/1\.1 200[\s\S]*<script type="module"/);
   });
 
-  it('is as large as the README says', () => {
+  it('is as large as the manual says', () => {
     const size = statSync(executable).size / 2 ** 20;
-    expect(Math.abs(size - promised(/(\d+) MiB/)) / size).toBeLessThan(0.1);
+    expect(Math.abs(size - Number(/`hpcha-tui` \| (\d+) MiB/.exec(manual)?.[1])) / size).toBeLessThan(0.1);
   });
 });
