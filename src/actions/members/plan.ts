@@ -251,33 +251,14 @@ function idleArbitrators(config: ClusterConfig): Part {
   );
 }
 
-/** A sentinel never forgets another one by itself, and counts it for the majority. */
+/** A sentinel never forgets another one by itself, and counts it for the majority. Counts do not tell: one may have gone and one come. */
 function forgetSentinels(config: ClusterConfig): Part {
-  const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
-  const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
-  const title = 'let the sentinels forget who is gone';
-  const operation: Operation = {
-    kind: 'redis',
-    port: 26379,
-    look: {
-      command: ['SENTINEL', 'MASTER', name],
-      matches: `num-slaves\\s+${others}\\s+num-other-sentinels\\s+${others}\\s`,
-    },
-    commands: [['SENTINEL', 'RESET', name]],
-  };
-  return part(
-    'members-redis',
-    title,
-    hosts.map((on) => ({
-      on,
-      title,
-      operation,
-      after: [check('sentinel-agrees', {name, others})],
-      timeoutMs: timeouts.unit,
-    })),
-    {mode: 'rolling'},
-  );
-}
+const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
+const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
+const title = 'let the sentinels forget who is gone';
+const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
+const reset = (list: string): Operation => ({kind: 'redis', port: 26379, look: {command: ['SENTINEL', list, name], matches: nobodyDown}, commands: [['SENTINEL', 'RESET', name]]});
+return part('members-redis', title, hosts.flatMap((on) => ['SENTINELS', 'REPLICAS'].map((list) => ({on, title: `let its sentinel forget ${list.toLowerCase()} that are gone`, operation: reset(list), after: [check('sentinel-agrees', {name, others})], timeoutMs: timeouts.unit}))), {mode: 'rolling'});}
 
 function shiftsSlurm(snapshot: Snapshot, config: ClusterConfig): boolean {
   const runs = hostnames(controllersOf(config, 'slurm')).map(

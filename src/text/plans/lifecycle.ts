@@ -87,4 +87,7 @@ export const lifecycleTexts: PlanTexts = {
   'gluster peer detach {host}': '풀에서 {host} 제외',
   'gluster {verb} {*any}': 'gluster {verb} {any} 실행',
   'give the databases time to agree': '데이터베이스 멤버 합의 대기 시간 늘리기',
+"let its sentinel forget sentinels that are gone": "센티널 목록에서 없어진 센티널 삭제",
+"let its sentinel forget replicas that are gone": "센티널 목록에서 없어진 복제본 삭제",
+"let its sentinel forget {what} that are gone": "센티널 목록에서 없어진 {what} 삭제",
 };
