@@ -13,7 +13,7 @@ import {shownVersion} from '../src/core/package-version.ts';
 import type {Lab} from '../src/lab/handle.ts';
 import {openLab} from '../src/lab/handle.ts';
 import {collect} from '../src/monitor/collect.ts';
-import {lookProbes} from '../src/probes/registry.ts';
+import {lookProbes} from '../src/probes/services.ts';
 import {redactor} from '../src/runner/redact.ts';
 import {openTransport} from '../src/transport/open-transport.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../test/lab/support/cli.ts';

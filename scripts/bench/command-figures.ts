@@ -12,7 +12,7 @@ import type {Look} from '../../src/core/argv.ts';
 import {quote} from '../../src/core/quoting.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 import {collect} from '../../src/monitor/collect.ts';
-import {lookProbes} from '../../src/probes/registry.ts';
+import {lookProbes} from '../../src/probes/services.ts';
 import type {HostReader} from '../../src/transport/host.ts';
 import {openTransport} from '../../src/transport/open-transport.ts';
 import {Recorder} from '../../test/support/transcript.ts';

@@ -3,7 +3,7 @@
 import {hostOf, hostsOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Finding} from '../core/finding.ts';
+import type {Finding, FindingLevel, FindingParams} from '../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
 import type {Reading} from '../core/reading.ts';
 import type {PastOperation, RunProgress} from '../core/run-event.ts';
@@ -82,3 +82,23 @@ export function knownHosts(config: ClusterConfig, list: string, action: string):
     `one of: ${foldHosts(hostsOf(config).map(({hostname}) => hostname))}`,
   );
 }
+
+export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: FindingParams) => Finding;
+
+/** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
+export type Parting = 'abrupt' | 'orderly';
+
+/** How one controller leaves a service for a while, and comes back. */
+export type Drain = {
+  /** What its parting would do to the service. */
+  effects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make, parting: Parting): readonly Finding[];
+  readonly out?: DrainWay;
+  readonly back?: DrainWay;
+};
+
+type DrainWay = {
+  readonly stages: readonly Stage[];
+  steps(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[];
+  /** Said before anybody confirms. */
+  notes?(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Finding[];
+};

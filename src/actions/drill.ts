@@ -5,8 +5,8 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {CanaryService, CanaryWay, DrillSpec, Predictions, StreamSpec} from '../core/drill/drill.ts';
 import type {Finding} from '../core/finding.ts';
 import type {PlanResult, Step} from '../core/plan.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import {type ProbeId, readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {HostName, ManagedService} from '../core/service.ts';
+import {type ProbeId, polledProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
 import {aimsOf, drillById} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/faults.ts';
@@ -37,7 +37,7 @@ export function streamsOf(
   vantage: HostName | null,
   web: boolean,
 ): readonly StreamSpec[] {
-  const others = (service: Exclude<ServiceId, 'host'>): readonly HostName[] =>
+  const others = (service: ManagedService): readonly HostName[] =>
     controllersOf(config, service)
       .map(({hostname}) => hostname)
       .filter((host) => host !== target);
@@ -93,10 +93,7 @@ export type DrillInput = {
   readonly target?: HostName;
 };
 
-export const drillNeeds: readonly ProbeId[] = [
-  ...(['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const),
-  ...(['glusterVolume', 'slurmCluster'] as const),
-];
+export const drillNeeds: readonly ProbeId[] = [...polledProbes, ...(['glusterVolume', 'slurmCluster'] as const)];
 
 /** Real seconds, and those of a lab, where nobody works meanwhile. */
 const waits = {

@@ -1,52 +1,41 @@
 // maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
 
-import type {ControllerConfig} from '../config/schema.ts';
+import {arbitratorOf} from '../cluster/mariadb.ts';
+import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
-import {type ProbeId, readingOf} from '../core/snapshot.ts';
-import type {ActionContext} from './action.ts';
+import {managedServices} from '../core/service.ts';
+import {type ProbeId, planningProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {ActionContext, Drain, Make, Parting} from './action.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
 import {clearFlag, setFlag} from './keepalived/leave.ts';
-import {partingEffects} from './maintenance/effects.ts';
-import {returnNotes} from './maintenance/return-services.ts';
-import {leaveStages, leaveSteps, returnSteps} from './maintenance/steps.ts';
+import {spreadStage} from './redis/leave.ts';
 import {masterOf, promotable, redisNodes} from './redis/masters.ts';
 import {apart, awayFrom, placedNodes, swapStage, swapStep} from './redis/switch-cluster.ts';
 import {sentinelSwitchStages, sentinelSwitchSteps} from './redis/switch-redis.ts';
+import {operatedServices} from './services.ts';
 import {slurmControl} from './slurm/control.ts';
 import {leaveNode, leaveNodeStage, returnNode} from './slurm/leave.ts';
 import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm.ts';
 
 // The order in which a controller comes back, and which stages have nothing to do with each other's failures.
 
-/** Masters of a Redis cluster that share a machine since this one left: one of them moves back. */
-export const spreadStage: Stage = {
-  ...{id: 'return-masters', title: 'let it hold Redis slots again', mode: 'rolling', group: 'redis'},
-};
-
 /**
  * A service that does not come back, because another controller is dead, keeps no other one down. The heal takes as long as it
  * takes, and whoever reads is served from a whole copy meanwhile: nothing waits for it.
  */
 export const returnStages: readonly Stage[] = [
-  {id: 'return-gluster', title: 'bring it back into GlusterFS', mode: 'rolling', group: 'gluster'},
-  {id: 'return-mariadb', title: 'bring it back into Galera', mode: 'rolling', group: 'mariadb'},
-  {id: 'return-redis', title: 'bring it back into Redis', mode: 'rolling', group: 'redis'},
-  spreadStage,
-  {id: 'return-accounting', title: 'bring its accounting back', mode: 'rolling', group: 'accounting'},
-  {id: 'return-slurm', title: 'bring it back into Slurm', mode: 'rolling', group: 'slurm'},
+  ...managedServices.flatMap((id) => operatedServices[id].drain?.back?.stages ?? []),
   {id: 'return-vip', title: 'let it take the address again', mode: 'rolling', group: 'vip'},
   {id: 'return-heal', title: 'see the volume healed', mode: 'rolling', group: 'gluster'},
 ];
 
 export type MaintenanceInput = {readonly host: HostName; readonly mode: 'on' | 'off'; readonly hours: number};
 
-export const maintenanceNeeds: readonly ProbeId[] = [
-  ...(['reach', 'host', 'glusterfs', 'glusterVolume', 'mariadb', 'redis', 'slurm', 'keepalived'] as const),
-];
+export const maintenanceNeeds: readonly ProbeId[] = [...planningProbes, 'glusterVolume'];
 
 const flagStage: Stage = {id: 'leave-vip', title: 'keep the address away from it', mode: 'parallel'};
 
@@ -64,7 +53,14 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
   const against = effects.filter(({level}) => level === 'critical');
   if (against.length > 0) return {kind: 'refusal', findings: against};
   const moves = [...addressMoves(context, controller), ...slurmMoves(context), ...redisMoves(context)];
-  const steps = [...leaveNode(controller.hostname, config), ...moves, ...leaveSteps(controller, config, snapshot)];
+  const ways = drainsOf(controller)
+    .flatMap(({out}) => out ?? [])
+    .toReversed();
+  const steps = [
+    ...leaveNode(controller.hostname, config),
+    ...moves,
+    ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
+  ];
   return {
     kind: 'plan',
     plan: compose(context, {
@@ -76,7 +72,7 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
         ...takeoverStages,
         ...sentinelSwitchStages,
         swapStage,
-        ...leaveStages,
+        ...ways.flatMap(({stages}) => stages),
       ],
       steps,
       notes: effects,
@@ -95,6 +91,7 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
       findings: [{code: 'PartNotSeen', level: 'critical', where: input.host, service: 'host', params}],
     };
   }
+  const ways = drainsOf(controller).flatMap(({back}) => back ?? []);
   const flag = controller.services.keepalived ? [clearFlag('return-vip', input.host)] : [];
   return {
     kind: 'plan',
@@ -102,12 +99,15 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
       title: `bring ${input.host} back into service`,
       stages: returnStages,
       steps: [
-        ...returnSteps(controller, config, snapshot),
+        ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
         ...returnNode(controller.hostname, config),
         ...redisReturns(context, controller),
         ...flag,
       ],
-      notes: [...returnNotes(controller, config, snapshot), ...failback(context)],
+      notes: [
+        ...ways.toReversed().flatMap((way) => way.notes?.(input.host, config, snapshot) ?? []),
+        ...failback(context),
+      ],
       mayLose: 'Nothing: each service receives what it has missed before it serves again.',
     }),
   };
@@ -195,4 +195,41 @@ function failback({snapshot, config, input}: ActionContext<MaintenanceInput>): r
   const stopped = seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld.active !== 'active';
   if (control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
+}
+
+/** Critical: that service would stop, or it cannot be known. Warning: it would live on without a spare. Info: what moves. */
+export function partingEffects(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  host: HostName,
+  parting: Parting = 'abrupt',
+): readonly Finding[] {
+  const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
+  if (controller === undefined) {
+    const names = config.nodes.controllers.map(({hostname}) => hostname).join(', ');
+    return [{code: 'PartUnknownHost', level: 'critical', where: host, params: {names}}];
+  }
+  const make: Make = (service, code, level, params = {}) => ({code, level, where: host, service, params});
+  // The database first; an arbitrator is part of it too.
+  const touched = [...new Set(['mariadb', ...managedServices] as const)].filter(
+    (id) => controller.services[id] || (id === 'mariadb' && controller === arbitratorOf(config)),
+  );
+  return [
+    ...unseen(snapshot, config, host),
+    ...touched.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, parting) ?? []),
+  ];
+}
+
+/** Whoever is not seen may be down already: then the one that parts would be the second. */
+function unseen(snapshot: Snapshot, config: ClusterConfig, host: HostName): readonly Finding[] {
+  return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
+    const reading = readingOf(snapshot, 'reach', hostname);
+    if (reading.kind === 'seen' || hostname === host) return [];
+    const why = reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+    return [{code: 'PartNotSeen', level: 'critical', where: hostname, service: 'host', params: {why}}];
+  });
+}
+
+function drainsOf({services}: ControllerConfig): readonly Drain[] {
+  return managedServices.filter((id) => services[id]).flatMap((id) => operatedServices[id].drain ?? []);
 }

@@ -3,6 +3,7 @@
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
 import type {ActionOffer} from '../core/action-offer.ts';
+import {managedServices} from '../core/service.ts';
 import {drillTitles} from '../text/plans/runs.ts';
 import {storageOffers} from './offers-storage.ts';
 
@@ -224,7 +225,7 @@ export const offers = [
       {
         name: 'service',
         kind: 'choice',
-        choices: ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'],
+        choices: managedServices,
         title: {en: 'this service alone', ko: '이 서비스만'},
         required: false,
       },
@@ -244,7 +245,7 @@ export const offers = [
       {
         name: 'test',
         kind: 'choice',
-        choices: ['all', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'backup'],
+        choices: ['all', ...managedServices, 'backup'],
         title: {en: 'which test', ko: '시험 종류'},
         required: true,
       },

@@ -4,33 +4,24 @@ import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {isController} from '../config/order.ts';
 import {type Finding, isOverridden, sortFindings, weigh} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import type {ServiceId} from '../core/service.ts';
+import {managedServices} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
+import {planningProbes} from '../core/snapshot.ts';
 import type {ActionContext, Phase, PhasePart} from './action.ts';
 import {hostnames, unfinished} from './compose.ts';
-import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {handEditFindings, handEdits, withCopiesKept} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
-import {keepalivedPhase} from './keepalived/deploy.ts';
-import {mariadbPhase} from './mariadb/deploy.ts';
 import {fromBundle} from './offline.ts';
 import {platformNotes, platformRefusals} from './platform.ts';
-import {redisPhase} from './redis/deploy.ts';
-import {slurmPhase} from './slurm/deploy.ts';
+import {operatedServices} from './services.ts';
 import {mergePackageSteps} from './step.ts';
 import {verifyPhase} from './verify.ts';
-import {webPhase} from './web/deploy.ts';
 
 // All phases in the order in which they run (README: 0 prepare … 7 verify).
 
 export const phases: readonly Phase[] = [
   preparePhase,
-  glusterfsPhase,
-  mariadbPhase,
-  redisPhase,
-  slurmPhase,
-  keepalivedPhase,
-  webPhase,
+  ...managedServices.map((id) => operatedServices[id].deploy),
   verifyPhase,
 ];
 
@@ -40,19 +31,7 @@ export type PhaseRange = {readonly from: number; readonly to: number; readonly s
 export const allPhases: PhaseRange = {from: 0, to: 7};
 
 /** What must be known, fresh, before a plan of phases is made. */
-export const setupNeeds: readonly ProbeId[] = [
-  ...(['reach', 'survey', 'host', 'glusterfs', 'glusterVolume', 'mariadb', 'redis', 'slurm', 'keepalived'] as const),
-];
-
-/** Which service a phase belongs to; 0 and 7 belong to all. */
-const serviceOfPhase: Readonly<Record<number, ServiceId>> = {
-  1: 'glusterfs',
-  2: 'mariadb',
-  3: 'redis',
-  4: 'slurm',
-  5: 'keepalived',
-  6: 'web',
-};
+export const setupNeeds: readonly ProbeId[] = [...planningProbes, 'survey', 'glusterVolume'];
 
 /**
  * The plan for phases `from` to `to` (0–7, both included) for everything that the configuration enables. Computable from
@@ -63,7 +42,7 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
   const chosen = phases.filter(
     ({number}) => number >= input.from && number <= input.to && input.skip?.includes(number) !== true,
   );
-  const wanted = chosen.flatMap((phase) => serviceOfPhase[phase.number] ?? []);
+  const wanted = managedServices.filter((id) => chosen.includes(operatedServices[id].deploy));
   const platform = platformRefusals(snapshot, config, wanted);
   if (platform.length > 0) return {kind: 'refusal', findings: sortFindings(platform)};
   const parts = chosen.map((phase) => ({phase, part: phase.plan(snapshot, config)}));

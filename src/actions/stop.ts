@@ -4,32 +4,13 @@ import {controllersOf} from '../config/order.ts';
 import {type Finding, sortFindings} from '../core/finding.ts';
 import type {Plan, PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
-import {type ProbeId, readingOf} from '../core/snapshot.ts';
+import {managedServices} from '../core/service.ts';
+import {planningProbes, readingOf} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
-import {stopGluster} from './glusterfs/leave.ts';
-import {stopKeepalived} from './keepalived/leave.ts';
-import {stopMariadb} from './mariadb/leave.ts';
-import {stopRedis} from './redis/leave.ts';
-import {stopSlurm} from './slurm/leave.ts';
+import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './unit-steps.ts';
-import {stopWeb} from './web/leave.ts';
 
-export const stopNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'];
-
-/**
- * The reverse of the boot order (docs/services.md#start-and-stop-order): keepalived, so that no address points at what is going down; web;
- * Slurm, which writes to everything below; Galera one node at a time with its last one recorded (docs/services.md#galera-restart); Redis;
- * Gluster at the very end.
- */
-const order: readonly {readonly service: ServiceId; readonly stop: (context: ActionContext<StopInput>) => StopPart}[] =
-  [
-    {service: 'keepalived', stop: stopKeepalived},
-    {service: 'web', stop: stopWeb},
-    {service: 'slurm', stop: stopSlurm},
-    {service: 'mariadb', stop: stopMariadb},
-    {service: 'redis', stop: stopRedis},
-    {service: 'glusterfs', stop: stopGluster},
-  ];
+export const stopNeeds = planningProbes;
 
 /**
  * Compute nodes are left alone: their jobs go on without a controller. A controller that was not seen stands against it, unless
@@ -37,7 +18,10 @@ const order: readonly {readonly service: ServiceId; readonly stop: (context: Act
  */
 export function planStop(context: ActionContext<StopInput>): PlanResult {
   const {service} = context.input;
-  const chosen = order.filter((each) => service === undefined || each.service === service);
+  const chosen = managedServices
+    .filter((id) => service === undefined || id === service)
+    .map((id) => operatedServices[id])
+    .toSorted((a, b) => a.stopOrder - b.stopOrder);
   if (chosen.length === 0) return {kind: 'refusal', findings: [notStoppable(service ?? 'host')]};
   const unseen = unseenControllers(context);
   const parts = chosen.map(({stop}) => stop(context));
@@ -72,20 +56,9 @@ function compose(
 }
 
 function loss(service: ServiceId | undefined): string {
-  switch (service) {
-    case undefined:
-      return 'No stored data: every service is away until the next start, and jobs run on without a controller to record them.';
-    case 'mariadb':
-      return 'No stored data: databases are away until the next start, and accounting waits in slurmctld meanwhile.';
-    case 'slurm':
-      return 'No stored data: jobs run on, and none can be submitted until the next start.';
-    case 'web':
-      return 'No stored data: nobody can sign in, submit or watch in a browser until the next start; jobs and files stay.';
-    case 'keepalived':
-      return 'No stored data: nobody holds the virtual address until the next start.';
-    default:
-      return `No stored data: ${service} is away until the next start.`;
-  }
+  if (service === undefined || service === 'host')
+    return 'No stored data: every service is away until the next start, and jobs run on without a controller to record them.';
+  return operatedServices[service].mayLose ?? `No stored data: ${service} is away until the next start.`;
 }
 
 function unseenControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {

@@ -6,10 +6,9 @@ import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
-import {backupScenario, glusterScenario, mariadbScenario, redisScenario, slurmScenario} from './test/data-scenarios.ts';
-import {keepalivedScenario} from './test/keepalived-scenario.ts';
-import {type PlanScenario, type Scenario, type TestName, testNames} from './test/scenario.ts';
-import {webScenario} from './test/web-scenario.ts';
+import {operatedServices} from './services.ts';
+import {backupScenario} from './test/data-scenarios.ts';
+import {type Scenario, type TestName, testNames} from './test/scenario.ts';
 
 /** `all`, or one of `testNames`. */
 export type TestInput = {
@@ -22,16 +21,6 @@ export type TestInput = {
 
 export const testNeeds: readonly ProbeId[] = ['reach', 'keepalived'];
 
-const scenarios: Readonly<Record<TestName, PlanScenario>> = {
-  glusterfs: glusterScenario,
-  mariadb: mariadbScenario,
-  redis: redisScenario,
-  slurm: slurmScenario,
-  keepalived: keepalivedScenario,
-  web: (config, _snapshot, webUser) => webScenario(config, webUser),
-  backup: backupScenario,
-};
-
 /**
  * Refuses where a controller cannot be reached (a test that leaves one out would say less than it seems to), and where nothing
  * of what was chosen is there to be tested.
@@ -43,7 +32,9 @@ export function planTest({snapshot, config, input}: ActionContext<TestInput>): P
     .filter((host) => readingOf(snapshot, 'reach', host).kind !== 'seen')
     .map((host): Finding => unseenController(host, readingOf(snapshot, 'reach', host)));
   if (unseen.length > 0) return {kind: 'refusal', findings: unseen};
-  const parts = chosen.map((name) => scenarios[name](config, snapshot, input.webUser ?? null));
+  const parts = chosen.map((name) =>
+    name === 'backup' ? backupScenario(config) : operatedServices[name].test(config, snapshot, input.webUser ?? null),
+  );
   const notRun = chosen.filter((_name, index) => parts[index]?.steps.length === 0).map(notEnabled);
   // A run of no step would end well, and somebody would take it for a test that passed.
   if (parts.every(({steps}) => steps.length === 0)) return {kind: 'refusal', findings: notRun};

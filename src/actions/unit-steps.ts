@@ -1,9 +1,11 @@
 // Steps that stop a unit, hold it down, and let it up again; and what stopping a service adds to a plan.
 
+import {controllersOf} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
+import type {HostName, ManagedService, ServiceId} from '../core/service.ts';
 import {check, step} from './step.ts';
 
 export type UnitStops = {
@@ -70,4 +72,11 @@ export function back(stage: string, on: HostName, unit: string, after: readonly 
     after: [check('unit-active', {unit}), ...after],
     timeoutMs,
   });
+}
+
+/** Controllers with the service that would be left. */
+export function others(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
+  return controllersOf(config, service)
+    .map(({hostname}) => hostname)
+    .filter((each) => each !== host);
 }

@@ -5,7 +5,7 @@ import type {ClusterConfig, ComputeNodeConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
+import type {HostName, ManagedService} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
@@ -47,7 +47,7 @@ function proof(stage: string, {on, title, argv, after = []}: Proof, timeoutMs = 
   return step({stage, on, title, operation: {kind: 'verify', act: {via: 'exec', argv}}, after, timeoutMs});
 }
 
-function hostsOfService(config: ClusterConfig, service: Exclude<ServiceId, 'host'>): readonly HostName[] {
+function hostsOfService(config: ClusterConfig, service: ManagedService): readonly HostName[] {
   return controllersOf(config, service).map(({hostname}) => hostname);
 }
 

@@ -12,7 +12,7 @@ import {IncidentTracker} from '../incidents/tracker.ts';
 import {judge} from '../monitor/judge.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {askAction} from '../operate/plan-action.ts';
-import {lookProbes} from '../probes/registry.ts';
+import {lookProbes} from '../probes/services.ts';
 import type {DrillSupport, Power} from '../runner/drill/drill-deps.ts';
 import {ownCommand} from '../runner/spawn-runner.ts';
 import type {Transport} from '../transport/host.ts';

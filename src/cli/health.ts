@@ -9,7 +9,7 @@ import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {type WebService, webServices} from '../core/web/services.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
-import {probesOf} from '../probes/registry.ts';
+import {probesOf} from '../probes/services.ts';
 import {findingText} from '../text/findings.ts';
 import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
 import type {StatusDeps} from './status.ts';

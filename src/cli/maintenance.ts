@@ -1,7 +1,6 @@
 // The command `maintenance on|off HOST`: takes a controller out of service and brings it back.
 
-import {partingEffects} from '../actions/maintenance/effects.ts';
-import {maintenanceNeeds} from '../actions/maintenance.ts';
+import {maintenanceNeeds, partingEffects} from '../actions/maintenance.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {collect} from '../monitor/collect.ts';

@@ -15,7 +15,7 @@ import type {Reading} from '../core/reading.ts';
 import {seenValue} from '../core/reading.ts';
 import {readingOf} from '../core/snapshot.ts';
 import {judge} from '../monitor/judge.ts';
-import {initialSnapshot, pollTasks, watchChanges, watchedMs} from '../monitor/poll-tasks.ts';
+import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
 import type {Poller} from '../monitor/poller.ts';
 import {startPoller} from '../monitor/poller.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
@@ -152,7 +152,9 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
       const {hosts, shared} = latest.snapshot;
       const readings = [shared, ...Object.values(hosts)].flatMap((column) => Object.values<Reading<unknown>>(column));
       const ageMs = now() - Math.min(...readings.flatMap((each) => (each.kind === 'none' ? [] : each.at)));
-      return ageMs < 0 || ageMs > 1.25 * Math.max(...Object.values(watchedMs)) ? null : {...latest, ageMs};
+      return ageMs < 0 || ageMs > 1.25 * Math.max(...tasks.map((task) => task.watchedMs ?? 0))
+        ? null
+        : {...latest, ageMs};
     },
     stop() {
       changes.stop();

@@ -12,7 +12,7 @@ import {IncidentTracker} from '../incidents/tracker.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
-import {lookProbes, probesOf} from '../probes/registry.ts';
+import {lookProbes, probesOf} from '../probes/services.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
 import {planWords} from '../text/plans.ts';
 import type {Transport} from '../transport/host.ts';

@@ -1,13 +1,13 @@
 // Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
 
 import {memoized} from '../core/many.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
+import type {HostName, ManagedService} from '../core/service.ts';
 import type {Gpus} from '../core/slurm-conf.ts';
 import {expandHosts, foldHosts, parseGpus, sameKey} from '../core/slurm-conf.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
-export function controllersOf(config: ClusterConfig, service: Exclude<ServiceId, 'host'>): readonly ControllerConfig[] {
+export function controllersOf(config: ClusterConfig, service: ManagedService): readonly ControllerConfig[] {
   return config.nodes.controllers.filter((controller) => controller.services[service]);
 }
 

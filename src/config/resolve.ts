@@ -3,9 +3,11 @@
 import type * as z from 'zod';
 import {addressAfter} from '../core/address-blocks.ts';
 import {Secret} from '../core/secret.ts';
+import {managedServices} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
 import {isSameMachine} from './order.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
+import {servicesSchema} from './schema.ts';
 import {firstFilled} from './substitute.ts';
 
 type Parsed = z.output<typeof clusterSchema>;
@@ -63,15 +65,15 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
 function withWitness({controllers, witness}: Parsed['nodes']): Parsed['nodes']['controllers'] {
   if (witness === undefined || controllers.some((each) => isSameMachine(each, witness) && each.priority === 1))
     return controllers;
-  const has = (service: 'glusterfs' | 'redis'): boolean => controllers.some(({services}) => services[service]);
-  const services = {
-    glusterfs: has('glusterfs'),
-    mariadb: false,
-    redis: has('redis'),
-    slurm: false,
-    web: false,
-    keepalived: false,
-  };
+  // It votes with a brick and a sentinel, where the others have those, and runs nothing else.
+  const services = servicesSchema.parse(
+    Object.fromEntries(
+      managedServices.map((id) => [
+        id,
+        ['glusterfs', 'redis'].includes(id) && controllers.some((each) => each.services[id]),
+      ]),
+    ),
+  );
   return [...controllers, {...witness, services, vip_owner: false, priority: 1}];
 }
 

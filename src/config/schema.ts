@@ -43,7 +43,7 @@ const sshSchema = z.strictObject({
   mesh: z.boolean().default(false).describe('Also give controllers keys for each other. Nothing needs it.'),
 });
 
-const servicesSchema = z.strictObject({
+export const servicesSchema = z.strictObject({
   glusterfs: z.boolean().default(true),
   mariadb: z.boolean().default(true),
   redis: z.boolean().default(true),

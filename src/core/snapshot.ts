@@ -18,6 +18,7 @@ import type {
 import type {Instant, Reading} from './reading.ts';
 import {notAsked} from './reading.ts';
 import type {HostName} from './service.ts';
+import {countingServices, managedServices, services, serviceTable} from './service.ts';
 
 /** Probes that are read once a controller (or, for `reach`, `survey`, also once a compute node). */
 export type PerHostFacts = {
@@ -44,6 +45,14 @@ export type PerHostProbe = keyof PerHostFacts;
 export type PerClusterProbe = keyof PerClusterFacts;
 export type ProbeId = PerHostProbe | PerClusterProbe;
 
+/** What is asked of each controller again and again. */
+export const polledProbes = ['reach', 'host', ...managedServices] as const;
+/** With those that only plans ask for. */
+export const hostProbes = [...polledProbes, 'survey', 'galeraRecovery', 'inventory'] as const;
+export const clusterProbes = services.flatMap((id) => serviceTable[id].clusterProbe ?? []);
+/** What a plan that touches every service has to know. */
+export const planningProbes: readonly ProbeId[] = ['reach', 'host', ...countingServices];
+
 export type Snapshot = {
   readonly cluster: string;
   readonly at: Instant;
@@ -62,19 +71,7 @@ export function emptySnapshot(cluster: string, at: Instant): Snapshot {
 export function mapColumns(
   column: <P extends PerHostProbe>(id: P) => Readonly<Record<HostName, Reading<PerHostFacts[P]>>>,
 ): Snapshot['hosts'] {
-  return {
-    reach: column('reach'),
-    host: column('host'),
-    glusterfs: column('glusterfs'),
-    mariadb: column('mariadb'),
-    redis: column('redis'),
-    slurm: column('slurm'),
-    keepalived: column('keepalived'),
-    web: column('web'),
-    survey: column('survey'),
-    galeraRecovery: column('galeraRecovery'),
-    inventory: column('inventory'),
-  };
+  return Object.fromEntries(hostProbes.map((id) => [id, column(id)])) as Snapshot['hosts'];
 }
 
 /** The reading of one probe on one host; what was never asked reads `none`. */

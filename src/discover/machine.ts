@@ -6,7 +6,7 @@ import type {AccountNumbers} from '../core/facts/host.ts';
 import type {InventoryFacts} from '../core/facts/inventory.ts';
 import {redisDirective} from '../core/facts/inventory.ts';
 import {unquoted, withoutComment} from '../core/quoting.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
+import type {HostName} from '../core/service.ts';
 import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
 import {glusterVolumeFilesLook} from '../probes/glusterfs/commands.ts';
 import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
@@ -22,7 +22,8 @@ import {surveyAccountsLook, surveyAddressesLook, surveyGroupsLook} from '../prob
 import {parseAccounts, parseAddresses} from '../probes/survey/parse.ts';
 import type {HostReader} from '../transport/host.ts';
 
-export type MemberService = Exclude<ServiceId, 'host'>;
+/** The services that can be recognised on a machine. */
+export type MemberService = 'glusterfs' | 'mariadb' | 'redis' | 'slurm' | 'web' | 'keepalived';
 
 /** `name` as that service has it, which may be an address; `address`: what it means on the machine that named it. */
 export type Mention = {readonly service: MemberService; readonly name: string; readonly address: string};

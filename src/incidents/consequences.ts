@@ -3,7 +3,7 @@
 import type {Finding} from '../core/finding.ts';
 import {serviceNamedIn} from '../core/order.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
-import {services} from '../core/service.ts';
+import {mapServices, services} from '../core/service.ts';
 
 type Consequences = {
   /** Findings that say that the service itself has failed on a controller, the most telling first. */
@@ -22,7 +22,7 @@ const codes = (text: string): readonly string[] => text.trim().split(/\s+/);
 const givesUpAddress = 'KeepalivedFault KeepalivedCheckFailing VipOnUnhealthyNode';
 const webSuffers = 'WebServiceDegraded WebServiceFailed';
 
-export const consequences: Readonly<Record<ServiceId, Consequences>> = {
+const known: Readonly<Partial<Record<ServiceId, Consequences>>> = {
   glusterfs: {
     causes: codes('GlusterdDown GlusterBrickDown GlusterBrickUnreachable GlusterMountMissing'),
     here: codes(`GlusterBrickUnseen GlusterSelfHealDown GlusterMountHung GlusterWriteCheckStale GlusterPeersApart GlusterPeerAsymmetry
@@ -83,6 +83,11 @@ export const consequences: Readonly<Record<ServiceId, Consequences>> = {
     disturbs: [],
   },
 };
+
+/** The findings of a service without an entry stand each for itself. */
+export const consequences = mapServices(
+  (id): Consequences => known[id] ?? {causes: [], here: [], around: [], outage: [], disturbs: []},
+);
 
 /** One fault that several rules find: the most telling code, and its other sides. */
 export const sidesOf: Readonly<Record<string, readonly string[]>> = {

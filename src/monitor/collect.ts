@@ -7,7 +7,9 @@ import {fewAtATime, hostsAtOnce} from '../core/many.ts';
 import {type Instant, notAsked, type Reading, withLast} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {
+  clusterProbes,
   emptySnapshot,
+  hostProbes,
   type PerClusterFacts,
   type PerClusterProbe,
   type PerHostFacts,
@@ -17,7 +19,7 @@ import {
 } from '../core/snapshot.ts';
 import {attempt, type ClusterProbeContext, lostReading, type OwnWords} from '../probes/probe.ts';
 import {PeerPings, ReachGate, withPings} from '../probes/reach.ts';
-import {asksOn, perClusterProbes, perHostProbes} from '../probes/registry.ts';
+import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
 import {gatherUnits, withUnitNames} from '../probes/units.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 
@@ -206,52 +208,18 @@ class Collection {
   }
 
   async snapshot(): Promise<Snapshot> {
-    const [
-      reach,
-      host,
-      glusterfs,
-      mariadb,
-      redis,
-      slurm,
-      keepalived,
-      web,
-      survey,
-      galeraRecovery,
-      inventory,
-      glusterVolume,
-      slurmCluster,
-    ] = await Promise.all([
-      this.#column('reach'),
-      this.#column('host'),
-      this.#glusterfs(),
-      this.#column('mariadb'),
-      this.#column('redis'),
-      this.#column('slurm'),
-      this.#column('keepalived'),
-      this.#column('web'),
-      this.#column('survey'),
-      this.#column('galeraRecovery'),
-      this.#column('inventory'),
-      this.#shared('glusterVolume'),
-      this.#shared('slurmCluster'),
+    const {hosts, shared} = emptySnapshot(this.#deps.config.cluster.name, 0);
+    await Promise.all([
+      ...hostProbes.map(async (id) =>
+        Object.assign(hosts[id], await (id === 'glusterfs' ? this.#glusterfs() : this.#column(id))),
+      ),
+      ...clusterProbes.map(async (id) => Object.assign(shared, {[id]: await this.#shared(id)})),
     ]);
     return {
       cluster: this.#deps.config.cluster.name,
       at: this.#deps.now(),
-      hosts: {
-        reach: withPings(reach, await this.#pings.heard()),
-        host,
-        glusterfs,
-        mariadb,
-        redis,
-        slurm,
-        keepalived,
-        web,
-        survey,
-        galeraRecovery,
-        inventory,
-      },
-      shared: {glusterVolume, slurmCluster},
+      hosts: {...hosts, reach: withPings(hosts.reach, await this.#pings.heard())},
+      shared,
     };
   }
 

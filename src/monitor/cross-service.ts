@@ -10,10 +10,10 @@ import {controllersOf} from '../config/order.ts';
 import type {GlusterFacts} from '../core/facts.ts';
 import type {Finding} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
-import {type HostName, isRunning, type ServiceId} from '../core/service.ts';
+import {countingServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
-import {clusterTolerance, countingServices, type JudgeInput} from '../probes/judge-kit.ts';
+import {clusterTolerance, type JudgeInput} from '../probes/judge-kit.ts';
 
 type Services = Readonly<Record<ServiceId, ServiceVerdict>>;
 

@@ -9,14 +9,8 @@ import type {HostName, ServiceId} from '../core/service.ts';
 import {mapServices} from '../core/service.ts';
 import {type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
-import {judgeGluster} from '../probes/glusterfs/judge.ts';
-import {judgeHost} from '../probes/host/judge.ts';
-import {clusterTolerance, type JudgeInput, type JudgePart, type JudgeService, noneCell} from '../probes/judge-kit.ts';
-import {judgeKeepalived} from '../probes/keepalived/judge.ts';
-import {judgeGalera} from '../probes/mariadb/judge.ts';
-import {judgeRedis} from '../probes/redis/judge.ts';
-import {judgeSlurm} from '../probes/slurm/judge.ts';
-import {judgeWeb} from '../probes/web/judge.ts';
+import {clusterTolerance, type JudgeInput, type JudgePart, noneCell} from '../probes/judge-kit.ts';
+import {watchedServices} from '../probes/services.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
 
@@ -32,22 +26,14 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
   });
 }
 
-const judges: Readonly<Record<ServiceId, JudgeService>> = {
-  glusterfs: judgeGluster,
-  mariadb: judgeGalera,
-  redis: judgeRedis,
-  slurm: judgeSlurm,
-  keepalived: judgeKeepalived,
-  web: judgeWeb,
-  host: judgeHost,
-};
-
 /**
  * The verdict on a snapshot. The level is the worst of all services and findings (critical > unknown > warning > ok); a
  * service that is not enabled, not deployed or was not asked has no say. Nothing that was not seen is ever ok.
  */
 export function judge(input: JudgeInput): Judgement {
-  const parts = mapServices((id) => (id === 'host' ? judges[id](input) : unlessNowhere(input, id, judges[id](input))));
+  const parts = mapServices((id) =>
+    id === 'host' ? watchedServices[id].judge(input) : unlessNowhere(input, id, watchedServices[id].judge(input)),
+  );
   const services = mapServices((id) => withOffCells(input, id, parts[id].verdict));
   const cross = judgeCrossService(input, services);
   const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];

@@ -6,17 +6,19 @@ import {HpchaError} from '../core/error.ts';
 import {type Instant, type ReadError, type Reading, withLast} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {
+  clusterProbes,
   emptySnapshot,
   type PerClusterFacts,
   type PerClusterProbe,
   type PerHostFacts,
   type PerHostProbe,
+  polledProbes,
   readingOf,
   type Snapshot,
   withHostReading,
 } from '../core/snapshot.ts';
 import {attempt} from '../probes/probe.ts';
-import {asksOn, perClusterProbes, perHostProbes} from '../probes/registry.ts';
+import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
 import {
   addressChangesLook,
   tasksOf,
@@ -63,42 +65,18 @@ export type PollTaskDeps = {
   readonly exchanges?: ExchangeLog;
 };
 
-const perHost = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
-const perCluster = ['glusterVolume', 'slurmCluster'] as const;
-
-/**
- * Intervals while the controllers' own change streams are open (watch-changes.ts): at most 20 s, so that the judges' history
- * still holds the reading before each one (snapshot-history.ts) and nothing gets stale (last-seen.ts). They are multiples of each
- * other, because the poller asks what is watched at the same moments.
- */
-export const watchedMs: Readonly<Record<PerHostProbe | PerClusterProbe, number>> = {
-  reach: 10_000,
-  host: 20_000,
-  glusterfs: 10_000,
-  mariadb: 10_000,
-  redis: 5000,
-  slurm: 10_000,
-  keepalived: 10_000,
-  web: 10_000,
-  survey: 0,
-  galeraRecovery: 0,
-  inventory: 0,
-  glusterVolume: 20_000,
-  slurmCluster: 20_000,
-};
-
 /** Everything that the console keeps asking. What is not enabled on a controller is not asked there. */
 export function pollTasks(deps: PollTaskDeps): readonly PollTask[] {
   const {controllers} = deps.config.nodes;
   const hostTasks = hostPollTasks(controllers, deps);
-  return [...hostTasks, ...perCluster.map((id) => clusterTask(id, deps))];
+  return [...hostTasks, ...clusterProbes.map((id) => clusterTask(id, deps))];
 }
 
 /** What is asked of these controllers alone; nothing about the cluster as a whole. */
 export function hostPollTasks(controllers: readonly ControllerConfig[], deps: PollTaskDeps): readonly PollTask[] {
   const gates = new HostGates();
   return controllers.flatMap((controller) =>
-    perHost.filter((id) => asksOn(id, controller, deps.config)).map((id) => hostTask(id, controller, gates, deps)),
+    polledProbes.filter((id) => asksOn(id, controller, deps.config)).map((id) => hostTask(id, controller, gates, deps)),
   );
 }
 
@@ -106,7 +84,7 @@ export function hostPollTasks(controllers: readonly ControllerConfig[], deps: Po
 export function initialSnapshot({config, now}: Pick<PollTaskDeps, 'config' | 'now'>): Snapshot {
   let snapshot = emptySnapshot(config.cluster.name, now());
   for (const controller of config.nodes.controllers) {
-    for (const id of perHost) {
+    for (const id of polledProbes) {
       if (asksOn(id, controller, config)) continue;
       snapshot = withHostReading(snapshot, id, controller.hostname, {kind: 'none', why: 'not-enabled'});
     }
@@ -125,7 +103,7 @@ function hostTask<P extends PerHostProbe>(
   return {
     key: `${id}@${host}`,
     intervalMs: definition.intervalMs,
-    watchedMs: watchedMs[id],
+    watchedMs: definition.watchedMs,
     async read(snapshot, outer) {
       const reach = readingOf(snapshot, 'reach', host);
       // A controller that does not answer a ping is not asked six more questions until it does.
@@ -159,7 +137,7 @@ function clusterTask<P extends PerClusterProbe>(id: P, {config, transport, now, 
   return {
     key: id,
     intervalMs: perClusterProbes[id].intervalMs,
-    watchedMs: watchedMs[id],
+    watchedMs: perClusterProbes[id].watchedMs,
     async read(snapshot, signal) {
       // The collector knows whom to ask and whom to ask next; what was seen before decides the order.
       const talk = exchanges?.beginShared(id, transport);

@@ -53,7 +53,7 @@ export type PollTask = {
   readonly key: string;
   readonly intervalMs: number;
   /** The interval while a stream tells of changes by itself (`isWatched`); then asking is only the second line of defence. */
-  readonly watchedMs?: number;
+  readonly watchedMs?: number | undefined;
   /**
    * Asks once, within its own timeout. Resolves with what to put into the snapshot; a failure is a lost reading, not a
    * rejection. `answered` is false for a lost one.

@@ -2,6 +2,7 @@
 
 import type {Reading} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
+import {countingServices} from '../core/service.ts';
 import type {
   PerClusterFacts,
   PerClusterProbe,
@@ -12,7 +13,7 @@ import type {
 } from '../core/snapshot.ts';
 import {mapColumns} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {probesOf} from '../probes/registry.ts';
+import {probesOf} from '../probes/services.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {judge} from './judge.ts';
 
@@ -26,7 +27,7 @@ const secondLookAfterLossMs = 1_000;
 const afterLossUntilMs = 4_200;
 
 /** Probes that any judgement across services leans on, so a second look at one of them is a look at all. */
-const witnesses: readonly ProbeId[] = ['reach', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'];
+const witnesses: readonly ProbeId[] = ['reach', ...countingServices];
 
 export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 

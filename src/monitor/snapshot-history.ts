@@ -2,7 +2,14 @@
 
 import type {Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
-import {emptySnapshot, type PerClusterProbe, type PerHostProbe, type Snapshot} from '../core/snapshot.ts';
+import {
+  clusterProbes,
+  emptySnapshot,
+  hostProbes,
+  type PerClusterProbe,
+  type PerHostProbe,
+  type Snapshot,
+} from '../core/snapshot.ts';
 
 const denseGapMs = 1000;
 /** Longer than the slowest probe's interval, so that for every reading the one before it is still there. */
@@ -25,9 +32,6 @@ export function keepHistory(history: readonly Snapshot[], snapshot: Snapshot): r
 }
 
 // What the judges compare with: for every reading of now, what was read before it. One sample is never counted twice.
-
-const hostProbes = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'survey'] as const;
-const clusterProbes = ['glusterVolume', 'slurmCluster'] as const;
 
 /**
  * The history as judges want it: first the samples before those of now, then older snapshots as they were.

@@ -3,18 +3,16 @@
 import type {Finding} from '../core/finding.ts';
 import {currentStage} from '../core/incident.ts';
 import type {Language, Message} from '../core/message.ts';
+import {managedServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {incidentJson, storyLine} from '../incidents/story.ts';
 import {findingText} from '../text/findings.ts';
-
-/** Services in the tolerance object, in the order of the contract. */
-const toleranceOrder = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
 
 /** Programs read it: its words are English whatever the operator speaks. */
 export function statusJson(judgement: Judgement, evidenceAgeMs?: number): string {
   const {services} = judgement;
   const tolerance: Record<string, number | null> = {cluster: judgement.tolerance};
-  for (const id of toleranceOrder) tolerance[id] = services[id].tolerance;
+  for (const id of managedServices) tolerance[id] = services[id].tolerance;
   return JSON.stringify({
     schema: 1,
     cluster: judgement.cluster,

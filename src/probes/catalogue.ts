@@ -1,28 +1,12 @@
 // The closed catalogue as a whole: every command that a look may send to a host of a given cluster, and the rights it needs.
 
-import {slurmClusterName} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv, Look} from '../core/argv.ts';
-import {includedPath} from '../core/written-files.ts';
-import {glusterLooks} from './glusterfs/commands.ts';
-import {
-  auditTailLook,
-  hostFailedUnitsLook,
-  hostFirewallLook,
-  hostLooks,
-  hostQueuesLook,
-  operationLockLook,
-} from './host/commands.ts';
-import * as keepalived from './keepalived/read.ts';
-import {galeraLooks, galeraRecoveryLooks, galeraStateLook} from './mariadb/commands.ts';
-import {grepTargets} from './option-files.ts';
+import {services} from '../core/service.ts';
 import {defineLook} from './read-kit.ts';
-import {redisUnitsLook} from './redis/read.ts';
-import * as slurm from './slurm/commands.ts';
-import {slurmInclude} from './slurm/conf.ts';
+import {watchedServices} from './services.ts';
 import {streamLooks} from './streams.ts';
 import {surveyLooks} from './survey/commands.ts';
-import {webLooks} from './web/read.ts';
 
 /**
  * All looks of this configuration; a name always means the same words. Units are asked for together (gathered-units.ts). Nothing in them comes from anywhere but the configuration, so a restricted
@@ -30,78 +14,10 @@ import {webLooks} from './web/read.ts';
  */
 export function patterns(config: ClusterConfig): readonly Look[] {
   return [
-    ...hostLooks(config),
-    ...glusterLooks(config),
-    ...galeraLooks(),
-    galeraStateLook(),
-    ...galeraRecoveryLooks(config),
-    hostFailedUnitsLook(),
-    hostQueuesLook(),
-    hostFirewallLook,
-    operationLockLook,
-    auditTailLook,
-    redisUnitsLook(config),
-    ...slurmLooks(config),
-    ...keepalivedLooks(config),
-    ...webLooks,
+    ...services.flatMap((id) => watchedServices[id].commands(config)),
     ...surveyLooks(config),
     ...streamLooks,
     monitorSecretLook,
-  ];
-}
-
-/** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
-function slurmLooks(config: ClusterConfig): readonly Look[] {
-  const place = config.slurm;
-  return [
-    slurm.slurmUnitsLook,
-    slurm.slurmConfLook(place),
-    ...slurmIncludes(config).map((path, index) => ({
-      ...slurm.slurmConfLook(place, grepTargets(path)),
-      name: `slurm-include-${index}`,
-    })),
-    slurm.slurmConfDigestLook(place),
-    slurm.mungeKeyDigestLook,
-    slurm.slurmPingLook(place),
-    ...config.nodes.controllers.map(({ip_address}) => slurm.slurmOwnPingLook(place, ip_address)),
-    slurm.slurmctldLogLook,
-    slurm.slurmKeyDigestLook(place),
-    slurm.slurmVersionLook(place),
-    slurm.slurmMountsLook,
-    slurm.slurmHeartbeatLook(`${config.storage.gluster.mount_point}/slurm/state`),
-    slurm.slurmClockLook,
-    slurm.slurmctldFilesLook,
-    slurm.slurmNodesLook(place),
-    slurm.slurmPartitionsLook(place),
-    slurm.slurmLoadLook(place),
-    slurm.slurmGpusLook(place),
-    slurm.slurmQueueLook(place),
-    slurm.slurmAccountingLook(place),
-    slurm.slurmJobsLook(place),
-    slurm.slurmBegunJobsLook(place),
-  ];
-}
-
-function slurmIncludes(config: ClusterConfig): readonly string[] {
-  const {include = [], lines = []} = config.slurm;
-  const includeOf = slurmInclude(slurmClusterName(config));
-  return [
-    ...include.map((local) => includedPath(config, local)),
-    ...lines.flatMap((text) => includeOf({file: slurm.slurmConfPath(config.slurm), text}) ?? []),
-  ];
-}
-
-function keepalivedLooks(config: ClusterConfig): readonly Look[] {
-  return [
-    keepalived.keepalivedUnitLook,
-    keepalived.addressesLook,
-    keepalived.vipNeighbourLook(config.network.vip),
-    keepalived.vrrpMarksLook,
-    keepalived.vrrpEventsLook,
-    keepalived.keepalivedClockLook,
-    keepalived.keepalivedSetupLook,
-    keepalived.keepalivedConfLook(),
-    keepalived.vrrpJournalLook,
   ];
 }
 

@@ -2,15 +2,10 @@
 
 import {isHpchaError, toHpchaError} from '../core/error.ts';
 import type {Check, CheckResult} from '../core/operation.ts';
+import {services} from '../core/service.ts';
 import type {AskCheck, CheckContext, CheckRegistry} from '../transport/check-registry.ts';
 import {type CheckGroup, holds, listArg, textArg, unknown} from './check-group.ts';
-import {glusterChecks} from './glusterfs/checks.ts';
-import {hostChecks} from './host/checks.ts';
-import {keepalivedChecks} from './keepalived/checks.ts';
-import {galeraChecks} from './mariadb/checks.ts';
-import {redisChecks} from './redis/checks.ts';
-import {slurmChecks} from './slurm/checks.ts';
-import {webChecks} from './web/checks.ts';
+import {watchedServices} from './services.ts';
 
 // Checks of phase 7: what was written on one controller is the same on the others.
 
@@ -123,16 +118,7 @@ export const verifyChecks: CheckGroup = {
   'verify-one-owner': oneOwner,
 };
 
-const groups: readonly CheckGroup[] = [
-  hostChecks,
-  glusterChecks,
-  galeraChecks,
-  redisChecks,
-  slurmChecks,
-  keepalivedChecks,
-  webChecks,
-  verifyChecks,
-];
+const groups: readonly CheckGroup[] = [...services.map((id) => watchedServices[id].checks), verifyChecks];
 
 /** Every check by name. Two groups with the same name are a fault that a test finds. */
 export const checks: CheckRegistry = new Map(

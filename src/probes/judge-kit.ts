@@ -5,7 +5,7 @@ import type {ClusterConfig} from '../config/schema.ts';
 import {type CellLevel, type Finding, type Level, rollUp} from '../core/finding.ts';
 import type {Message} from '../core/message.ts';
 import type {Instant, Reading} from '../core/reading.ts';
-import {type HostName, majorityOf, type ServiceId} from '../core/service.ts';
+import {countingServices, type HostName, majorityOf, type ServiceId} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Cell, ServiceVerdict} from '../core/verdict.ts';
 import {word} from '../text/cells.ts';
@@ -177,15 +177,6 @@ export function confirmation(
 }
 
 // The failure tolerance of the cluster: how many more controllers may die abruptly now (docs/services.md#failure-tolerance).
-
-/** Services whose loss is the cluster's loss. `web` has a tolerance of its own that does not count here, `host` has none. */
-export const countingServices = [
-  'glusterfs',
-  'mariadb',
-  'redis',
-  'slurm',
-  'keepalived',
-] as const satisfies readonly ServiceId[];
 
 /**
  * Least tolerance of the deployed services. null where none is deployed, and also where one is deployed but its tolerance is

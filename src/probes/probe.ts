@@ -11,6 +11,11 @@ import type {HostReader} from '../transport/host.ts';
 type ProbeTiming = {
   /** How often the console asks, in milliseconds; 0: only on demand. */
   readonly intervalMs: number;
+  /**
+   * The same while controllers tell of changes themselves. At most 20 s, so that the history still holds the reading before
+   * (snapshot-history.ts); multiples of each other, because what is watched is asked at the same moments.
+   */
+  readonly watchedMs?: 5000 | 10_000 | 20_000;
   /** The whole read is given up after this; it then yields `lost`. */
   readonly timeoutMs: number;
 };

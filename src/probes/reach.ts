@@ -233,6 +233,7 @@ export const reachProbe: PerHostProbeDefinition<'reach'> = {
   id: 'reach',
   service: 'host',
   intervalMs: 2_000,
+  watchedMs: 10_000,
   timeoutMs: reachTimeoutMs,
   read: async (reader, _context, signal) => {
     const {user, rttMs} = await reader.ping(signal);

@@ -5,6 +5,7 @@ import type {Look} from '../core/argv.ts';
 import type {LogLine} from '../core/facts/host.ts';
 import {jsonOrUndefined} from '../core/json.ts';
 import type {HostName} from '../core/service.ts';
+import {managedServices, serviceTable} from '../core/service.ts';
 import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
 import {managedUnits} from './host/commands.ts';
 import {defineLook} from './read-kit.ts';
@@ -114,14 +115,15 @@ function probes(
   return {kind: 'probes', here: ['host', ...here], everywhere, cluster};
 }
 
-const wakeOfUnit: readonly (readonly [RegExp, Wake])[] = [
-  [/^(mariadb|garb)\.service$/, probes([], ['mariadb'], [])],
-  [/^redis-/, probes([], ['redis'], [])],
-  [/^glusterd\.service$/, probes([], ['glusterfs'], ['glusterVolume'])],
-  [/^slurm(ctld|dbd)\.service$/, probes([], ['slurm'], ['slurmCluster'])],
-  [/^munge\.service$/, probes(['slurm'], [], ['slurmCluster'])],
-  [/^keepalived\.service$/, probes([], ['keepalived'], [])],
-];
+function wakeOfUnit(unit: string): Wake {
+  const name = unit.replace(/(@.*)?\.service$/, '').replace('valkey', 'redis');
+  const ids = managedServices.filter((id) => serviceTable[id].units.includes(name));
+  return probes(
+    [],
+    ids,
+    ids.flatMap((id) => serviceTable[id].clusterProbe ?? []),
+  );
+}
 
 const lineSchema = z.looseObject({
   /** journald writes bytes that are no text as a list of numbers. */
@@ -138,8 +140,7 @@ export function wakeOfJournal(line: string): Wake {
   const {MESSAGE, UNIT, _SYSTEMD_UNIT: own} = read.data;
   const message = typeof MESSAGE === 'string' ? MESSAGE : '';
   if (/Entering [A-Z]+ STATE|suspecting node|New COMPONENT/.test(message)) return everything;
-  const unit = UNIT ?? own ?? '';
-  return wakeOfUnit.find(([pattern]) => pattern.test(unit))?.[1] ?? probes([], [], []);
+  return wakeOfUnit(UNIT ?? own ?? '');
 }
 
 /** A line of `address-changes`: the VIP matters everywhere, any other address or interface to its host. */

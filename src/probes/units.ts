@@ -9,7 +9,7 @@ import type {HostReader, LookResult} from '../transport/host.ts';
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
 
 /** Asks for all these units in one process. A unit that does not exist is an answer (LoadState=not-found, exit code 0). */
-export function unitShowLook(name: string, units: readonly [string, ...string[]]): Look {
+export function unitShowLook(name: string, units: readonly string[]): Look {
   return {
     name,
     argv: ['systemctl', 'show', `--property=${properties.join(',')}`, '--', ...units],
@@ -128,8 +128,7 @@ class UnitGathering {
     // All probes of a collection start in one synchronous turn, so the end of that turn is when all have asked.
     const answer = Promise.resolve().then(async () => {
       this.#pending = undefined;
-      const [first = '', ...more] = [...units];
-      const look = unitShowLook('units', [first, ...more]);
+      const look = unitShowLook('units', [...units]);
       const [result] = await this.#inner.lookAll([look], this.#signal);
       return result ?? missing(look, this.#inner.host);
     });

@@ -1,8 +1,7 @@
 // Opening the evidence of a cell, a row or a finding: which reading it rests on, and the conversation behind that reading.
 
 import type {Finding} from '../core/finding.ts';
-import {type HostName, type ServiceId, services} from '../core/service.ts';
-import type {PerClusterProbe, ProbeId} from '../core/snapshot.ts';
+import {type HostName, type ServiceId, services, serviceTable} from '../core/service.ts';
 import type {Cell} from '../core/verdict.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, pushLayer, type ReadingRef} from './layers.ts';
@@ -21,11 +20,11 @@ export function readingOfItem(state: ConsoleState, item: string): ReadingRef | u
   const [, name, place] = /^ask:(\w+)@([^#]+)#/.exec(item) ?? /^service:(\w+)()$/.exec(item) ?? [];
   const service = services.find((one) => one === name);
   if (service === undefined || place === undefined) return undefined;
-  if (place === 'cluster') return {service, host: 'cluster', probe: sharedProbe(service) ?? probeOf(service)};
+  if (place === 'cluster') return {service, host: 'cluster', probe: serviceTable[service].clusterProbe ?? service};
   const layer = topLayer(state);
   const here = layer.kind === 'controller' ? layer.host : undefined;
   const host = place !== anyHost && place !== '' ? place : (here ?? chosenHost(state, service));
-  return host === undefined ? undefined : {service, host, probe: probeOf(service)};
+  return host === undefined ? undefined : {service, host, probe: service};
 }
 
 /** The page of a reading, with what was asked for it. */
@@ -45,8 +44,8 @@ export function openFinding(state: ConsoleState, finding: Finding): Reduction {
 /** undefined: it rests on the readings of several controllers. */
 export function readingBehind({service, where}: Finding): ReadingRef | undefined {
   if (service === undefined) return undefined;
-  const shared = sharedProbe(service);
-  if (where !== 'cluster') return {service, host: where, probe: probeOf(service)};
+  const shared = serviceTable[service].clusterProbe;
+  if (where !== 'cluster') return {service, host: where, probe: service};
   return shared === undefined ? undefined : {service, host: 'cluster', probe: shared};
 }
 
@@ -62,23 +61,4 @@ function chosenHost(state: ConsoleState, service: ServiceId): HostName | undefin
 
 function rankOf(cell: Cell | undefined, rank: (cell: Cell) => number): number {
   return cell === undefined ? 9 : rank(cell);
-}
-
-const ownProbes = {
-  glusterfs: 'glusterfs',
-  mariadb: 'mariadb',
-  redis: 'redis',
-  slurm: 'slurm',
-  keepalived: 'keepalived',
-  host: 'host',
-  web: 'web',
-} as const satisfies Readonly<Record<ServiceId, ProbeId>>;
-
-function probeOf(service: ServiceId): ProbeId {
-  return ownProbes[service];
-}
-
-function sharedProbe(service: ServiceId): PerClusterProbe | undefined {
-  if (service === 'glusterfs') return 'glusterVolume';
-  return service === 'slurm' ? 'slurmCluster' : undefined;
 }

@@ -3,7 +3,7 @@
 import type {ActionField, ActionOffer, ActionRequest, ActionValue} from '../core/action-offer.ts';
 import {isAsked} from '../core/action-offer.ts';
 import type {Finding} from '../core/finding.ts';
-import {type HostName, type ServiceId, services} from '../core/service.ts';
+import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import type {PhaseRange} from './console-deps.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
@@ -116,7 +116,7 @@ export function choicesOf({summary}: ConsoleState, field: ActionField): readonly
     case 'node':
       return summary.nodes;
     case 'service':
-      return services.filter((service) => service !== 'host');
+      return managedServices;
     case 'choice':
       return field.choices ?? [];
     case 'flag':

@@ -38,7 +38,7 @@ export function actionsPage({state, style, size}: PageContext, layer: LayerOf<'a
   );
   const room = Math.max(2, size.height - frameCost.rows - intro.length);
   const {rows: list, items} = filteredList(entries, layer.cursor, room);
-  const service = layer.service === null ? null : style.say(`service.title.${layer.service}`);
+  const {service} = layer;
   const left = service === null ? style.say('actions.title') : style.say('actions.title-about', {service});
   return {rows: frameRows({left, tone: 'accent'}, [...intro, ...list], width, style), items, last: 0};
 }

@@ -92,7 +92,7 @@ function controllerSections(state: ConsoleState, style: Style, host: HostName): 
 }
 
 function titled(service: ServiceId, title: string, style: Style): string {
-  const name = style.say(`service.title.${service}`);
+  const name = service;
   return title === name ? name : `${name} ${style.glyphs.dot} ${title}`;
 }
 
@@ -113,7 +113,7 @@ function serviceLine(state: ConsoleState, style: Style, service: ServiceId, host
       const facts: Row = factSpans(service, seen, style, width - 11 - wide);
       const age = seen === undefined ? null : selectAge(seen, state.now);
       return [
-        cell(style.say(`service.title.${service}`), 11, style, here ? 'strong' : 'plain'),
+        cell(service, 11, style, here ? 'strong' : 'plain'),
         ...cellSpans(seen, {now: state.now, style, width: wide, lastWord}),
         ...(age === null || seen?.reading === 'lost' ? facts : [span(age, 'dim'), span('  '), ...facts]),
       ];

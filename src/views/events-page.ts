@@ -90,7 +90,7 @@ function marked(row: Row, selected: boolean, style: Style): Row {
 function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: number): ListEntry {
   const {subject, level, from, finding, acknowledged} = alert;
   const open = isOpen(alert);
-  const name = subject === 'cluster' ? style.say('feed.cluster') : style.say(`service.title.${subject}`);
+  const name = subject === 'cluster' ? style.say('feed.cluster') : subject;
   const sign = open ? style.glyphs.level[level] : style.glyphs.level.ok;
   const change = `${style.say(`level.${from}`)} ${style.glyphs.arrow} ${style.say(`level.${level}`)}`;
   const often = alert.times > 1 ? `, ${style.say('alerts.times', {count: alert.times})}` : '';

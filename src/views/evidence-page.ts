@@ -154,7 +154,7 @@ function titleRow({service, host}: ReadingRef, {judgement}: ConsoleState, style:
   const said = cell?.word ?? verdict?.line;
   const place = host === 'cluster' ? style.say('feed.cluster') : host;
   return [
-    span(` ${style.say(`service.title.${service}`)} ${style.glyphs.dot} ${place}  `, 'strong'),
+    span(` ${service} ${style.glyphs.dot} ${place}  `, 'strong'),
     span(`${style.glyphs.level[level]} `, level === 'ok' ? 'ok' : toneOfLevel(level)),
     span(said === undefined ? '' : style.read(said), toneOfLevel(level)),
   ];

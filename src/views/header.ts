@@ -134,7 +134,7 @@ function filterSpans(state: ConsoleState, style: Style): Row {
 export function layerName(layer: Layer, style: Style): string {
   switch (layer.kind) {
     case 'service':
-      return style.say(`service.title.${layer.service}`);
+      return layer.service;
     case 'controller':
       return layer.host;
     case 'run':

@@ -62,7 +62,7 @@ export function matrixRows(
     const here = service === selected;
     return [
       span(here ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
-      cell(style.say(`service.title.${service}`), labelWidth - 4, style, here ? 'strong' : 'plain'),
+      cell(service, labelWidth - 4, style, here ? 'strong' : 'plain'),
       ...columns.hosts.flatMap((host, index) => [
         span(here && column === index + 1 ? style.glyphs.cursor : ' ', 'accent'),
         // The blank at the end of a cell is where the cursor of the next one stands.

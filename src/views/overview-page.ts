@@ -64,7 +64,7 @@ function stillSections(context: SectionContext): readonly Section[] {
     section: Section,
   ): Section => ({
     ...section,
-    title: `${style.say(`service.title.${service}`)} ${style.glyphs.dot} ${section.title}`,
+    title: `${service} ${style.glyphs.dot} ${section.title}`,
     lines: section.lines.map((line) => ({...line, key: null})),
   });
   const [, bricks] = glusterSections(context);

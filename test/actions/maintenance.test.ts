@@ -1,8 +1,7 @@
 // Taking a controller out beside others that are out or broken, and bringing it back, also while another one is dead.
 
 import {describe, expect, it} from 'vitest';
-import {partingEffects} from '../../src/actions/maintenance/effects.ts';
-import {planMaintenance} from '../../src/actions/maintenance.ts';
+import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import type {GaleraFacts, RedisFacts} from '../../src/core/facts.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';

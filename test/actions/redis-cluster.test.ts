@@ -1,8 +1,7 @@
 // Redis in cluster mode: which masters move, what a loss would leave, and taking a controller out; on recorded clusters.
 
 import {describe, expect, it} from 'vitest';
-import {partingEffects} from '../../src/actions/maintenance/effects.ts';
-import {planMaintenance} from '../../src/actions/maintenance.ts';
+import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import {
   afterSwaps,
   apart,

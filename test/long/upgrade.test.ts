@@ -91,6 +91,7 @@ it('goes from 11 to 12, with a power cut in the middle', async () => {
 });
 
 it('goes from 12 to 13 only with an empty queue', async () => {
+await work();
   expect(await site.attempt('upgrade --to 13')).toMatchObject({
     exitCode: 77,
     stderr: expect.stringContaining('23.02 / 23.11'),

@@ -8,7 +8,7 @@ import {planPhases} from '../../src/actions/setup.ts';
 import {hostsOf} from '../../src/config/order.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import {lookProbes} from '../../src/probes/registry.ts';
+import {lookProbes} from '../../src/probes/services.ts';
 import {bareSnapshot, configOf, planOf, seen, survey, withReadings} from '../actions/support/cluster.ts';
 import {replay} from '../support/transcript.ts';
 

@@ -6,7 +6,7 @@ import type {ServiceId} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import type {JudgePart, JudgeService} from '../../src/probes/judge-kit.ts';
-import {probesOf} from '../../src/probes/registry.ts';
+import {probesOf} from '../../src/probes/services.ts';
 import type {Transcript} from './transcript.ts';
 import {replay} from './transcript.ts';
 

@@ -13,7 +13,7 @@ import {redisDirective, takeoverFolder} from '../../core/facts/inventory.ts';
 import type {Finding} from '../../core/finding.ts';
 import {fewOf} from '../../core/quantity.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {HostName, ServiceId} from '../../core/service.ts';
+import type {HostName, ManagedService} from '../../core/service.ts';
 import type {SlurmLine} from '../../core/slurm-conf.ts';
 import {sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -43,7 +43,7 @@ function finding(kind: 'obstacle' | 'loss' | 'note', code: string, items: readon
 
 function onEach(
   takeover: Takeover,
-  service: Exclude<ServiceId, 'host'>,
+  service: ManagedService,
   find: (inventory: InventoryFacts, host: HostName) => readonly string[],
 ): readonly string[] {
   return [...takeover.inventories].flatMap(([host, inventory]) =>

@@ -7,7 +7,7 @@ import type {InventoryFacts} from '../../core/facts/inventory.ts';
 import {takeoverFolder} from '../../core/facts/inventory.ts';
 import type {ExecOperation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName, ServiceId} from '../../core/service.ts';
+import type {HostName, ManagedService} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {StepSpec} from '../step.ts';
 import {shellProgram, step} from '../step.ts';
@@ -41,7 +41,7 @@ export function once(name: string, argv: Argv): ExecOperation {
   return unlessWell(program('once', mark, ...argv), ['test', '-e', mark]);
 }
 
-export function hostsWith({config}: Takeover, service: Exclude<ServiceId, 'host'>): readonly HostName[] {
+export function hostsWith({config}: Takeover, service: ManagedService): readonly HostName[] {
   return controllersOf(config, service).map(({hostname}) => hostname);
 }
 

@@ -1,15 +1,18 @@
-// Stops Gluster when nobody uses it any more: write checks, mounts, the volume's bricks everywhere, the daemons.
+// Leaving Gluster: all of it, when nobody uses it any more, or one controller for a while, with its way back.
 
-import {controllersOf} from '../../config/order.ts';
+import {programText} from '../../assets.ts';
+import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import type {ActionContext} from '../action.ts';
-import {check, step} from '../step.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {ActionContext, Drain, Make} from '../action.ts';
+import {check, checkOn, step} from '../step.ts';
+import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {Volume} from './volume.ts';
 import {writeCheckUnit} from './write-check.ts';
 
 const unmount: Stage = {id: 'stop-gluster-mounts', title: 'unmount the volume', mode: 'parallel'};
@@ -76,3 +79,142 @@ function volumeStep(on: HostName, config: ClusterConfig): Step {
     },
   });
 }
+
+function volumeEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
+  const reading = snapshot.shared.glusterVolume;
+  const holds = brickControllers(config).some(({hostname}) => hostname === host);
+  const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
+  if (holds && reading.kind === 'lost') return [unknown];
+  const volume = seenValue(reading)?.volume;
+  if (volume == null || !holds) return [];
+  const online = volume.bricks.filter((brick) => brick.online && brick.untold !== true);
+  const left = online.filter((brick) => brick.host !== host).length;
+  const quorum = majorityOf(volume.replicaCount);
+  const count = volume.bricks.length;
+  return [
+    ...(left < quorum ? [make('glusterfs', 'PartVolume', 'critical', {left, count, quorum})] : []),
+    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, left >= quorum ? [unknown] : [], make)),
+    ...(left === quorum ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
+  ];
+}
+
+/** A count that nobody told is not 0: a long backlog is what takes too long to count. */
+function healEffects(volume: Volume, unknown: readonly Finding[], make: Make): readonly Finding[] {
+  const pending = volume.bricks.reduce((sum, brick) => sum + (brick.healPending ?? 0) + (brick.splitBrain ?? 0), 0);
+  if (pending > 0) return [make('glusterfs', 'PartHealing', 'critical', {count: pending})];
+  return volume.bricks.some(({healPending}) => healPending === null) ? unknown : [];
+}
+
+/** Its brick serves nobody any more: nothing goes away with it, and what the others keep for it cannot be healed before it is repaired. */
+function hasEnded({bricks}: Volume, snapshot: Snapshot, host: HostName): boolean {
+  const brick = bricks.find((each) => each.host === host);
+  if (brick === undefined || (brick.online && brick.untold !== true)) return false;
+  const facts = seenValue(readingOf(snapshot, 'glusterfs', host));
+  return facts === undefined ? brick.untold !== true : !facts.brickProcesses.includes(brick.path);
+}
+
+/** glusterd alone would leave its brick and its self-heal daemon running: they go too, so that the disk may be touched. */
+function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
+  const path = config.storage.gluster.mount_point;
+  const [other] = others(config, 'glusterfs', on);
+  return [
+    ...(other === undefined ? [] : [spareStep(on, other, config)]),
+    down('leave-gluster', on, writeCheckUnit),
+    step({
+      stage: 'leave-gluster',
+      on,
+      title: 'unmount the volume',
+      operation: {
+        kind: 'exec',
+        argv: ['umount', path],
+        unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
+      },
+      after: [check('not-mounted', {path})],
+    }),
+    down('leave-gluster', on, 'glusterd.service'),
+    step({
+      stage: 'leave-gluster',
+      on,
+      title: 'end the brick and the self-heal daemon',
+      operation: {
+        kind: 'exec',
+        argv: ['sh', '-c', endBricks, 'hpcha-end-bricks'],
+        unless: {argv: ['pgrep', '-x', 'glusterfsd|glusterfs'], expect: {kind: 'exit', codes: [1]}},
+      },
+    }),
+  ];
+}
+
+/** A step of its own, because a second try asks it again, whatever the first one has done already. */
+function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
+  return step({
+    stage: 'leave-gluster',
+    on,
+    title: 'wait until everything is healed',
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+    after: [checkOn(other, 'gluster-brick-spare', {volume: config.storage.gluster.volume_name, leaving: on})],
+    timeoutMs: 600_000,
+  });
+}
+
+const endBricks = programText('glusterfs/end-bricks.sh');
+
+/** With a brick away, whatever is written stays to be healed there: the count never comes to nothing, and nobody waits for it. */
+function healLast(steps: readonly Step[], whole: boolean): readonly Step[] {
+  const {waits = [], acts = []} = Object.groupBy(steps, ({operation}) =>
+    operation.kind === 'verify' ? 'waits' : 'acts',
+  );
+  return [...acts, ...(whole ? waits.map((each) => step({...each, stage: 'return-heal'})) : [])];
+}
+
+function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
+  const {mount_point: path, volume_name: volume, brick_path: brick} = config.storage.gluster;
+  return [
+    back('return-gluster', on, 'glusterd.service', []),
+    step({
+      stage: 'return-gluster',
+      on,
+      title: 'mount the volume',
+      operation: {
+        kind: 'exec',
+        // By its unit: a client that belongs to our login would end with it, before slurmctld has written its state.
+        argv: script('hpcha-mount', 'systemctl start "$(systemd-escape --path --suffix=mount "$1")"', path),
+        unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [0]}},
+      },
+      before: [check('gluster-volume-started', {volume})],
+      after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
+    }),
+    back('return-gluster', on, writeCheckUnit, []),
+    step({
+      stage: 'return-gluster',
+      on,
+      title: 'wait until everything is healed',
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+      after: [check('gluster-caught-up', {volume, path: brick})],
+      timeoutMs: 1_800_000,
+    }),
+  ];
+}
+
+/** Other controllers whose brick is not there; where nobody can tell (no quorum answers), those that we do not reach either. */
+export function awayBricks(snapshot: Snapshot, config: ClusterConfig, on: HostName): readonly HostName[] {
+  const others = brickControllers(config).flatMap(({hostname}) => (hostname === on ? [] : [hostname]));
+  const bricks = seenValue(snapshot.shared.glusterVolume)?.volume?.bricks;
+  if (bricks === undefined) return others.filter((host) => readingOf(snapshot, 'reach', host).kind === 'lost');
+  return bricks.filter(({host, online, untold}) => host !== on && (!online || untold === true)).map(({host}) => host);
+}
+
+export const glusterDrain: Drain = {
+  effects: volumeEffects,
+  out: {stages: [{id: 'leave-gluster', title: 'take it out of GlusterFS', mode: 'rolling'}], steps: leaveGluster},
+  back: {
+    stages: [{id: 'return-gluster', title: 'bring it back into GlusterFS', mode: 'rolling', group: 'gluster'}],
+    steps: (on, config, snapshot) => healLast(returnGluster(on, config), awayBricks(snapshot, config, on).length === 0),
+    notes(where, config, snapshot) {
+      const away = awayBricks(snapshot, config, where).join(', ');
+      return away === ''
+        ? []
+        : [{code: 'ReturnHealUnseen', params: {away}, level: 'warning', where, service: 'glusterfs'}];
+    },
+  },
+};

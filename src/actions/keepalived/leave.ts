@@ -3,12 +3,16 @@
 import {programText} from '../../assets.ts';
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ActionContext} from '../action.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {ActionContext, Make} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {predictedWinner, vipView} from './candidates.ts';
 
 const stage: Stage = {id: 'stop-keepalived', title: 'let go of the virtual address', mode: 'rolling'};
 
@@ -70,4 +74,23 @@ export function clearFlag(stage: string, on: HostName, after: readonly Check[] =
     after,
     timeoutMs: 20_000,
   });
+}
+
+export function addressEffects(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  host: HostName,
+  make: Make,
+): readonly Finding[] {
+  const view = vipView(snapshot, config);
+  const fit = view.candidates.filter((each) => each.host !== host && each.against.length === 0);
+  if (!view.owners.some((owner) => owner.host === host)) {
+    return fit.length <= 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : [];
+  }
+  const to = predictedWinner(fit);
+  if (to === undefined) return [make('keepalived', 'PartAddress', 'critical')];
+  return [
+    make('keepalived', 'PartMovesAddress', 'info', {to: to.host}),
+    ...(fit.length === 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : []),
+  ];
 }

@@ -1,13 +1,15 @@
-// Stops Galera one node at a time, the same one last every time, and records on all controllers who that was.
+// Leaving Galera: all nodes one at a time, the last one recorded; or one controller for a while, with its way back.
 
-import {galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf} from '../../cluster/mariadb.ts';
+import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ActionContext} from '../action.ts';
-import {check, checkOn, step} from '../step.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {ActionContext, Drain, Make} from '../action.ts';
+import {awaitsTransfer, check, checkOn, step} from '../step.ts';
+import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 
 const arbitrator: Stage = {id: 'stop-arbitrator', title: 'stop the arbitrator', mode: 'parallel'};
 const servers: Stage = {id: 'stop-mariadb', title: 'stop the database nodes one by one', mode: 'rolling'};
@@ -96,3 +98,88 @@ function recordSteps(last: HostName, hosts: readonly HostName[]): readonly Step[
     }),
   );
 }
+
+/**
+ * An abrupt loss: the rest must be a majority of the component as it is now (docs/services.md#failure-tolerance). A database that does not
+ * answer is a member, unless the component is complete without it.
+ */
+function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
+  const evidence = galeraEvidence(snapshot, config);
+  const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
+  const own = evidence.find((each) => each.host === host);
+  // An arbitrator votes, and answers no question.
+  const isSilent = own?.kind !== 'seen' || (isUp(own.facts) && own.facts.status === null);
+  if (!isSilent && !primary.some((each) => each.host === host)) return [];
+  const [first] = primary;
+  if (first === undefined) return [make('mariadb', 'PartServiceUnknown', 'critical', {service: 'MariaDB'})];
+  const size = Number(first.facts.status?.['wsrep_cluster_size'] ?? '0');
+  if (isSilent && primary.length >= size) return [];
+  const left = size - 1;
+  const majority = majorityOf(size);
+  if (left < majority) return [make('mariadb', 'PartDatabase', 'critical', {left, size})];
+  return left - majorityOf(left) < 1 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
+}
+
+/**
+ * An orderly leave makes the component smaller; the rest stays Primary and complete. The rest is whoever is not seen at rest:
+ * beside one that is in maintenance the component is smaller already.
+ */
+function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot): Step {
+  const evidence = galeraEvidence(snapshot, config);
+  const atRest = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isUp(each.facts));
+  const rest = evidence.filter((each) => each.host !== on && !atRest(each));
+  const members = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
+  const size = Number(members[0]?.facts.status?.['wsrep_cluster_size'] ?? galeraSize(config));
+  const left = members.some(({host}) => host === on) ? size - 1 : size;
+  return down('leave-mariadb', on, 'mariadb.service', {
+    before: rest.map(({host}) => checkOn(host, 'galera-synced')),
+    after: rest.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: left})),
+    timeoutMs: 600_000,
+  });
+}
+
+/** Whom its database would join; `nobody`: others have one, and none was seen in a Primary component. */
+export type Peer = {readonly kind: 'alone' | 'nobody'} | {readonly kind: 'member'; readonly host: HostName};
+
+export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snapshot): Peer {
+  const others = galeraEvidence(snapshot, config).filter(({host}) => host !== on);
+  const member = others.find((each) => each.kind === 'seen' && isPrimary(each.facts));
+  if (member !== undefined) return {kind: 'member', host: member.host};
+  return {kind: others.length === 0 ? 'alone' : 'nobody'};
+}
+
+export function returnDatabase(on: HostName, peer: Peer): Step {
+  const unit = 'mariadb.service';
+  // Started without a component to join it would only fail: whoever recovers Galera starts it too.
+  if (peer.kind === 'nobody') {
+    const operation = {kind: 'unit', unit, masked: false} as const;
+    return step({stage: 'return-mariadb', on, title: 'unmask mariadb', operation});
+  }
+  const same = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
+  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...awaitsTransfer};
+}
+
+export const mariadbDrain: Drain = {
+  effects: databaseEffects,
+  out: {
+    stages: [{id: 'leave-mariadb', title: 'take it out of Galera', mode: 'rolling'}],
+    steps: (on, config, snapshot) => [leaveDatabase(on, config, snapshot)],
+  },
+  back: {
+    stages: [{id: 'return-mariadb', title: 'bring it back into Galera', mode: 'rolling', group: 'mariadb'}],
+    steps: (on, config, snapshot) => [returnDatabase(on, databasePeer(on, config, snapshot))],
+    notes: (where, config, snapshot) =>
+      databasePeer(where, config, snapshot).kind === 'nobody'
+        ? [
+            {
+              code: 'ReturnNoPrimary',
+              params: {},
+              level: 'warning',
+              where,
+              service: 'mariadb',
+              remedy: 'bootstrap-galera',
+            },
+          ]
+        : [],
+  },
+};

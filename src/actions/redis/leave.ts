@@ -1,17 +1,19 @@
-// Stops Redis, sentinels first and masters last; and what the loss of one controller would do to it.
+// Leaving Redis: all of it, sentinels first; or one controller for a while, with what that costs and its way back.
 
 import {redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, FindingLevel, FindingParams} from '../../core/finding.ts';
-import type {Stage} from '../../core/plan.ts';
-import {type HostName, majorityOf, type ServiceId} from '../../core/service.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {ActionContext} from '../action.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {ActionContext, Drain, Make, Parting} from '../action.ts';
+import {check, checkOn, step} from '../step.ts';
+import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {minimumReplicas} from './deploy-files.ts';
 import {infoOf, masterAgainst, masterOf, promotable, type RedisNode, redisNodes} from './masters.ts';
 import {afterSwaps, lossOf, type Placed, placedNodes, survives} from './switch-cluster.ts';
+import {priorityStep, usualPriority} from './switch-redis.ts';
 
 const sentinels: Stage = {id: 'stop-sentinels', title: 'stop the sentinels', mode: 'parallel'};
 const replicas: Stage = {id: 'stop-redis-replicas', title: 'stop the replicas', mode: 'parallel'};
@@ -44,11 +46,6 @@ export function stopRedis({snapshot, config}: ActionContext<StopInput>): StopPar
 }
 
 // What the loss of one controller would do to Redis, in either mode (docs/services.md#redis-cluster).
-
-export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: FindingParams) => Finding;
-
-/** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
-export type Parting = 'abrupt' | 'orderly';
 
 export function redisEffects(
   snapshot: Snapshot,
@@ -140,3 +137,91 @@ function clusterEffects(
     ...(spare ? [] : [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})]),
   ];
 }
+
+function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
+  if (config.redis.mode === 'cluster') {
+    // Whoever still owns slots would take them along; its masters have been moved before.
+    const replica = (port: number) => ({before: [check('redis-role', {role: 'slave', port})]});
+    return [
+      down('leave-redis', on, 'redis-server@6380.service', replica(6380)),
+      down('leave-redis', on, 'redis-server.service', replica(6379)),
+    ];
+  }
+  return [down('leave-redis', on, 'redis-sentinel.service'), down('leave-redis', on, 'redis-server.service')];
+}
+
+export function returnRedis(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[] {
+  return config.redis.mode === 'cluster' ? returnInstances(on) : returnReplica(on, config, snapshot);
+}
+
+function returnInstances(on: HostName): readonly Step[] {
+  return [
+    back('return-redis', on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
+    back('return-redis', on, 'redis-server@6380.service', [check('redis-answers', {port: 6380})]),
+    followStep(on, [6379, 6380], 0),
+  ];
+}
+
+/**
+ * The sentinel before its server is in step: where the master has died meanwhile, it is the one whose vote the others lack. What
+ * lies here is as old as the maintenance, and the sentinels choose by priority before they look who is further (Redis, sentinel.c,
+ * compareSlavesForPromotion): so this one cannot be chosen until it follows.
+ */
+function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[] {
+  const stage = 'return-redis';
+  const nodes = redisNodes(snapshot, config);
+  const others = nodes.filter(({host}) => host !== on);
+  const agrees = [check('sentinel-agrees', {name: config.redis.sentinel.master_name, others: others.length})];
+  if (takesPart(on, nodes)) {
+    const settled = [check('redis-settled', {port: 6379, replicas: 0})];
+    return [back(stage, on, 'redis-server.service', settled), back(stage, on, 'redis-sentinel.service', agrees)];
+  }
+  const sentinels = others.filter(({facts}) => facts?.sentinel?.master != null);
+  const name = config.redis.sentinel.master_name;
+  const address = controllersOf(config, 'redis').find(({hostname}) => hostname === on)?.ip_address ?? on;
+  const seen = sentinels.map(({host}) => checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}));
+  return [
+    back(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
+    priorityStep({stage, on, title: 'keep it from being promoted with old data', value: '0', after: seen}),
+    // Elections without a winner are held again after twice failover-timeout.
+    back(stage, on, 'redis-sentinel.service', agrees, 300_000),
+    followStep(on, [6379], others.length),
+    priorityStep({
+      ...{stage, on, title: 'be a replica like the others again'},
+      ...{value: usualPriority, after: []},
+    }),
+  ];
+}
+
+/** It is the master or follows it, and may be promoted: as good as back. */
+function takesPart(on: HostName, nodes: readonly RedisNode[]): boolean {
+  const own = nodes.find(({host}) => host === on);
+  const info = own === undefined ? null : infoOf(own);
+  const follows = info?.['master_link_status'] === 'up' && info['slave_priority'] !== '0';
+  return masterOf(nodes).master?.host === on || follows;
+}
+
+function followStep(on: HostName, ports: readonly number[], replicas: number): Step {
+  return step({
+    stage: 'return-redis',
+    on,
+    title: 'see Redis in step again',
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+    after: ports.map((port) => check('redis-settled', {port, replicas})),
+    timeoutMs: 600_000,
+  });
+}
+
+/** Masters of a Redis cluster that share a machine since this one left: one of them moves back. */
+export const spreadStage: Stage = {
+  ...{id: 'return-masters', title: 'let it hold Redis slots again', mode: 'rolling', group: 'redis'},
+};
+
+export const redisDrain: Drain = {
+  effects: redisEffects,
+  out: {stages: [{id: 'leave-redis', title: 'take it out of Redis', mode: 'rolling'}], steps: leaveRedis},
+  back: {
+    stages: [{id: 'return-redis', title: 'bring it back into Redis', mode: 'rolling', group: 'redis'}, spreadStage],
+    steps: returnRedis,
+  },
+};

@@ -1,14 +1,20 @@
-// Stops Slurm's controllers, backups before the primary; and takes a machine that runs jobs out of work and back in.
+// Leaving Slurm: all controllers, or one for a while, with the jobs that it runs and its way back.
 
 import {controllersOf, isComputeNode} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ActionContext} from '../action.ts';
-import {check, step} from '../step.ts';
-import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
-import {slurmPlaces} from './paths.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import type {ActionContext, Drain, Make} from '../action.ts';
+import type {Peer} from '../mariadb/leave.ts';
+import {databasePeer} from '../mariadb/leave.ts';
+import {check, checkOn, step} from '../step.ts';
+import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {slurmControl} from './control.ts';
+import {accountingHosts, slurmPlaces} from './paths.ts';
 import {nodeOperation} from './slurm-work.ts';
+import {nextStandby} from './takeover-slurm.ts';
 
 const controllers: Stage = {id: 'stop-slurmctld', title: 'stop the Slurm controllers', mode: 'rolling'};
 const nodes: Stage = {id: 'stop-slurmd', title: 'stop slurmd on controllers that run jobs', mode: 'rolling'};
@@ -101,3 +107,55 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
     }),
   ];
 }
+
+function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
+  const control = slurmControl(snapshot, config);
+  const others = control.order.filter(
+    (each) => each !== host && control.nodes.find((node) => node.host === each)?.facts?.slurmctld.active === 'active',
+  );
+  const spare = others.length === 1 ? [make('slurm', 'PartNoSpare', 'warning', {service: 'Slurm'})] : [];
+  if (control.inControl !== host) return spare;
+  const to = nextStandby(control, snapshot, [host]);
+  return to === undefined
+    ? [make('slurm', 'PartSlurm', 'critical')]
+    : [make('slurm', 'PartMovesSlurm', 'info', {to}), ...spare];
+}
+
+function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
+  const {bin} = slurmPlaces(config);
+  const [other] = others(config, 'slurm', on);
+  const held = other === undefined ? [] : [checkOn(other, 'slurm-in-control', {bin})];
+  const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
+  return [
+    down('leave-slurm', on, 'slurmctld.service', {before: held, after: held}),
+    ...(dbd ? [down('leave-slurm', on, 'slurmdbd.service')] : []),
+  ];
+}
+
+export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer): readonly Step[] {
+  const {bin} = slurmPlaces(config);
+  const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
+  // Without its database slurmdbd goes on trying and answers nobody yet.
+  const runs = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
+  const controller = back('return-slurm', on, 'slurmctld.service', [
+    check('slurmctld-answers', {bin, host: on}),
+    check('slurm-in-control', {bin}),
+  ]);
+  const mounted = check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
+  return [
+    ...(dbd ? [back('return-accounting', on, 'slurmdbd.service', runs)] : []),
+    {...controller, before: [mounted]},
+  ];
+}
+
+export const slurmDrain: Drain = {
+  effects: slurmEffects,
+  out: {stages: [{id: 'leave-slurm', title: 'take it out of Slurm', mode: 'rolling'}], steps: leaveSlurm},
+  back: {
+    stages: [
+      {id: 'return-accounting', title: 'bring its accounting back', mode: 'rolling', group: 'accounting'},
+      {id: 'return-slurm', title: 'bring it back into Slurm', mode: 'rolling', group: 'slurm'},
+    ],
+    steps: (on, config, snapshot) => returnSlurm(on, config, databasePeer(on, config, snapshot)),
+  },
+};

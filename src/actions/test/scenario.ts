@@ -6,11 +6,12 @@ import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {managedServices} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {step} from '../step.ts';
 
 /** The names that `--test` takes: those of the reference README's test chapter. */
-export const testNames = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'backup'] as const;
+export const testNames = [...managedServices, 'backup'] as const;
 export type TestName = (typeof testNames)[number];
 
 export type Scenario = {

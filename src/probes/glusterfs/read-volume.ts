@@ -92,6 +92,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   id: 'glusterVolume',
   service: 'glusterfs',
   intervalMs: 10_000,
+  watchedMs: 20_000,
   timeoutMs: 9_000,
   vantages,
   isWhole,

@@ -176,6 +176,7 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
   id: 'glusterfs',
   service: 'glusterfs',
   intervalMs: 5_000,
+  watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
     const [results, mountAnswer, links] = await Promise.all([

@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
+import {services, serviceTable} from '../../core/service.ts';
 import {addressesLook} from '../keepalived/read.ts';
 import {defineLook, managerLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
@@ -27,20 +28,7 @@ export const auditTailLook: Look = defineLook('audit-tail', ['tail', '-n', '20',
 });
 
 /** The daemons this product manages, as Debian and Ubuntu name their units. */
-export const managedUnits = [
-  'glusterd.service',
-  'mariadb.service',
-  'garb.service',
-  'redis-server.service',
-  'redis-sentinel.service',
-  'munge.service',
-  'slurmctld.service',
-  'slurmdbd.service',
-  'keepalived.service',
-  'nginx.service',
-  'chrony.service',
-  'ssh.service',
-] as const;
+export const managedUnits = services.flatMap((id) => serviceTable[id].units.map((unit) => `${unit}.service`));
 
 /** Kernel and system facts, `file:line` for each line: one command instead of eight. */
 export function hostFilesLook(): Look {

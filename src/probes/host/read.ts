@@ -199,6 +199,7 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
   id: 'host',
   service: 'host',
   intervalMs: 5_000,
+  watchedMs: 20_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
     const askedAt = Date.now();

@@ -1,6 +1,7 @@
 // Asks one controller about the VIP: what its kernel holds and believes, and what keepalived's scripts have written down.
 
 import * as z from 'zod';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {KeepalivedFacts} from '../../core/facts.ts';
@@ -250,6 +251,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
   id: 'keepalived',
   service: 'keepalived',
   intervalMs: 1000,
+  watchedMs: 10_000,
   timeoutMs: 5000,
   async read(reader, {config, controller}, signal) {
     const {vip} = config.network;
@@ -334,4 +336,18 @@ function notesOf(marks: Output, events: string, now: number, where: string): Not
     maintenance: written.maintenance,
     checks: written.checks,
   };
+}
+
+export function keepalivedLooks(config: ClusterConfig): readonly Look[] {
+  return [
+    keepalivedUnitLook,
+    addressesLook,
+    vipNeighbourLook(config.network.vip),
+    vrrpMarksLook,
+    vrrpEventsLook,
+    keepalivedClockLook,
+    keepalivedSetupLook,
+    keepalivedConfLook(),
+    vrrpJournalLook,
+  ];
 }

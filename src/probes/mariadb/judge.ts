@@ -19,7 +19,7 @@ import {
   partOf,
   quietLine,
 } from '../judge-kit.ts';
-import {isArbitrator} from '../registry.ts';
+import {isArbitrator} from '../services.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
 import {flowControlShare, nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';

@@ -102,6 +102,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   id: 'mariadb',
   service: 'mariadb',
   intervalMs: 2_000,
+  watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
     const [results, sql] = await Promise.all([reader.lookAll(catalogue.galeraLooks(), signal), askSql(reader, signal)]);

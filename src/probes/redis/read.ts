@@ -175,6 +175,7 @@ export const redisProbe: PerHostProbeDefinition<'redis'> = {
   id: 'redis',
   service: 'redis',
   intervalMs: 2000,
+  watchedMs: 5_000,
   timeoutMs: 5000,
   async read(reader, {config}, signal) {
     const units = await readUnits(reader, config, signal);

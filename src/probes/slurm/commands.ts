@@ -1,11 +1,14 @@
 // What may be asked about Slurm: each controller's own view, and summaries of the cluster, never one question a node.
 
+import {slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
-import {slurmFolder} from '../../core/written-files.ts';
+import {includedPath, slurmFolder} from '../../core/written-files.ts';
+import {grepTargets} from '../option-files.ts';
 import {defineLook} from '../read-kit.ts';
 import {unitShowLook} from '../units.ts';
+import {slurmInclude} from './conf.ts';
 
 type SlurmPlace = Pick<ClusterConfig['slurm'], 'prefix'>;
 
@@ -184,4 +187,45 @@ export function slurmQueueLook(slurm: SlurmPlace): Look {
   return defineLook('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
     timeoutMs: 3500,
   });
+}
+
+/** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
+export function slurmLooks(config: ClusterConfig): readonly Look[] {
+  const place = config.slurm;
+  return [
+    slurmUnitsLook,
+    slurmConfLook(place),
+    ...slurmIncludes(config).map((path, index) => ({
+      ...slurmConfLook(place, grepTargets(path)),
+      name: `slurm-include-${index}`,
+    })),
+    slurmConfDigestLook(place),
+    mungeKeyDigestLook,
+    slurmPingLook(place),
+    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingLook(place, ip_address)),
+    slurmctldLogLook,
+    slurmKeyDigestLook(place),
+    slurmVersionLook(place),
+    slurmMountsLook,
+    slurmHeartbeatLook(`${config.storage.gluster.mount_point}/slurm/state`),
+    slurmClockLook,
+    slurmctldFilesLook,
+    slurmNodesLook(place),
+    slurmPartitionsLook(place),
+    slurmLoadLook(place),
+    slurmGpusLook(place),
+    slurmQueueLook(place),
+    slurmAccountingLook(place),
+    slurmJobsLook(place),
+    slurmBegunJobsLook(place),
+  ];
+}
+
+function slurmIncludes(config: ClusterConfig): readonly string[] {
+  const {include = [], lines = []} = config.slurm;
+  const includeOf = slurmInclude(slurmClusterName(config));
+  return [
+    ...include.map((local) => includedPath(config, local)),
+    ...lines.flatMap((text) => includeOf({file: slurmConfPath(config.slurm), text}) ?? []),
+  ];
 }

@@ -145,6 +145,7 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
   id: 'slurmCluster',
   service: 'slurm',
   intervalMs: 5000,
+  watchedMs: 20_000,
   timeoutMs: 5000,
   vantages,
   async read(reader, {config, now, before}, signal) {

@@ -114,6 +114,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   id: 'slurm',
   service: 'slurm',
   intervalMs: 3000,
+  watchedMs: 10_000,
   timeoutMs: 7000,
   async read(reader, {config}, signal) {
     const {slurm} = config;

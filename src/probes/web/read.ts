@@ -175,6 +175,7 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
   id: 'web',
   service: 'web',
   intervalMs: 5000,
+  watchedMs: 10_000,
   timeoutMs: 6000,
   async read(reader, _context, signal) {
     const looks = [webUnitsLook, webHealthLook, webFrontLook, webCertificateLook];

@@ -5,7 +5,7 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {FinalReads} from '../../core/drill/measure.ts';
 import {toHpchaError} from '../../core/error.ts';
-import type {HostName, ServiceId} from '../../core/service.ts';
+import type {HostName, ManagedService} from '../../core/service.ts';
 import type {DrillDeps} from './drill-deps.ts';
 
 export const canaryDatabase = 'hpcha_drill';
@@ -75,7 +75,7 @@ export function jobArgv(bin: string, run: string, index: number, seq: number): r
 
 // The final read of a drill: each node's own copy, and no word for a node that does not answer.
 
-type Place = Exclude<ServiceId, 'host'>;
+type Place = ManagedService;
 
 /** Controllers with that service, in the columns' order. */
 export function hostsOf(deps: DrillDeps, service: Place): readonly HostName[] {

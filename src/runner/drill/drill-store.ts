@@ -6,6 +6,7 @@ import * as z from 'zod';
 import {type DrillReport, type LastDrill, standingFindings} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
+import {services} from '../../core/service.ts';
 import {reportMarkdown} from '../../text/drill-report.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
@@ -25,7 +26,7 @@ const lastDrill = z.object({
       code: z.string(),
       level: z.enum(['critical', 'unknown', 'warning', 'info', 'ok']),
       where: z.string(),
-      service: z.enum(['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'host']).optional(),
+      service: z.enum(services).optional(),
       params: z.record(z.string(), z.union([z.string(), z.number()])),
     }),
   ),

@@ -53,7 +53,7 @@ function whatOf(entry: FeedEntry, style: Style): string {
       return style.say(entry.answers ? 'feed.reach-seen' : 'feed.reach-lost');
     case 'cell':
       return style.say('feed.cell', {
-        service: style.say(`service.title.${entry.service}`),
+        service: entry.service,
         from: cellWord(entry.from, style),
         to: cellWord(entry.to, style),
       });

@@ -2,6 +2,7 @@
 
 import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {ServiceId} from '../../core/service.ts';
+import {mapServices} from '../../core/service.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {webServices} from '../../core/web/services.ts';
 import {uiTextIfAny} from '../../text/console.ts';
@@ -20,7 +21,7 @@ type Entry = string | readonly [string, Unit] | readonly [string, Unit, 'brief']
 const webLatencies: readonly Entry[] = webServices.map(({name}): Entry => [`${name}_ms`, 'ms']);
 
 /** In the order in which an operator asks: does it work, is it complete, how much is behind, how is it built. */
-const order: Readonly<Record<ServiceId, readonly Entry[]>> = {
+const order: Readonly<Partial<Record<ServiceId, readonly Entry[]>>> = {
   glusterfs: [
     'brick',
     'mount',
@@ -157,15 +158,7 @@ const order: Readonly<Record<ServiceId, readonly Entry[]>> = {
   ],
 };
 
-export const factDefinitions: Readonly<Record<ServiceId, readonly FactDefinition[]>> = {
-  glusterfs: order.glusterfs.map(define),
-  mariadb: order.mariadb.map(define),
-  redis: order.redis.map(define),
-  slurm: order.slurm.map(define),
-  keepalived: order.keepalived.map(define),
-  web: order.web.map(define),
-  host: order.host.map(define),
-};
+const factDefinitions = mapServices((id) => (order[id] ?? []).map(define));
 
 function define(entry: Entry): FactDefinition {
   if (typeof entry === 'string') return {key: entry, unit: 'text'};

@@ -133,9 +133,9 @@ function versionRows(context: SectionContext): readonly HostRow<'host'>[] {
   return [
     row('os', title('os'), ({os}) => orDash(os.name || os.id, style)),
     row('kernel', title('kernel'), ({kernel}) => orDash(kernel, style)),
-    row('v-glusterfs', style.say('service.title.glusterfs'), (_facts, host) => said('glusterfs', 'op_version', host)),
-    row('v-mariadb', style.say('service.title.mariadb'), (_facts, host) => said('mariadb', 'version', host)),
-    row('v-redis', style.say('service.title.redis'), (_facts, host) => said('redis', 'version', host)),
-    row('v-slurm', style.say('service.title.slurm'), (_facts, host) => said('slurm', 'version', host)),
+    row('v-glusterfs', 'glusterfs', (_facts, host) => said('glusterfs', 'op_version', host)),
+    row('v-mariadb', 'mariadb', (_facts, host) => said('mariadb', 'version', host)),
+    row('v-redis', 'redis', (_facts, host) => said('redis', 'version', host)),
+    row('v-slurm', 'slurm', (_facts, host) => said('slurm', 'version', host)),
   ];
 }

@@ -81,20 +81,20 @@ function shownFact(seen: Cell | undefined, {key, unit}: FactDefinition, style: S
   return factValue(seen.facts[key], unit, style);
 }
 
-const builders: Readonly<Record<ServiceId, (context: SectionContext) => readonly Section[]>> = {
+const builders: Readonly<Partial<Record<ServiceId, (context: SectionContext) => readonly Section[]>>> = {
   glusterfs: glusterSections,
   mariadb: galeraSections,
   redis: redisSections,
   slurm: slurmSections,
   keepalived: vipSections,
-  web: () => [],
+
   host: hostSections,
 };
 
 /** The sections of a service, and at their end everything that was read. */
 export function serviceSections(context: SectionContext, service: ServiceId): readonly Section[] {
   const facts = {title: context.style.say('service.all-facts'), lines: allFactLines(context, service)};
-  return [...builders[service](context), facts];
+  return [...(builders[service]?.(context) ?? []), facts];
 }
 
 export function servicePage({state, style, size, service}: PageContext & {readonly service: ServiceId}): Page {
@@ -124,7 +124,7 @@ export function servicePage({state, style, size, service}: PageContext & {readon
 }
 
 function titleRow(service: ServiceId, verdict: ServiceVerdict | undefined, style: Style, width: number): Row {
-  const name = span(` ${style.say(`service.title.${service}`)}  `, 'strong');
+  const name = span(` ${service}  `, 'strong');
   if (verdict === undefined) return spread([name, span(style.say('service.not-judged'), 'dim')], [], width, style);
   const tone = toneOfLevel(verdict.level);
   const tolerance: Row =

@@ -9,10 +9,10 @@ import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} fr
 import type {Judgement} from '../../core/verdict.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
-import {hostPollTasks, initialSnapshot, watchChanges, watchedMs} from '../../monitor/poll-tasks.ts';
+import {hostPollTasks, initialSnapshot, watchChanges} from '../../monitor/poll-tasks.ts';
 import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {attempt} from '../../probes/probe.ts';
-import {asksOn, perClusterProbes} from '../../probes/registry.ts';
+import {asksOn, perClusterProbes} from '../../probes/services.ts';
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import type {AskPeer} from './ask-peer.ts';
@@ -51,7 +51,7 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
   return {
     key: id,
     intervalMs: definition.intervalMs,
-    watchedMs: watchedMs[id],
+    watchedMs: definition.watchedMs,
     async read(snapshot, signal) {
       const known: Reading<PerClusterFacts[P]> = snapshot.shared[id];
       const elected = electedFor(id, snapshot, config);
@@ -168,7 +168,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
 /** Controllers look in turn: often they share disks or a hypervisor, and each one's files and database wait for the others'. */
 function beatLateMs({config, own}: LiveClusterDeps): number {
   const names = config.nodes.controllers.map(({hostname}) => hostname);
-  const shortest = Math.min(...Object.values(watchedMs).filter((ms) => ms > 0));
+  const shortest = Math.min(...Object.values(probeDefinitions).flatMap(({watchedMs}) => watchedMs ?? []));
   return Math.round((names.indexOf(own.hostname) / names.length) * shortest);
 }
 

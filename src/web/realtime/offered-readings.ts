@@ -4,20 +4,18 @@ import type {HpchaError} from '../../core/error.ts';
 import {type Instant, type ReadError, type Reading, withLast} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {
+  clusterProbes,
   type PerClusterFacts,
   type PerClusterProbe,
   type PerHostFacts,
   type PerHostProbe,
+  polledProbes,
   readingOf,
   type Snapshot,
   withHostReading,
 } from '../../core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../state/recording.ts';
 import type {Notice} from '../alerts/notifier.ts';
-
-/** Probes whose readings travel; surveys are for planning only. */
-export const offeredProbes = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
-export const offeredShared = ['glusterVolume', 'slurmCluster'] as const;
 
 export type OwnReadings = {readonly [P in PerHostProbe]?: Reading<PerHostFacts[P]>};
 export type SharedReadings = {readonly [P in PerClusterProbe]?: Reading<PerClusterFacts[P]>};
@@ -54,11 +52,11 @@ export class OfferedReadings {
 
   /** Takes the controller's own readings off a snapshot; of the shared ones only those that it asked for itself. */
   take(snapshot: Snapshot, asked: ReadonlySet<PerClusterProbe>): void {
-    for (const id of offeredProbes) {
+    for (const id of polledProbes) {
       const reading = snapshot.hosts[id][this.#node];
       if (this.#isNew(id, this.#own[id], reading)) this.#own = {...this.#own, [id]: reading};
     }
-    for (const id of offeredShared) {
+    for (const id of clusterProbes) {
       const reading = snapshot.shared[id];
       if (asked.has(id) && this.#isNew(id, this.#shared[id], reading)) this.#shared = {...this.#shared, [id]: reading};
     }
@@ -69,9 +67,9 @@ export class OfferedReadings {
     const after = boot === this.#boot ? revision : -1;
     const isAfter = (id: string): boolean => (this.#changedAt.get(id) ?? -1) > after;
     let own: OwnReadings = {};
-    for (const id of offeredProbes) if (isAfter(id)) own = {...own, [id]: this.#own[id]};
+    for (const id of polledProbes) if (isAfter(id)) own = {...own, [id]: this.#own[id]};
     let shared: SharedReadings = {};
-    for (const id of offeredShared) if (isAfter(id)) shared = {...shared, [id]: this.#shared[id]};
+    for (const id of clusterProbes) if (isAfter(id)) shared = {...shared, [id]: this.#shared[id]};
     return {
       node: this.#node,
       boot: this.#boot,
@@ -135,10 +133,10 @@ export function foldOffer(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}
   // The answer was written half a round trip ago.
   const shift = at - rttMs / 2 - offer.now;
   let folded = snapshot;
-  for (const id of offeredProbes) {
+  for (const id of polledProbes) {
     folded = withOwn(folded, id, peer, offer.own, shift);
   }
-  for (const id of offeredShared) {
+  for (const id of clusterProbes) {
     folded = withShared(folded, id, offer.shared, shift);
   }
   return withReach(snapshot, folded, peer, rttMs, at);
@@ -179,7 +177,7 @@ export function foldSilence(
   const {code, what, hint} = error;
   const why: ReadError = {code, what, ...(hint === undefined ? {} : {hint})};
   let folded = snapshot;
-  for (const id of offeredProbes) {
+  for (const id of polledProbes) {
     if (!asked(id)) continue;
     folded = withHostReading(folded, id, peer, withLast({kind: 'lost', error: why, at}, readingOf(folded, id, peer)));
   }
@@ -189,10 +187,10 @@ export function foldSilence(
 /** Answers that were good once and have not been renewed are no answers: a probe that stopped must not look healthy for ever. */
 export function ageOut(snapshot: Snapshot, now: Instant): Snapshot {
   let aged = snapshot;
-  for (const id of offeredProbes) {
+  for (const id of polledProbes) {
     for (const host of Object.keys(snapshot.hosts[id])) aged = withAged(aged, id, host, now);
   }
-  for (const id of offeredShared) {
+  for (const id of clusterProbes) {
     const reading: Reading<unknown> = snapshot.shared[id];
     if (isStale(reading, now)) aged = {...aged, shared: {...aged.shared, [id]: outdated(reading, now)}};
   }

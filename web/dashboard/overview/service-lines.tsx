@@ -32,7 +32,7 @@ export function ServiceLines({status}: {readonly status: Status}): ReactNode {
                 <LevelMark level={service.verdict} />
               </td>
               <td>
-                <a href={`/monitoring/services/${name}`}>{say(`service.title.${name}`)}</a>
+                <a href={`/monitoring/services/${name}`}>{name}</a>
                 <div className="quiet">{spokenWord(language, service.line)}</div>
               </td>
               <td className="nowrap">

@@ -67,7 +67,7 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
   return (
     <tr data-level={verdict.verdict}>
       <th scope="row">
-        <Link to={`services/${service}`}>{say(`service.title.${service}`)}</Link>
+        <Link to={`services/${service}`}>{service}</Link>
         <LevelMark level={verdict.verdict} />
       </th>
       {hosts.map((host) => (

@@ -10,7 +10,6 @@ import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Nothing, Panel} from '../../shared/kit/panel.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
-import {textIfAny} from '../../shared/words/catalogue.ts';
 import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {FactTable} from './fact-table.tsx';
@@ -18,10 +17,9 @@ import style from './service-page.module.css';
 
 export function ServicePage({name}: {readonly name: string}): ReactNode {
   const say = useSay();
-  const {language} = useWords();
   return (
     <>
-      <PageHead title={textIfAny(language, `service.title.${name}`) ?? name} />
+      <PageHead title={name} />
       <LiveBody>
         {(status) => {
           const service = status.services[name];

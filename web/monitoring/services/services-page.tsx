@@ -24,7 +24,7 @@ export function ServicesPage(): ReactNode {
               if (service === undefined) return null;
               return (
                 <li key={name} data-level={service.verdict}>
-                  <Link to={`services/${name}`}>{say(`service.title.${name}`)}</Link>
+                  <Link to={`services/${name}`}>{name}</Link>
                   <LevelMark level={service.verdict} />
                   <p>{spokenWord(language, service.line)}</p>
                 </li>

@@ -1,0 +1,72 @@
+// How each service is operated: brought up, stopped, left by one controller, and tested.
+
+import type {ManagedService} from '../core/service.ts';
+import type {ActionContext, Drain, Phase} from './action.ts';
+import {glusterfsPhase} from './glusterfs/deploy.ts';
+import {glusterDrain, stopGluster} from './glusterfs/leave.ts';
+import {keepalivedPhase} from './keepalived/deploy.ts';
+import {addressEffects, stopKeepalived} from './keepalived/leave.ts';
+import {mariadbPhase} from './mariadb/deploy.ts';
+import {mariadbDrain, stopMariadb} from './mariadb/leave.ts';
+import {redisPhase} from './redis/deploy.ts';
+import {redisDrain, stopRedis} from './redis/leave.ts';
+import {slurmPhase} from './slurm/deploy.ts';
+import {slurmDrain, stopSlurm} from './slurm/leave.ts';
+import {glusterScenario, mariadbScenario, redisScenario, slurmScenario} from './test/data-scenarios.ts';
+import {keepalivedScenario} from './test/keepalived-scenario.ts';
+import type {PlanScenario} from './test/scenario.ts';
+import {webScenario} from './test/web-scenario.ts';
+import type {StopInput, StopPart} from './unit-steps.ts';
+import {webPhase} from './web/deploy.ts';
+import {stopWeb} from './web/leave.ts';
+
+export type OperatedService = {
+  readonly deploy: Phase;
+  /**
+   * The lowest first (docs/services.md#start-and-stop-order): the address, so that it points at nothing that is going down; then
+   * whoever writes, before what they write to.
+   */
+  readonly stopOrder: number;
+  stop(context: ActionContext<StopInput>): StopPart;
+  /** What its stop costs, where there is more to say than that it is away. */
+  readonly mayLose?: string;
+  readonly drain?: Drain;
+  readonly test: PlanScenario;
+};
+
+export const operatedServices: Readonly<Record<ManagedService, OperatedService>> = {
+  glusterfs: {deploy: glusterfsPhase, stopOrder: 6, stop: stopGluster, drain: glusterDrain, test: glusterScenario},
+  mariadb: {
+    deploy: mariadbPhase,
+    stopOrder: 4,
+    stop: stopMariadb,
+    mayLose: 'No stored data: databases are away until the next start, and accounting waits in slurmctld meanwhile.',
+    drain: mariadbDrain,
+    test: mariadbScenario,
+  },
+  redis: {deploy: redisPhase, stopOrder: 5, stop: stopRedis, drain: redisDrain, test: redisScenario},
+  slurm: {
+    deploy: slurmPhase,
+    stopOrder: 3,
+    stop: stopSlurm,
+    mayLose: 'No stored data: jobs run on, and none can be submitted until the next start.',
+    drain: slurmDrain,
+    test: slurmScenario,
+  },
+  keepalived: {
+    deploy: keepalivedPhase,
+    stopOrder: 1,
+    stop: stopKeepalived,
+    mayLose: 'No stored data: nobody holds the virtual address until the next start.',
+    drain: {effects: addressEffects},
+    test: keepalivedScenario,
+  },
+  web: {
+    deploy: webPhase,
+    stopOrder: 2,
+    stop: stopWeb,
+    mayLose:
+      'No stored data: nobody can sign in, submit or watch in a browser until the next start; jobs and files stay.',
+    test: (config, _snapshot, webUser) => webScenario(config, webUser),
+  },
+};
