@@ -7,6 +7,7 @@ import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import {word} from '../text/cells.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';
@@ -192,7 +193,7 @@ const stages: readonly Stage[] = [
 export const verifyPhase: Phase = {
   number: 7,
   name: 'verify',
-  title: {en: 'Verify', ko: '검증'},
+  title: word('phase.verify'),
   plan: planVerify,
 };
 

@@ -1,11 +1,11 @@
-// The commands that are made from the list of actions: a word an action, a flag a field (src/actions/offers.ts).
+// The commands that are made from the list of actions: a word an action, a flag a field (src/text/offers.ts).
 
 import type {Command} from 'commander';
-import {offers} from '../actions/offers.ts';
 import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionInput, ActionOffer, ActionValue} from '../core/action-offer.ts';
 import {flagOf} from '../core/action-offer.ts';
 import {HpchaError} from '../core/error.ts';
+import {offers} from '../text/offers.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';

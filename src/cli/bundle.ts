@@ -7,17 +7,22 @@ import * as z from 'zod';
 import {archiveKeyring, debianSources, hostMirrors, ubuntuSources} from '../bundle/apt-sources.ts';
 import {collectPackages} from '../bundle/collect.ts';
 import {manifestName} from '../bundle/manifest.ts';
-import type {Distribution} from '../core/distribution.ts';
-import {debianArch, distributionNamed, isPackageName, packageGroups, supportedTitles} from '../core/distribution.ts';
+import {
+  type Distribution,
+  debianArch,
+  distributionNamed,
+  isPackageName,
+  packageGroups,
+  supportedTitles,
+} from '../core/distribution.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {byteProgress, formatBytes} from '../core/quantity.ts';
 import {appPackages} from '../core/web/apps.ts';
 import {digestOf} from '../runner/send-file.ts';
-import {bundleText} from '../text/bundle.ts';
+import {bundleText} from '../text/commands.ts';
 import type {CliIo} from './io.ts';
-import type {CommandOptions} from './options.ts';
-import {languageOf} from './options.ts';
+import {type CommandOptions, languageOf} from './options.ts';
 import {freshProgram} from './own-program.ts';
 
 const flagsSchema = z.object({

@@ -1,11 +1,11 @@
 // `completion`: Tab in the shell. The shell's script asks this program, which knows the commands and the names of the cluster.
 
 import {Argument, type Command} from 'commander';
-import {offerOf} from '../actions/offers.ts';
 import {findConfig} from '../config/find-config.ts';
 import {type ActionField, flagOf} from '../core/action-offer.ts';
 import {isHpchaError} from '../core/error.ts';
 import {services} from '../core/service.ts';
+import {offerOf} from '../text/offers.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 import {phaseWords} from './run/run-flags.ts';

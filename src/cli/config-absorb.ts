@@ -3,11 +3,10 @@
 import {handEdits} from '../actions/hand-edits.ts';
 import {absorb} from '../config/absorb.ts';
 import {fewOf} from '../core/quantity.ts';
-import {absorbText} from '../text/absorb.ts';
+import {absorbText} from '../text/commands.ts';
 import {editableConfig} from './edit-config.ts';
 import type {CliIo} from './io.ts';
-import type {CommandOptions} from './options.ts';
-import {languageOf} from './options.ts';
+import {type CommandOptions, languageOf} from './options.ts';
 import {refusalText} from './run/plan-text.ts';
 import {withSession} from './run/session.ts';
 

@@ -14,8 +14,9 @@ import {readKey} from '../config/read-key.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
+import {oldFileText} from '../text/commands.ts';
 import {planWords} from '../text/plans.ts';
-import {translationNext, translationReport} from './config-translation.ts';
+import {translationReport} from './config-translation.ts';
 import type {CliIo} from './io.ts';
 import {tellWarnings} from './loaded-config.ts';
 import {languageOf} from './options.ts';
@@ -80,7 +81,7 @@ export async function runConfigCheck(
   const nodes = config.nodes.compute_nodes.length;
   const good = `${path}: good. ${config.cluster.name}: ${config.nodes.controllers.length} controllers, ${nodes} compute ${nodes === 1 ? 'node' : 'nodes'}, VIP ${config.network.vip}`;
   io.stdout(`${planWords(good, language)}\n`);
-  if (translation !== undefined) io.stdout(`${translationNext(language)}\n`);
+  if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
 }
 

@@ -8,12 +8,13 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {Predictions} from '../core/drill/drill.ts';
 import {type DrillReport, worstRto} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
 import type {RunProgress} from '../core/run-event.ts';
 import {emptySnapshot} from '../core/snapshot.ts';
 import {readReport, readReports} from '../runner/drill/drill-store.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {reportMarkdown} from '../text/drill-report.ts';
-import {type ReportWords, reportWords} from '../text/drills.ts';
+import {drillName, drillText} from '../text/drills.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf, oneConfig} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
@@ -23,7 +24,6 @@ import {runFlags} from './run/run-flags.ts';
 export async function runDrillList(io: CliIo, options: CommandOptions): Promise<number> {
   const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const language = languageOf(options, io.env);
-  const words = reportWords[language];
   const rows = drills.map((drill) => {
     const predictedMs = drill.predict(contextOf(config, drill));
     const {id, class: kind, title, target} = drill;
@@ -34,12 +34,12 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
     return 0;
   }
   for (const row of rows) {
-    const mark = row.allowed ? row.class : `${row.class} (${words.labOnly})`;
+    const mark = row.allowed ? row.class : `${row.class} (${drillText(language, 'labOnly')})`;
     io.stdout(
-      `${row.id}  ${padTo(mark, 12)} ${row.title[language]}\n     ${words.target(words.roles[row.target] ?? row.target, predictedText(row.predictedMs, words))}\n`,
+      `${row.id}  ${padTo(mark, 12)} ${row.title[language]}\n     ${drillText(language, 'target', {target: drillName(language, row.target), predicted: predictedText(row.predictedMs, language)})}\n`,
     );
   }
-  io.stdout(`\n${words.classes}\n`);
+  io.stdout(`\n${drillText(language, 'classes')}\n`);
   return 0;
 }
 
@@ -50,11 +50,11 @@ function contextOf(config: ClusterConfig, _drill: DrillDefinition): DrillContext
   return {config, snapshot: emptySnapshot(config.cluster.name, 0), roles, target};
 }
 
-function predictedText(predicted: Predictions, words: ReportWords): string {
+function predictedText(predicted: Predictions, language: Language): string {
   const parts = Object.entries(predicted).filter(([, ms]) => ms !== null && ms !== 0);
-  if (Object.keys(predicted).length === 0) return words.allAway;
+  if (Object.keys(predicted).length === 0) return drillText(language, 'allAway');
   return parts.length === 0
-    ? words.noInterruption
+    ? drillText(language, 'noInterruption')
     : parts.map(([name, ms]) => `${name} ${(Number(ms) / 1000).toFixed(1)} s`).join(', ');
 }
 
@@ -107,20 +107,20 @@ export async function runDrillHistory(io: CliIo, options: CommandOptions, given:
     io.stdout(`${JSON.stringify({schema: 1, drills: rows, trends: trendsOf(reports)})}\n`);
     return 0;
   }
-  const words = reportWords[languageOf(options, io.env)];
-  if (reports.length === 0) io.stdout(`${words.noDrills}\n`);
-  for (const report of reports) io.stdout(`${rowText(report, words)}\n`);
-  for (const trend of trendsOf(reports)) io.stdout(`${trendText(trend, words)}\n`);
+  const language = languageOf(options, io.env);
+  if (reports.length === 0) io.stdout(`${drillText(language, 'noDrills')}\n`);
+  for (const report of reports) io.stdout(`${rowText(report, language)}\n`);
+  for (const trend of trendsOf(reports)) io.stdout(`${trendText(trend, language)}\n`);
   return 0;
 }
 
-function rowText(report: DrillReport, words: ReportWords): string {
+function rowText(report: DrillReport, language: Language): string {
   const {runId, startedAt, cluster, drill, target, by, result, services, healMs, reason} = report;
-  const figures = services.map((service) => `${service.service} ${seconds(worstRto(service), words)}`).join('  ');
+  const figures = services.map((service) => `${service.service} ${seconds(worstRto(service), language)}`).join('  ');
   const lost = services.reduce((sum, {loss}) => sum + (loss?.lost ?? 0), 0);
   const why = reason === null ? '' : `  ${reason}`;
-  const ended = padTo(words.result[result], 7);
-  return `${runId}  ${startedAt.slice(0, 19)}Z  ${cluster}  ${drill} ${target}  ${by}  ${ended} ${figures}  ${words.row(lost, seconds(healMs, words))}${why}`;
+  const ended = padTo(drillText(language, `result.${result}`), 7);
+  return `${runId}  ${startedAt.slice(0, 19)}Z  ${cluster}  ${drill} ${target}  ${by}  ${ended} ${figures}  ${drillText(language, 'row', {lost, healed: seconds(healMs, language)})}${why}`;
 }
 
 type Trend = {
@@ -152,13 +152,13 @@ function median(values: readonly (number | null)[]): number | null {
 
 const bars = '▁▂▃▄▅▆▇█';
 
-function trendText({cluster, drill, service, values, medianMs}: Trend, words: ReportWords): string {
+function trendText({cluster, drill, service, values, medianMs}: Trend, language: Language): string {
   const most = Math.max(1, ...values.map((value) => value ?? 0));
   const bar = values.map((value) => (value === null ? '!' : (bars[Math.round((value / most) * 7)] ?? '▁'))).join('');
-  const last = seconds(values.at(-1) ?? null, words);
-  return `${cluster} ${drill} ${service.padEnd(10)} ${bar}  ${words.trend(seconds(medianMs, words), last, values.length)}`;
+  const last = seconds(values.at(-1) ?? null, language);
+  return `${cluster} ${drill} ${service.padEnd(10)} ${bar}  ${drillText(language, 'trend', {median: seconds(medianMs, language), last, runs: values.length})}`;
 }
 
-function seconds(ms: number | null, words: ReportWords): string {
-  return ms === null ? words.never : `${(ms / 1000).toFixed(2)} s`;
+function seconds(ms: number | null, language: Language): string {
+  return ms === null ? drillText(language, 'never') : `${(ms / 1000).toFixed(2)} s`;
 }

@@ -5,7 +5,7 @@ import {reviewConfig} from '../config/load.ts';
 import {decodeFile} from '../config/yaml-source.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
-import {absorbText} from '../text/absorb.ts';
+import {absorbText} from '../text/commands.ts';
 import {writePrivate} from './config.ts';
 import type {CliIo} from './io.ts';
 

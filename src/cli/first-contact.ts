@@ -10,6 +10,7 @@ import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {narrowed} from '../operate/plan-action.ts';
+import {loginText} from '../text/commands.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
 import {type OwnKey, ownKey} from '../transport/own-key.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
@@ -99,13 +100,13 @@ class FirstContact {
   readonly #io: CliIo;
   readonly #wish: Wish;
   readonly #options: CommandOptions;
-  readonly #words: Words;
+  readonly #language: Language;
 
   constructor(io: CliIo, wish: Wish) {
     this.#io = io;
     this.#wish = wish;
     this.#options = wish.options;
-    this.#words = texts[languageOf(wish.options, io.env)];
+    this.#language = languageOf(wish.options, io.env);
   }
 
   /** The exit code of the wish, where every machine that answers lets us in; else those that do not. */
@@ -155,7 +156,7 @@ class FirstContact {
 
   async #believe(unseen: readonly Failure[]): Promise<void> {
     for (const {where, what} of unseen) this.#io.stderr(`${where}: ${what}\n`);
-    const answer = await this.#io.ask(this.#words.believe);
+    const answer = await this.#io.ask(loginText(this.#language, 'believe'));
     if (/^y(es)?$/i.test(answer.trim())) return;
     const what = 'the host keys were not believed; nothing was changed';
     throw new HpchaError({code: 'refused', where: 'ssh', what});
@@ -171,7 +172,9 @@ class FirstContact {
     }
     for (let round = 1; round <= tries && this.#io.stdinIsTty && !wrong.some(takesNoPassword); round += 1) {
       for (const {where, what} of wrong) this.#io.stderr(`${where}: ${what}\n`);
-      const typed = new Secret(await this.#io.ask(this.#words.password(hosts.join(', ')), {hidden: true}));
+      const typed = new Secret(
+        await this.#io.ask(loginText(this.#language, 'password', {hosts: hosts.join(', ')}), {hidden: true}),
+      );
       wrong = await this.#wrongOn(hosts, typed, known);
       if (wrong.length === 0) return typed;
     }
@@ -192,7 +195,7 @@ class FirstContact {
     if (node === undefined)
       throw new HpchaError({code: 'bug', where: hosts.join(', '), what: 'no host of this cluster'});
     const key = await ownKey(node);
-    if (key.made !== undefined) this.#io.stderr(`${this.#words.newKey(key.made.path)}\n`);
+    if (key.made !== undefined) this.#io.stderr(`${loginText(this.#language, 'newKey', {path: key.made.path})}\n`);
     return key;
   }
 
@@ -221,23 +224,3 @@ class FirstContact {
 function pingOf({transport, io}: Session): (host: HostName) => Promise<unknown> {
   return (host) => transport.connection(host).reader.ping(io.signal);
 }
-
-type Words = {
-  readonly believe: string;
-  readonly password: (hosts: string) => string;
-  readonly newKey: (path: string) => string;
-};
-
-const texts: Readonly<Record<Language, Words>> = {
-  en: {
-    believe: 'Compare them with ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub on each console. Believe them? [y/N] ',
-    password: (hosts) => `password for ssh to ${hosts} (asked once, written nowhere): `,
-    newKey: (path) => `There is no ssh key yet: ${path} will be made, without a passphrase.`,
-  },
-  ko: {
-    believe:
-      '각 서버 콘솔의 ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub 결과와 비교하십시오. 신뢰하시겠습니까? [y/N] ',
-    password: (hosts) => `${hosts}의 ssh 비밀번호(한 번만 묻고 저장하지 않습니다): `,
-    newKey: (path) => `ssh 키가 없습니다. ${path}에 암호 없는 새 키를 만듭니다.`,
-  },
-};

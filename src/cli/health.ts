@@ -10,6 +10,7 @@ import type {Judgement} from '../core/verdict.ts';
 import {type WebService, webServices} from '../core/web/services.ts';
 import {lookTwice} from '../monitor/read-twice.ts';
 import {probesOf} from '../probes/services.ts';
+import {levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
 import type {StatusDeps} from './status.ts';
@@ -140,7 +141,7 @@ function healthTable(
   const pad = (line: readonly string[]) => line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ');
   const findings = judgement.findings
     .filter(({service}) => service === 'web' || service === 'host')
-    .map((finding) => `${finding.level}: ${findingText(finding, language)}`);
+    .map((finding) => `${levelText(language, finding.level)}: ${findingText(finding, language)}`);
   return `${[head, ...lines]
     .map((line) => pad(line).trimEnd())
     .concat(findings.length === 0 ? [] : ['', ...findings])

@@ -2,8 +2,8 @@
 
 import {maintenanceNeeds, partingEffects} from '../actions/maintenance.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
 import {collect} from '../monitor/collect.ts';
+import {verdictText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
@@ -50,23 +50,7 @@ export async function runCanStop(io: CliIo, options: CommandOptions, host: strin
     const language = languageOf(options, io.env);
     const marks = {critical: '✘', unknown: '?', warning: '▲', ok: '✔', info: '·'} as const;
     for (const effect of effects) io.stdout(`${marks[effect.level]} ${findingText(effect, language)}\n`);
-    io.stdout(verdictLine(host, exitCode, language));
+    io.stdout(`${verdictText(language, `canStop.${exitCode}`, {host})}\n`);
     return exitCode;
   });
-}
-
-function verdictLine(host: string, exitCode: 0 | 1 | 2, language: Language): string {
-  const words = {
-    en: {
-      0: 'may be stopped: every service goes on, and another controller may still fail',
-      1: 'may be stopped, but until it is back nothing else may fail',
-      2: 'must not be stopped now',
-    },
-    ko: {
-      0: '중지 가능: 모든 서비스가 이어지고 컨트롤러가 한 대 더 고장 나도 됨',
-      1: '중지 가능, 단 돌아올 때까지 다른 것이 고장 나면 안 됨',
-      2: '지금 중지하면 안 됨',
-    },
-  } as const;
-  return language === 'ko' ? `${host}: ${words.ko[exitCode]}\n` : `${host} ${words.en[exitCode]}\n`;
 }

@@ -2,8 +2,8 @@
 
 import {type ErrorCode, isHpchaError, toHpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
+import {runText} from '../text/commands.ts';
 import {planWords} from '../text/plans.ts';
-import {runWords} from '../text/runs.ts';
 
 // Exit codes that never collide: 0–3 verdicts and run results, sysexits for errors, 128+n for signals.
 
@@ -40,10 +40,9 @@ export function describeError(
   const exitCode = exitCodeOfError(error.code);
   if (options.json) return {text: `${JSON.stringify({schema: 1, error: error.toJSON(), exitCode})}\n`, exitCode};
   const {language} = options;
-  const words = runWords[language];
-  const lines = [`${words.error}: ${error.where}: ${planWords(error.what, language)}`];
-  if (error.hint !== undefined) lines.push(`  ${words.remedy}: ${planWords(error.hint, language)}`);
-  if (error.code === 'bug') lines.push(`  ${words.bug}`);
+  const lines = [`${runText(language, 'error')}: ${error.where}: ${planWords(error.what, language)}`];
+  if (error.hint !== undefined) lines.push(`  ${runText(language, 'remedy')}: ${planWords(error.hint, language)}`);
+  if (error.code === 'bug') lines.push(`  ${runText(language, 'bug')}`);
   if (options.verbose) {
     const cause = isHpchaError(thrown) ? thrown.cause : thrown;
     if (cause instanceof Error && cause.stack !== undefined) lines.push(cause.stack);
@@ -52,5 +51,5 @@ export function describeError(
 }
 
 export function describeNote(note: string, language: Language): string {
-  return `${runWords[language].level.info}: ${planWords(note, language)}\n`;
+  return `${runText(language, 'level.info')}: ${planWords(note, language)}\n`;
 }

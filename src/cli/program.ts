@@ -33,6 +33,7 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   try {
     const today = translateLine(program, argv);
     const language = languageOfArguments(argv, io.env);
+    if (language === 'ko') (await import('./korean-help.ts')).inKorean(program);
     for (const note of today.notes) io.stderr((await import('./print-error.ts')).describeNote(note, language));
     await program.parseAsync([...today.argv], {from: 'user'});
   } catch (thrown) {

@@ -6,15 +6,18 @@ import {HpchaError} from '../core/error.ts';
 import {recordOrphan, releaseOrphan} from '../runner/lock/release-lock.ts';
 import {type Holder, holders, holderText, seeLocks} from '../runner/lock/see-locks.ts';
 import {readMeta, runState, stateDirectory} from '../runner/record/run-directory.ts';
+import {runText} from '../text/commands.ts';
+import {planWords} from '../text/plans.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
 import {sudoAnswer} from './loaded-config.ts';
-import {type CommandOptions, oneConfig} from './options.ts';
+import {type CommandOptions, languageOf, oneConfig} from './options.ts';
 import {runFlags} from './run/run-flags.ts';
 
 export async function runRunsRelease(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const {config, secrets} = loaded;
+  const language = languageOf(options, io.env);
   const askPassword = sudoAnswer(io, loaded);
   const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
   try {
@@ -24,11 +27,12 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
       io.signal,
     );
     for (const {host, seen} of sights) {
-      if (seen.kind === 'lost') io.stderr(`${host} does not answer: its lock is not known (${seen.error.what})\n`);
+      if (seen.kind === 'lost')
+        io.stderr(`${runText(language, 'lock.unseen', {host, why: planWords(seen.error.what, language)})}\n`);
     }
     const found = holders(sights);
     if (found.length === 0) {
-      io.stdout('no controller that answers is locked\n');
+      io.stdout(`${runText(language, 'lock.none')}\n`);
       return 0;
     }
     const holder = chosen(found, given);
@@ -36,7 +40,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
     await confirm(io, options, holder);
     const hosts = await releaseOrphan(holder, connections, io.signal);
     await recordOrphan(holder, {cluster: config.cluster.name, state: stateDirectory(io.env), env: io.env}, connections);
-    io.stdout(`released on ${hosts.join(', ')}; now the same command again does what is still missing\n`);
+    io.stdout(`${runText(language, 'lock.released', {hosts: hosts.join(', ')})}\n`);
     return 0;
   } finally {
     await transport.close();
@@ -69,9 +73,12 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
 }
 
 async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
-  io.stderr(`${holder.orphaned ? 'orphaned lock' : 'lock'} of ${holderText(holder)}\n`);
+  const language = languageOf(options, io.env);
+  io.stderr(
+    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: planWords(holderText(holder), language)})}\n`,
+  );
   if (runFlags(options).yes || !holder.orphaned) return;
-  const answer = await io.ask('is that Runner certainly gone, and shall its lock be released? [y/N] ');
+  const answer = await io.ask(runText(language, 'lock.ask'));
   if (/^y(es)?$/i.test(answer.trim())) return;
   throw new HpchaError({code: 'refused', where: 'runs release', what: 'not confirmed; nothing was released'});
 }

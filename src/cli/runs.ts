@@ -16,8 +16,8 @@ import {
   stateDirectory,
 } from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
+import {runText} from '../text/commands.ts';
 import {planWords} from '../text/plans.ts';
-import {runWords} from '../text/runs.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {attachRun, linesOf} from './run/follow-run.ts';
@@ -62,8 +62,8 @@ export async function runRunsShow(io: CliIo, options: CommandOptions, given: str
       for (const line of linesOf(followed.event, plan, {verbose: true, language})) io.stdout(`${line}\n`);
   }
   if (options.json) io.stdout(`${JSON.stringify(runJson(meta.runId, progress, gone))}\n`);
-  else if (gone) io.stdout(`${runWords[language].noEnd}\n`);
-  else if (progress.finished === null) io.stdout(`${runWords[language].goesOn(meta.runId)}\n`);
+  else if (gone) io.stdout(`${runText(language, 'noEnd')}\n`);
+  else if (progress.finished === null) io.stdout(`${runText(language, 'goesOn', {run: meta.runId})}\n`);
   return 0;
 }
 

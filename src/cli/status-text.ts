@@ -7,6 +7,7 @@ import type {Language} from '../core/message.ts';
 import {services as allServices, type ServiceId} from '../core/service.ts';
 import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../core/verdict.ts';
 import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
+import {levelText, runText, verdictText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
@@ -46,41 +47,11 @@ function textOf(value: Fact): string {
   return typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
 }
 
-// The few words of `status` that are not messages of findings, in both languages.
-
-type StatusWords = {
-  readonly level: Readonly<Record<FindingLevel, string>>;
-  readonly tolerance: string;
-  readonly remedy: string;
-  readonly bare: string;
-  /** null: not known, which must not read like a number. */
-  readonly mayLose: (count: number | null) => string;
-};
-
-export const statusWords: Readonly<Record<Language, StatusWords>> = {
-  en: {
-    level: {ok: 'ok', warning: 'warning', critical: 'critical', unknown: 'unknown', info: 'info'},
-    tolerance: 'may lose',
-    remedy: 'do',
-    bare: 'nothing is deployed',
-    mayLose: (count) => {
-      if (count === null) return 'not known how many controllers may still fail';
-      if (count === 0) return 'no further controller may fail';
-      return `may lose ${count} more controller${count === 1 ? '' : 's'}`;
-    },
-  },
-  ko: {
-    level: {ok: '정상', warning: '경고', critical: '위험', unknown: '알 수 없음', info: '정보'},
-    tolerance: '허용 고장',
-    remedy: '조치',
-    bare: '배포된 서비스가 없음',
-    mayLose: (count) => {
-      if (count === null) return '추가 고장 허용 수를 알 수 없음';
-      if (count === 0) return '더 이상 컨트롤러가 고장 나면 안 됨';
-      return `컨트롤러 ${count}대까지 더 고장 나도 됨`;
-    },
-  },
-};
+/** null: not known, which must not read like a number. */
+function mayLoseText(language: Language, count: number | null): string {
+  if (count === null || count === 0 || count === 1) return verdictText(language, `mayLose.${count ?? 'unknown'}`);
+  return verdictText(language, 'mayLose.several', {count});
+}
 
 // Colour for plain text output: only on a terminal, never alone (a glyph and a word say the same), off by NO_COLOR.
 
@@ -147,11 +118,10 @@ export function statusText(judgement: Judgement, options: StatusTextOptions): st
 }
 
 function headLines(judgement: Judgement, {language, paint, only}: StatusTextOptions): readonly string[] {
-  const words = statusWords[language];
-  const verdict = paint.level(judgement.level, `${glyphs[judgement.level]} ${words.level[judgement.level]}`);
+  const verdict = paint.level(judgement.level, `${glyphs[judgement.level]} ${levelText(language, judgement.level)}`);
   const time = new Date(judgement.at).toISOString().replace('T', ' ').slice(0, 19);
   return [
-    `${paint.bold(judgement.cluster)}  ${verdict} · ${isBare(judgement) ? words.bare : words.mayLose(judgement.tolerance)}`,
+    `${paint.bold(judgement.cluster)}  ${verdict} · ${isBare(judgement) ? verdictText(language, 'bare') : mayLoseText(language, judgement.tolerance)}`,
     ...(only === undefined || only === 'keepalived'
       ? [`${addressText(judgement, language)} · ${time} UTC`]
       : [`${time} UTC`]),
@@ -176,9 +146,10 @@ type Text = {readonly plain: string; readonly painted: string};
 
 function tableLines(judgement: Judgement, shown: readonly ServiceId[], options: StatusTextOptions): readonly string[] {
   const {paint, language} = options;
-  const words = statusWords[language];
   const hosts = Object.keys(judgement.controllers);
-  const head = ['', ...hosts, words.tolerance, ''].map((text): Text => ({plain: text, painted: paint.dim(text)}));
+  const head = ['', ...hosts, verdictText(language, 'tolerance'), ''].map(
+    (text): Text => ({plain: text, painted: paint.dim(text)}),
+  );
   const rows = shown.map((id) => rowOf(id, judgement.services[id], hosts, options));
   const widths = head.map((_each, column) =>
     Math.max(...[head, ...rows].map((row) => stringWidth(row[column]?.plain ?? ''))),
@@ -240,10 +211,10 @@ function findingBlock(
   {paint, language, all}: StatusTextOptions,
   sentence = findingText(finding, language),
 ): readonly string[] {
-  const words = statusWords[language];
-  const level = `${glyphs[finding.level]} ${words.level[finding.level]}`;
+  const level = `${glyphs[finding.level]} ${levelText(language, finding.level)}`;
   const head = `${paint.level(finding.level, level)}  ${finding.where}  ${sentence}  ${paint.dim(finding.code)}`;
-  const remedy = finding.remedy === undefined ? [] : [`    ${words.remedy}: ${remedyCommand(finding.remedy)}`];
+  const remedy =
+    finding.remedy === undefined ? [] : [`    ${runText(language, 'remedy')}: ${remedyCommand(finding.remedy)}`];
   const proof =
     !all || finding.evidence === undefined ? [] : [finding.evidence.command, ...finding.evidence.raw.split('\n')];
   return [head, ...remedy, ...proof.map((line) => paint.dim(`    | ${line}`))];

@@ -1,7 +1,7 @@
 // The few words of a cell and the line of a service, in English and Korean: what the judges say beside their findings.
 
-import type {FindingParams} from '../core/finding.ts';
 import {fillTemplate, type Language, type Message} from '../core/message.ts';
+import type {ParamsOf} from './define.ts';
 
 const same = (text: string): Message => ({en: text, ko: text});
 
@@ -10,7 +10,7 @@ export const wordTexts = {
   nothing: same(''),
   off: {en: 'off', ko: '꺼짐'},
   'not-deployed': {en: 'not deployed', ko: '미배포'},
-  'not-asked': {en: 'not asked', ko: '묻지 않음'},
+  'not-asked': {en: 'not asked', ko: '조회 안 함'},
   'not-seen': {en: 'not seen', ko: '확인 안 됨'},
   lost: {en: 'lost', ko: '끊김'},
   unreachable: {en: 'unreachable', ko: '접속 불가'},
@@ -41,8 +41,8 @@ export const wordTexts = {
   'galera.unknown-state': {en: 'unknown state', ko: '상태 모름'},
   'galera.transfer': {en: 'state transfer', ko: '상태 전송 중'},
   'galera.silent': {en: 'SQL silent', ko: 'SQL 무응답'},
-  'galera.arbitrator': {en: 'arbitrator', ko: '중재자'},
-  'galera.arbitrator-down': {en: 'arbitrator down', ko: '중재자 중지'},
+  'galera.arbitrator': {en: 'arbitrator', ko: '중재 노드'},
+  'galera.arbitrator-down': {en: 'arbitrator down', ko: '중재 노드 중지'},
   'galera.split': {en: 'split brain', ko: '스플릿 브레인'},
   'galera.non-primary': {
     en: 'no Primary component, {answering} of {total} answer',
@@ -101,15 +101,18 @@ export const wordTexts = {
   'host.unit-failed': {en: 'unit failed', ko: '유닛 실패'},
   'host.unit-masked': {en: 'unit masked', ko: '유닛 mask됨'},
   'host.restart-due': {en: 'restart due', ko: '재시작 대기'},
-  'host.drill': {en: 'drill residue', ko: '훈련 잔재'},
+  'host.drill': {en: 'drill residue', ko: '훈련 남은 항목'},
   'host.name': {en: 'wrong name', ko: '이름 다름'},
   'host.answering': {en: '{seen} of {total} controllers answer', ko: '컨트롤러 {seen}/{total} 응답'},
+  'phase.web': {en: 'Web services', ko: '웹 서비스'},
+  'phase.verify': {en: 'Verify', ko: '검증'},
+  'phase.prepare': {en: 'Preparation', ko: '준비'},
 } as const satisfies Readonly<Record<string, Message>>;
 
 export type WordId = keyof typeof wordTexts;
 
 /** The text of that id in both languages, its `{holes}` filled. */
-export function word(id: WordId, params: FindingParams = {}): Message {
+export function word<Id extends WordId>(id: Id, ...[params = {}]: ParamsOf<(typeof wordTexts)[Id]>): Message {
   const {en, ko}: Message = wordTexts[id];
   return {en: fillTemplate(en, params), ko: fillTemplate(ko, params)};
 }

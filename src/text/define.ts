@@ -1,5 +1,6 @@
 // A table of texts whose holes the compiler checks: English and Korean have the same ones, and every call fills them.
 
+import type {FindingParams} from '../core/finding.ts';
 import type {Language, Message, Messages} from '../core/message.ts';
 import {fillTemplate} from '../core/message.ts';
 
@@ -7,9 +8,10 @@ type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes
 type SameHoles<M extends Message> = [Holes<M['en']>, Holes<M['ko']>] extends [Holes<M['ko']>, Holes<M['en']>]
   ? M
   : never;
-type ParamsOf<M extends Message> = [Holes<M['en']>] extends [never]
-  ? []
-  : [Readonly<Record<Holes<M['en']>, string | number>>];
+/** The rest of a call's arguments: a value for each hole of either language. */
+export type ParamsOf<M extends Message> = [Holes<M['en'] | M['ko']>] extends [never]
+  ? [FindingParams?]
+  : [FindingParams & Readonly<Record<Holes<M['en'] | M['ko']>, FindingParams[string]>>];
 
 export function defineTexts<const Table extends Messages>(
   table: Table & {readonly [Id in keyof Table]: SameHoles<Table[Id]>},

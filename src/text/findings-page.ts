@@ -102,7 +102,7 @@ export const postureLints: readonly PostureLint[] = [
     id: 'L10',
     what: {
       en: 'a Redis Cluster master without a replica elsewhere',
-      ko: '다른 장비에 복제본이 없는 Redis Cluster 마스터',
+      ko: '다른 서버에 복제본이 없는 Redis Cluster 마스터',
     },
     codes: ['RedisMasterWithoutReplica', 'RedisClusterColocatedMasters'],
     mends: 'start --phase 3; switch-redis',
@@ -178,7 +178,7 @@ export const postureLints: readonly PostureLint[] = [
     mends: null,
     instead: {
       en: 'add a controller, or let one without a server run the arbitrator',
-      ko: '컨트롤러 추가 또는 중재자 운용',
+      ko: '컨트롤러 추가 또는 중재 노드 운용',
     },
   },
   {
@@ -186,7 +186,7 @@ export const postureLints: readonly PostureLint[] = [
     what: {en: 'success believed from an exit code', ko: '종료 코드만 보고 성공 판단'},
     codes: [],
     mends: null,
-    instead: {en: 'a step succeeds when its checks were seen to hold', ko: '점검이 확인되어야 단계가 성공'},
+    instead: {en: 'a step succeeds when its checks were seen to hold', ko: '점검이 확인되어야 스텝이 성공'},
   },
   {
     id: 'L22',

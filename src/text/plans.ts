@@ -5,6 +5,7 @@ import {fillTemplate, type Language, type PlanTexts} from '../core/message.ts';
 import {adoptTexts} from './plans/adopt.ts';
 import {cellTexts, conditionTexts, unseenTexts} from './plans/cells.ts';
 import {configurationFileTexts, configurationTexts} from './plans/configuration.ts';
+import {errorTexts} from './plans/errors.ts';
 import {lifecycleTexts} from './plans/lifecycle.ts';
 import {loginTexts} from './plans/login.ts';
 import {oldLineTexts} from './plans/old-lines.ts';
@@ -15,6 +16,7 @@ import {drillTexts, recordTexts, runTexts} from './plans/runs.ts';
 import {siteTexts} from './plans/site.ts';
 
 export const planTexts: PlanTexts = {
+  ...errorTexts,
   ...groundTexts,
   ...serviceTitleTexts,
   ...operationTexts,

@@ -1,10 +1,10 @@
 // The list of actions: every entry can be planned, is explained in both languages, and reads its own input strictly.
 
 import {describe, expect, it} from 'vitest';
-import {offers} from '../../src/actions/offers.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionOffer} from '../../src/core/action-offer.ts';
 import {flagOf} from '../../src/core/action-offer.ts';
+import {offers} from '../../src/text/offers.ts';
 
 const all: readonly ActionOffer[] = offers;
 

@@ -1,12 +1,12 @@
 // Stop: the safe order, the recorded last database node, and no stop over the head of a controller that was not seen.
 
 import {describe, expect, it} from 'vitest';
-import {offers} from '../../src/actions/offers.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {webPhase} from '../../src/actions/web/deploy.ts';
 import {type ServiceId, services} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
+import {offers} from '../../src/text/offers.ts';
 import {planWords} from '../../src/text/plans.ts';
 import {
   bareSnapshot,

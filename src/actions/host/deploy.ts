@@ -8,6 +8,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {word} from '../../text/cells.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';
@@ -232,7 +233,7 @@ const stage: Stage = {id: 'prepare', title: 'prepare every machine', mode: 'para
 export const preparePhase: Phase = {
   number: 0,
   name: 'prepare',
-  title: {en: 'Preparation', ko: '준비'},
+  title: word('phase.prepare'),
   plan: planPrepare,
 };
 

@@ -9,6 +9,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {sessionPackages} from '../../core/web/apps.ts';
 import type {CredentialName} from '../../core/web/services.ts';
 import {type WebServiceName, webServices} from '../../core/web/services.ts';
+import {word} from '../../text/cells.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, unreadableFiles} from '../platform.ts';
 import {render} from '../render.ts';
@@ -207,7 +208,7 @@ const stages: readonly Stage[] = [
 export const webPhase: Phase = {
   number: 6,
   name: 'web',
-  title: {en: 'Web services', ko: '웹 서비스'},
+  title: word('phase.web'),
   plan: planWeb,
 };
 

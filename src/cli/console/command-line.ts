@@ -1,13 +1,13 @@
 // Reads what was typed after `:` with the very table of the command line, so that both know the same words and flags.
 
 import {Command, CommanderError} from 'commander';
-import {offerOf} from '../../actions/offers.ts';
 import {nearestWord} from '../../config/nearest.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {services} from '../../core/service.ts';
 import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type PageWord, pageWords} from '../../state/reduce-pages.ts';
+import {offerOf} from '../../text/offers.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
 import {refuseRepeatedValues, refuseSpareWords} from '../argument-checks.ts';
 import {nextWords} from '../completion.ts';

@@ -1,6 +1,5 @@
 // One cluster of a console before it opens: its configuration, its connections, its passwords, its recorder.
 
-import {offers} from '../../actions/offers.ts';
 import {phases} from '../../actions/setup.ts';
 import {findConfig} from '../../config/find-config.ts';
 import type {LoadedConfig} from '../../config/load.ts';
@@ -13,6 +12,7 @@ import {hostTablesLook} from '../../probes/host/commands.ts';
 import {actorText, currentActor} from '../../runner/run-request.ts';
 import type {ConsoleDeps, ConsoleSummary} from '../../state/console-deps.ts';
 import {nodeNameLimit} from '../../state/console-deps.ts';
+import {offers} from '../../text/offers.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';

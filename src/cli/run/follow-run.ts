@@ -21,9 +21,9 @@ import {systemClock} from '../../runner/clock.ts';
 import {followJournal} from '../../runner/record/journal.ts';
 import {requestCancel, stateDirectory} from '../../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../../runner/run-request.ts';
+import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
-import {runWords} from '../../text/runs.ts';
 import type {CliIo} from '../io.ts';
 import {exitCodeOfError} from '../print-error.ts';
 import {padTo} from './plan-text.ts';
@@ -41,12 +41,11 @@ export type LineOptions = {
 /** The lines for one event; most events of a quiet run have none. */
 export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions): readonly string[] {
   const {verbose, language} = options;
-  const words = runWords[language];
   switch (event.type) {
     case 'run-started':
       return [startLine(event, language)];
     case 'lock-acquired':
-      return verbose ? [words.locked(event.controllers.join(', '), event.epoch)] : [];
+      return verbose ? [runText(language, 'locked', {hosts: event.controllers.join(', '), epoch: event.epoch})] : [];
     case 'stage-started':
       return plan === null ? [] : [stageLine(plan, event.stage, language)];
     case 'step-progress':
@@ -54,9 +53,9 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
     case 'step-finished':
       return plan === null ? [] : stepLines(event, stepOf(plan, event.step), options);
     case 'cancel-requested':
-      return [words.cancelAsked(event.by)];
+      return [runText(language, 'cancelAsked', {by: event.by})];
     case 'note':
-      return [`${words.level.info}: ${findingText(event.finding, language)}`];
+      return [`${runText(language, 'level.info')}: ${findingText(event.finding, language)}`];
     case 'run-finished':
       return endLines(event, options);
     default:
@@ -66,13 +65,19 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
 
 function startLine({runId, plan, actor, reason}: RunEventOf<'run-started'>, language: Language): string {
   const title = planWords(plan.title, language);
-  return runWords[language].started(runId, title, plan.steps.length, actorText(actor), reason ?? null);
+  return runText(language, 'started', {
+    run: runId,
+    title,
+    steps: plan.steps.length,
+    actor: actorText(actor),
+    because: reason == null ? '' : runText(language, 'because', {reason: reason}),
+  });
 }
 
 function stageLine(plan: Plan, id: string, language: Language): string {
   const stage = stageOf(plan, id);
   if (stage === undefined) return id;
-  const phase = stage.phase === undefined ? '' : `${runWords[language].phase(stage.phase)}  `;
+  const phase = stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
   return `── ${phase}${planWords(stage.title, language)}`;
 }
 
@@ -84,13 +89,12 @@ function stepLines(
   const {result, tookMs, saw, diff} = event;
   if (step === undefined) return [];
   const {language} = options;
-  const words = runWords[language];
   // What a proof or a measurement has seen is the reason for making it.
   const tells = saw !== undefined && saw !== '' && isTold(step.operation, result);
   if (!options.verbose && !tells && (result === 'unchanged' || result === 'skipped')) return [];
-  const took = result === 'skipped' ? words.notBegun : `${(tookMs / 1000).toFixed(1)} s`;
+  const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
   const title = padTo(planWords(step.title, language), 44);
-  const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${words.step[result]} ${took}`}`;
+  const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
   // An installation fails alike on all machines: the account at the end says why, once.
   const bad = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
   return [
@@ -104,7 +108,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
   const {language} = options;
   return [
     '',
-    runWords[language].ended(event.result, (event.tookMs / 1000).toFixed(1)),
+    runText(language, `ended.${event.result}`, {seconds: (event.tookMs / 1000).toFixed(1)}),
     ...(event.stop === undefined || !options.verbose ? [] : [planWords(event.stop.what, language)]),
     ...(event.account === undefined ? [] : indented(event.account, language)),
     countsLine(event.counts),
@@ -170,7 +174,7 @@ export type RunSummary = {
 export async function attachRun(io: CliIo, runId: string, options: AttachOptions): Promise<number> {
   const {progress, gone} = await follow(io, runId, options);
   const {finished} = progress;
-  const words = runWords[options.language];
+  const language = options.language;
   options.ended?.(progress);
   const exitCode = finished === null ? null : exitCodeOf(finished);
   if (options.json) {
@@ -184,10 +188,12 @@ export async function attachRun(io: CliIo, runId: string, options: AttachOptions
   }
   if (exitCode !== null) return exitCode;
   if (gone) {
-    io.stderr(`${words.gone(runId)}\n  ${words.remedy}: ${words.goneRemedy(runId)}\n`);
+    io.stderr(
+      `${runText(language, 'gone', {run: runId})}\n  ${runText(language, 'remedy')}: ${runText(language, 'goneRemedy', {run: runId})}\n`,
+    );
     return 3;
   }
-  io.stderr(`${words.left(runId)}\n`);
+  io.stderr(`${runText(language, 'left', {run: runId})}\n`);
   return 130;
 }
 
@@ -205,9 +211,8 @@ function exitCodeOf(finished: Finished): number {
 
 /** In the shape of every other error: what happened, and what to do. */
 function stopText({what, hint}: RunStop, language: Language): string {
-  const words = runWords[language];
-  const error = `${words.error}: ${planWords(what, language)}\n`;
-  return hint === undefined ? error : `${error}  ${words.remedy}: ${planWords(hint, language)}\n`;
+  const error = `${runText(language, 'error')}: ${planWords(what, language)}\n`;
+  return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${planWords(hint, language)}\n`;
 }
 
 async function follow(io: CliIo, runId: string, options: AttachOptions) {
@@ -221,7 +226,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
       leave();
       return;
     }
-    io.stderr(`\n${runWords[options.language].asking(runId)}\n`);
+    io.stderr(`\n${runText(options.language, 'asking', {run: runId})}\n`);
     requestCancel(state, runId, actorText(currentActor(io.env))).catch((thrown: unknown) => {
       io.stderr(`cannot ask it to stop: ${thrown instanceof Error ? thrown.message : String(thrown)}\n`);
     });

@@ -10,9 +10,9 @@ import type {ActionRequest} from '../../operate/plan-action.ts';
 import {startRun} from '../../operate/start-run.ts';
 import {lockedError} from '../../runner/lock/see-locks.ts';
 import {previewPlan} from '../../runner/preview.ts';
+import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
-import {runWords} from '../../text/runs.ts';
 import {pauseUnlessAborted} from '../../transport/deadline.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
@@ -37,17 +37,18 @@ export type ConfirmFlags = {
 /** Resolves to the reason, if one was given. Rejects with `refused` where the answer is not the one that is wanted. */
 export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): Promise<string | undefined> {
   const tier: Danger = plan.danger === 'disruptive' && flags.rolling ? 'safe' : plan.danger;
-  const words = runWords[flags.language];
+  const language = flags.language;
   if (flags.yes) return confirmByFlags(plan, tier, flags);
   refuseWithoutTerminal(io, plan, tier);
   if (tier === 'safe') {
-    const answer = await io.ask(words.carryOut);
+    const answer = await io.ask(runText(language, 'carryOut'));
     if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmed('nothing was changed');
     return flags.reason;
   }
-  const reason = tier === 'destructive' ? (flags.reason ?? (await io.ask(words.reason)).trim()) : flags.reason;
+  const reason =
+    tier === 'destructive' ? (flags.reason ?? (await io.ask(runText(language, 'reason'))).trim()) : flags.reason;
   if (tier === 'destructive' && reason === '') throw notConfirmed('a reason is wanted; nothing was changed');
-  const typed = await io.ask(words.type(plan.target));
+  const typed = await io.ask(runText(language, 'type', {name: plan.target}));
   if (typed.trim() !== plan.target) throw notConfirmed(`that is not ${plan.target}; nothing was changed`);
   return reason;
 }
@@ -174,7 +175,7 @@ async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPla
 /** All that ran has ended well, but what was asked for has not been done: that is no 0. */
 function undecided(io: CliIo, {plan, why}: NeedsEvidence, {options}: Wish, language: Language): number {
   if (options.json) io.stdout(`${JSON.stringify({schema: 1, action: plan.action, result: 'unknown', why})}\n`);
-  else io.stderr(runWords[language].undecided(mostEvidence, planWords(why, language)));
+  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: planWords(why, language)}));
   return 3;
 }
 
@@ -226,11 +227,11 @@ async function dryRun(session: Session, answer: Planned, wish: Wish, language: L
     io.stdout(`${JSON.stringify({...head, steps, counts})}\n`);
     return counts.failed > 0 ? 1 : 0;
   }
-  const words = runWords[language];
   io.stdout(planText(plan, language));
-  if (answer.kind === 'needs-evidence') io.stdout(`${words.evidence(planWords(answer.why, language))}\n`);
+  if (answer.kind === 'needs-evidence')
+    io.stdout(`${runText(language, 'evidence', {why: planWords(answer.why, language)})}\n`);
   io.stdout(previewText(plan, previews, language));
-  io.stdout(`${words.dryRun}\n${countsLine(counts)}\n`);
+  io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
   return counts.failed > 0 ? 1 : 0;
 }
 
@@ -258,7 +259,7 @@ export async function runPlan(session: Session, answer: Planned, wish: Wish, lan
 /** Whoever confirms has seen it; with --yes the run's own lines tell the same story. */
 function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, wish: Wish): void {
   if (answer.kind === 'needs-evidence')
-    io.stderr(`${runWords[language].evidenceFirst(planWords(answer.why, language))}\n`);
+    io.stderr(`${runText(language, 'evidenceFirst', {why: planWords(answer.why, language)})}\n`);
   if (!wish.flags.yes || wish.options.verbose) io.stderr(planText(plan, language));
   else {
     for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);

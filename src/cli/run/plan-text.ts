@@ -8,15 +8,15 @@ import {isLarge} from '../../core/plan.ts';
 import type {RunCounts} from '../../core/run-event.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {StepPreview} from '../../runner/preview.ts';
+import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
-import {runWords} from '../../text/runs.ts';
 
 /** One line a stage: where, and how many steps. */
 export function planText(plan: Plan, language: Language): string {
   const lines = [
     ...evidenceLines(plan.evidence, language),
-    `${planWords(plan.title, language)} — ${runWords[language].danger[plan.danger]}`,
+    `${planWords(plan.title, language)} — ${runText(language, plan.danger)}`,
     ...plan.stages.map((stage) => stageText(plan, stage, language)),
     lossText(plan, language),
     ...plan.notes.map((note) => noteText(note, language)),
@@ -25,7 +25,7 @@ export function planText(plan: Plan, language: Language): string {
 }
 
 export function lossText({mayLose}: Plan, language: Language): string {
-  return `${runWords[language].mayLose}: ${planWords(mayLose, language)}`;
+  return `${runText(language, 'mayLose')}: ${planWords(mayLose, language)}`;
 }
 
 /** What was seen, with heads and judgements in that language. */
@@ -49,14 +49,13 @@ export function padTo(text: string, width: number): string {
 
 export function refusalText(findings: readonly Finding[], language: Language, evidence?: EvidenceTable): string {
   const table = evidenceLines(evidence, language);
-  const words = runWords[language];
   const lines = findings.flatMap((finding, at) => [
     `✖ ${findingText(finding, language)}`,
     ...(tellsOverride(findings, at, language)
-      ? [`    ${words.override} --override ${finding.code}:${finding.where}`]
+      ? [`    ${runText(language, 'override')} --override ${finding.code}:${finding.where}`]
       : []),
   ]);
-  return `${table.length === 0 ? '' : `${table.join('\n')}\n`}${words.refused}\n${lines.join('\n')}\n`;
+  return `${table.length === 0 ? '' : `${table.join('\n')}\n`}${runText(language, 'refused')}\n${lines.join('\n')}\n`;
 }
 
 /**
@@ -77,7 +76,7 @@ export function previewText(plan: Plan, previews: readonly StepPreview[], langua
   for (const stage of plan.stages) {
     const shown = previews.filter(({step, would}) => step.stage === stage.id && would !== 'nothing');
     if (shown.length === 0) continue;
-    const rolling = stage.mode === 'rolling' ? ` (${runWords[language].rolling})` : '';
+    const rolling = stage.mode === 'rolling' ? ` (${runText(language, 'rolling')})` : '';
     lines.push(`── ${phaseWord(stage, language)}${planWords(stage.title, language)}${rolling}`);
     for (const preview of isLarge(plan) ? folded(shown) : shown) lines.push(...previewLines(preview, language));
   }
@@ -98,7 +97,7 @@ export function previewCounts(previews: readonly StepPreview[]): RunCounts {
 
 function previewLines({step, would, diff, why}: StepPreview, language: Language): readonly string[] {
   const mark = would === 'fail' ? '✖' : '~';
-  const detail = would === 'later' ? runWords[language].seenLater(why ?? '') : (why ?? diff ?? '');
+  const detail = would === 'later' ? runText(language, 'seenLater', {why: why ?? ''}) : (why ?? diff ?? '');
   return [
     `   ${mark} ${step.on.padEnd(10)} ${planWords(step.title, language)}`,
     ...detail
@@ -111,17 +110,17 @@ function previewLines({step, would, diff, why}: StepPreview, language: Language)
 function stageText(plan: Plan, stage: Stage, language: Language): string {
   const steps = plan.steps.filter((step) => step.stage === stage.id);
   const hosts = [...new Set(steps.map((step) => step.on))].join(' ');
-  const rolling = stage.mode === 'rolling' ? `, ${runWords[language].rolling}` : '';
+  const rolling = stage.mode === 'rolling' ? `, ${runText(language, 'rolling')}` : '';
   const title = padTo(planWords(stage.title, language), 44);
   return `  ${padTo(phaseWord(stage, language), 9)}${title} ${hosts}${rolling} (${steps.length})`;
 }
 
 function phaseWord(stage: Stage, language: Language): string {
-  return stage.phase === undefined ? '' : `${runWords[language].phase(stage.phase)}  `;
+  return stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
 }
 
 export function noteText(note: Finding, language: Language): string {
-  return `${runWords[language].level[note.level]}: ${findingText(note, language)}`;
+  return `${runText(language, `level.${note.level}`)}: ${findingText(note, language)}`;
 }
 
 /** What is the same on many machines, once. */

@@ -26,7 +26,7 @@ export const actionTexts = {
   },
   'plan.no-preview': {
     en: 'What each step would change is not looked at with --watch; the command with --dry-run shows it.',
-    ko: '--watch에서는 각 단계가 바꿀 내용을 확인하지 않습니다. 명령에 --dry-run을 붙이면 볼 수 있습니다.',
+    ko: '--watch에서는 각 스텝이 바꿀 내용을 확인하지 않습니다. 명령에 --dry-run을 붙이면 볼 수 있습니다.',
   },
   'plan.table-more': {
     en: '… more was seen than fits here: a higher window shows it, or the command with --dry-run',
@@ -77,7 +77,7 @@ export const dialogTexts = {
   },
   'plan.previewing': {
     en: 'looking at what each step would change …',
-    ko: '각 단계가 무엇을 바꿀지 확인하는 중 …',
+    ko: '각 스텝이 무엇을 바꿀지 확인하는 중 …',
   },
   'plan.since': {en: 'for {age}', ko: '{age} 경과'},
   'plan.failed': {en: 'no plan could be made', ko: '계획을 만들 수 없음'},
@@ -86,11 +86,11 @@ export const dialogTexts = {
   'plan.evidence': {en: 'more evidence is needed first: {why}', ko: '먼저 근거가 더 필요함: {why}'},
   'plan.counts': {
     en: '{steps} steps · {change} would change · {same} already right · {unknown} decided when reached{failing}',
-    ko: '단계 {steps}개 · 변경 {change} · 이미 맞음 {same} · 실행 시 결정 {unknown}{failing}',
+    ko: '스텝 {steps}개 · 변경 {change} · 이미 맞음 {same} · 실행 시 결정 {unknown}{failing}',
   },
-  'plan.hidden': {en: '{count} steps already right are not shown', ko: '이미 맞는 {count}개 단계는 숨김'},
+  'plan.hidden': {en: '{count} steps already right are not shown', ko: '이미 맞는 {count}개 스텝은 숨김'},
   'plan.failing': {en: ' · {count} WOULD FAIL', ko: ' · 실패 예상 {count}'},
-  'plan.steps': {en: '{steps} steps on {hosts} hosts', ko: '호스트 {hosts}대, 단계 {steps}개'},
+  'plan.steps': {en: '{steps} steps on {hosts} hosts', ko: '호스트 {hosts}대, 스텝 {steps}개'},
   'plan.may-lose': {en: 'may be lost', ko: '잃을 수 있는 것'},
   'plan.same': {en: 'same', ko: '같음'},
   'plan.change': {en: 'change', ko: '변경'},
@@ -111,9 +111,9 @@ export const dialogTexts = {
   'plan.ask-safe': {en: 'y runs this plan now', ko: 'y: 이 계획을 지금 실행'},
   'plan.ask-typed': {en: 'y asks for the name to type, then runs', ko: 'y: 이름을 입력받은 뒤 실행'},
   'plan.starting': {en: 'starting the run …', ko: '실행을 시작하는 중 …'},
-  'plan.step-gone': {en: 'that step is not in the plan any more', ko: '그 단계는 더 이상 계획에 없음'},
+  'plan.step-gone': {en: 'that step is not in the plan any more', ko: '그 스텝은 더 이상 계획에 없음'},
   'danger.safe': {en: 'safe', ko: '안전'},
-  'danger.disruptive': {en: 'disruptive', ko: '중단 위험'},
+  'danger.disruptive': {en: 'disruptive', ko: '일시 중단'},
   'danger.destructive': {en: 'destructive', ko: '고위험'},
   'step.on': {en: 'on', ko: '위치'},
   'step.stage': {en: 'stage', ko: '단계'},
@@ -152,7 +152,7 @@ export const dialogTexts = {
   'cancel.title': {en: 'cancel the run', ko: '실행 중단'},
   'cancel.ask': {
     en: 'Ask run {run} to stop after the steps that it is in.',
-    ko: '실행 {run}에 진행 중인 단계까지만 하고 멈추도록 요청합니다.',
+    ko: '실행 {run}에 진행 중인 스텝까지만 하고 멈추도록 요청합니다.',
   },
   'cancel.explain': {
     en: 'Nothing is undone; the same phases can be run again and go on from there.',
@@ -176,7 +176,7 @@ export const dialogTexts = {
   },
   'notice.cancel-asked': {
     en: 'run {run} was asked to stop after its current steps',
-    ko: '실행 {run}에 현재 단계 후 중지를 요청함',
+    ko: '실행 {run}에 현재 스텝 후 중지를 요청함',
   },
   'notice.failed': {en: '{what}', ko: '{what}'},
 } as const satisfies Readonly<Record<string, Message>>;
@@ -185,7 +185,7 @@ export const dialogTexts = {
 
 export const runTexts = {
   'runs.title': {en: 'runs', ko: '실행 목록'},
-  'runs.none': {en: 'no run has been recorded on this machine', ko: '이 장비에 기록된 실행이 없음'},
+  'runs.none': {en: 'no run has been recorded on this machine', ko: '이 서버에 기록된 실행이 없음'},
   'run.title': {en: 'run {run}', ko: '실행 {run}'},
   'run.waiting': {en: 'reading its journal …', ko: '기록을 읽는 중 …'},
   'run.by': {en: 'by {actor}', ko: '{actor}'},
@@ -197,7 +197,7 @@ export const runTexts = {
   },
   'run.counts-unknown': {en: '{count} unknown', ko: '알 수 없음 {count}'},
   'run.counts-skipped': {en: '{count} skipped', ko: '건너뜀 {count}'},
-  'run.of': {en: '{done} of {total} steps', ko: '단계 {total}개 중 {done}개'},
+  'run.of': {en: '{done} of {total} steps', ko: '스텝 {total}개 중 {done}개'},
   'run.now': {en: 'now', ko: '지금'},
   'run.locking': {en: 'locking the controllers …', ko: '컨트롤러를 잠그는 중 …'},
   'run.idle': {en: 'waiting for the others', ko: '다른 호스트를 기다림'},
@@ -234,7 +234,7 @@ export const runTexts = {
 export const drillTexts = {
   'notice.no-drill': {
     en: 'no drill has been carried out from this machine (a: actions, or :drill run)',
-    ko: '이 장비에서 수행한 훈련이 없음 (a: 작업, 또는 :drill run)',
+    ko: '이 서버에서 수행한 훈련이 없음 (a: 작업, 또는 :drill run)',
   },
   'drill.on': {en: 'on {target}', ko: '대상 {target}'},
   'drill.class.P': {en: 'class P', ko: 'P등급'},
@@ -242,7 +242,7 @@ export const drillTexts = {
   'drill.class.L': {en: 'class L, lab only', ko: 'L등급, 시험 환경 전용'},
   'drill.state.preflight': {en: 'preflight', ko: '사전 점검'},
   'drill.state.baseline': {en: 'baseline', ko: '기준 측정'},
-  'drill.state.armed': {en: 'armed', ko: '복원 장전'},
+  'drill.state.armed': {en: 'armed', ko: '자동 복구 예약'},
   'drill.state.inject': {en: 'fault', ko: '장애 주입'},
   'drill.state.observe': {en: 'observe', ko: '관찰'},
   'drill.state.restore': {en: 'restore', ko: '복원'},

@@ -49,7 +49,7 @@ export const adoptMessages: Messages = {
   },
   AdoptLeftovers: {
     en: "Each machine's settings from before are kept in {list}. Old check scripts, logs, backups and sysctl lines stay and do no harm. Put the old setup scripts out of reach: run again, they delete the bricks.",
-    ko: '각 장비의 이전 설정은 {list}에 보관됩니다. 기존 점검 스크립트, 로그, 백업, sysctl 설정은 그대로 두며 문제가 없습니다. 기존 설치 스크립트는 다시 실행하면 브릭을 삭제하므로 치워 두십시오.',
+    ko: '각 서버의 이전 설정은 {list}에 보관됩니다. 기존 점검 스크립트, 로그, 백업, sysctl 설정은 그대로 두며 문제가 없습니다. 기존 설치 스크립트는 다시 실행하면 브릭을 삭제하므로 치워 두십시오.',
   },
   AdoptOldSite: {
     en: "The old web site on {list} is stopped where services.web is true, and runs on elsewhere. Its SQLite files (templates, users' settings) and groups stay, but are not taken over; web.tls.mode: files goes on with its certificate.",

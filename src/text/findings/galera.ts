@@ -37,7 +37,7 @@ export const galeraMessages: Messages = {
   },
   GaleraNodeLost: {
     en: 'Galera has lost {host}: the other members no longer list it',
-    ko: 'Galera에서 {host}이(가) 이탈했습니다: 다른 멤버의 목록에 없습니다',
+    ko: 'Galera에서 {host}이(가) 이탈했습니다. 다른 멤버의 목록에 없습니다',
   },
   GaleraUnknownMember: {
     en: 'Galera lists {host} as a member, but no server runs there',
@@ -49,23 +49,23 @@ export const galeraMessages: Messages = {
   },
   GaleraSizeCritical: {
     en: 'Galera lives on with {size} of {wanted} members: nothing else may fail',
-    ko: 'Galera 멤버가 {wanted} 중 {size}뿐입니다: 더 이상 고장이 나면 안 됩니다',
+    ko: 'Galera 멤버가 {wanted} 중 {size}뿐입니다. 더 이상 고장이 나면 안 됩니다',
   },
   GaleraArbitratorMissing: {
     en: 'the arbitrator on {host} is not in the Galera cluster ({state})',
-    ko: '{host}의 중재자(arbitrator)가 Galera 클러스터에 없습니다({state})',
+    ko: '{host}의 중재 노드(arbitrator)가 Galera 클러스터에 없습니다({state})',
   },
   GaleraEvenSize: {
     en: '{count} database servers without an arbitrator: if they lose each other, both halves stop',
-    ko: '중재자 없이 데이터베이스 서버가 {count}대입니다: 서로 단절되면 양쪽 모두 멈춥니다',
+    ko: '중재 노드 없이 데이터베이스 서버가 {count}대입니다. 서로 단절되면 양쪽 모두 멈춥니다',
   },
   GaleraJoining: {
     en: 'MariaDB on {host} is joining: it receives the data and does not serve yet',
-    ko: '{host}의 MariaDB가 합류 중입니다: 데이터를 받는 중이라 아직 서비스하지 않습니다',
+    ko: '{host}의 MariaDB가 합류 중입니다. 데이터를 받는 중이라 아직 서비스하지 않습니다',
   },
   GaleraDonor: {
     en: '{host} is the donor of a state transfer ({state})',
-    ko: '{host}이(가) 상태 전송의 제공자입니다({state})',
+    ko: '{host}이(가) 상태 전송의 도너(donor)입니다({state})',
   },
   GaleraSqlSilent: {
     en: 'MariaDB on {host} runs but does not answer: {error}',
@@ -94,7 +94,7 @@ export const galeraMessages: Messages = {
   },
   GaleraLinkFlaps: {
     en: 'the group communication of {host} is in state {state}: a link flaps',
-    ko: '{host}의 그룹 통신 상태가 {state}입니다: 링크가 불안정합니다',
+    ko: '{host}의 그룹 통신 상태가 {state}입니다. 링크가 불안정합니다',
   },
   GaleraPeerDelayed: {
     en: '{host} hears some members late: {delayed}',
@@ -134,7 +134,7 @@ export const galeraMessages: Messages = {
   },
   GaleraFlushOff: {
     en: 'innodb_flush_log_at_trx_commit is 0 on {host}: a power cut of all controllers loses acknowledged commits',
-    ko: '{host}의 innodb_flush_log_at_trx_commit이 0입니다: 동시 정전 시 완료된 커밋을 잃습니다',
+    ko: '{host}의 innodb_flush_log_at_trx_commit이 0입니다. 동시 정전 시 완료된 커밋을 잃습니다',
   },
   GaleraReadOnly: {en: 'MariaDB on {host} is read-only', ko: '{host}의 MariaDB가 읽기 전용입니다'},
   GaleraRejectsQueries: {

@@ -25,7 +25,7 @@ export const glusterMessages: Messages = {
   },
   GlusterPeerRejected: {
     en: '{host} sees {peer} as "{state}": their configurations differ',
-    ko: '{host}이(가) {peer}을(를) "{state}"로 봅니다: 구성 정보가 서로 다릅니다',
+    ko: '{host}이(가) {peer}을(를) "{state}"로 봅니다. 구성 정보가 서로 다릅니다',
   },
   GlusterVolumeMissing: {
     en: 'the pool has no volume {volume} (it has: {volumes})',
@@ -38,7 +38,7 @@ export const glusterMessages: Messages = {
   },
   GlusterVolumeBusy: {
     en: 'volume {volume} cannot be asked while the pool notices the loss of {gone}; all reachable mounts answer',
-    ko: '풀이 {gone}의 손실을 처리하는 동안 볼륨 {volume}을(를) 조회할 수 없습니다; 접속 가능한 마운트는 모두 응답합니다',
+    ko: '풀이 {gone}의 손실을 처리하는 동안 볼륨 {volume}을(를) 조회할 수 없습니다. 접속 가능한 마운트는 모두 응답합니다',
   },
   GlusterBrickDown: {
     en: 'the brick {brick} of {host} is offline',
@@ -58,19 +58,19 @@ export const glusterMessages: Messages = {
   },
   GlusterHealPending: {
     en: '{count} entries of {volume} wait to be healed: not every copy is current',
-    ko: '{volume}의 항목 {count}개가 복구(heal) 대기 중입니다: 일부 복제본이 최신이 아닙니다',
+    ko: '{volume}의 항목 {count}개가 복구(heal) 대기 중입니다. 일부 복제본이 최신이 아닙니다',
   },
   GlusterHealUnknown: {
     en: 'the heal state of {volume} is not known: a connected brick did not tell',
-    ko: '{volume}의 복구 상태를 알 수 없습니다: 연결된 브릭이 응답하지 않았습니다',
+    ko: '{volume}의 복구 상태를 알 수 없습니다. 연결된 브릭이 응답하지 않았습니다',
   },
   GlusterSplitBrainFiles: {
     en: '{count} entries of {volume} are in split-brain on {host}: only a person can choose the right copy',
-    ko: '{host}에서 {volume}의 항목 {count}개가 스플릿 브레인 상태입니다: 올바른 복제본은 사람이 선택해야 합니다',
+    ko: '{host}에서 {volume}의 항목 {count}개가 스플릿 브레인 상태입니다. 올바른 복제본은 사람이 선택해야 합니다',
   },
   GlusterSelfHealDown: {
     en: 'the self-heal daemon of {host} does not run: copies there will not be repaired',
-    ko: '{host}의 자가 복구 데몬이 실행 중이 아닙니다: 복제본이 복구되지 않습니다',
+    ko: '{host}의 자가 복구 데몬이 실행 중이 아닙니다. 복제본이 복구되지 않습니다',
   },
   GlusterShapeDiffers: {
     en: 'volume {volume} has replica {replica}, the configuration wants {wanted}',
@@ -98,7 +98,7 @@ export const glusterMessages: Messages = {
   },
   GlusterMountNotInFstab: {
     en: '{path} on {host} is not in fstab: it will not come back after a reboot',
-    ko: '{host}의 {path}이(가) fstab에 없습니다: 재부팅 후 마운트되지 않습니다',
+    ko: '{host}의 {path}이(가) fstab에 없습니다. 재부팅 후 마운트되지 않습니다',
   },
   GlusterWriteCheckStale: {
     en: 'nothing could be written to {path} on {host} for {seconds} s',

@@ -9,7 +9,7 @@ export const hostMessages: Messages = {
   },
   ControllerLost: {
     en: '{host} is gone: unreachable ({error}), and {peers} confirm it. It may be dead or cut off; only fencing could tell',
-    ko: '{host}이(가) 사라졌습니다: 접속할 수 없고({error}) {peers}이(가) 이를 확인했습니다. 전원이 꺼졌는지 네트워크만 끊겼는지는 펜싱 없이는 알 수 없습니다',
+    ko: '{host}이(가) 사라졌습니다. 접속할 수 없고({error}) {peers}이(가) 이를 확인했습니다. 전원이 꺼졌는지 네트워크만 끊겼는지는 펜싱 없이는 알 수 없습니다',
   },
   ManagementPathLost: {
     en: 'only our path to {host} is broken ({error}): {peers} still work with it. Do not treat it as down',
@@ -37,13 +37,13 @@ export const hostMessages: Messages = {
   },
   SlurmTakeoverImminent: {
     en: 'slurmctld in control on {host} cannot write its state: heartbeat {age} s old, a standby takes over at {limit} s',
-    ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다: 하트비트 {age}초 경과, {limit}초에 대기 컨트롤러가 이어받습니다',
+    ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다. 하트비트 {age}초 경과, {limit}초에 대기 컨트롤러가 이어받습니다',
   },
   DiskFilling: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path} 사용률이 {percent} %입니다'},
   DiskFull: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path}이(가) 거의 찼습니다: {percent} %'},
   DiskDatadirFull: {
     en: '{path} on {host} is {percent} % full: a full data directory makes this Galera node inconsistent and stops it',
-    ko: '{host}의 {path}이(가) {percent} % 찼습니다: 데이터 디렉터리가 가득 차면 이 Galera 노드는 불일치 상태가 되어 중단됩니다',
+    ko: '{host}의 {path}이(가) {percent} % 찼습니다. 데이터 디렉터리가 가득 차면 이 Galera 노드는 불일치 상태가 되어 중단됩니다',
   },
   InodesFilling: {
     en: '{path} on {host} has used {percent} % of its inodes',
@@ -88,7 +88,7 @@ export const hostMessages: Messages = {
   },
   RestartPending: {
     en: '{unit} on {host} runs with an older configuration: its restart is still due',
-    ko: '{host}의 {unit}이(가) 이전 설정으로 동작 중입니다: 재시작이 남아 있습니다',
+    ko: '{host}의 {unit}이(가) 이전 설정으로 동작 중입니다. 재시작이 남아 있습니다',
   },
   DrillResidue: {
     en: 'a drill left something on {host}: {what}',

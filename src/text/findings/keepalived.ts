@@ -9,7 +9,7 @@ export const keepalivedMessages: Messages = {
   },
   VipOwnerUnseen: {
     en: 'Nobody that answers holds the VIP {vip}; it may be on {hosts}',
-    ko: '응답하는 컨트롤러 중 VIP {vip}을(를) 가진 것이 없습니다; {hosts}에 있을 수 있습니다',
+    ko: '응답하는 컨트롤러 중 VIP {vip}을(를) 가진 것이 없습니다. {hosts}에 있을 수 있습니다',
   },
   VipDuplicate: {
     en: 'The VIP {vip} is on several controllers at once: {owners}',
@@ -25,11 +25,11 @@ export const keepalivedMessages: Messages = {
   },
   VipStaleNeighbour: {
     en: '{host} still believes {mac} to hold the VIP {vip}; it is on {owner} ({ownerMac})',
-    ko: '{host}은(는) 아직 {mac}이(가) VIP {vip}을(를) 가졌다고 믿습니다; 실제로는 {owner}({ownerMac})에 있습니다',
+    ko: '{host}은(는) 아직 {mac}이(가) VIP {vip}을(를) 가졌다고 믿습니다. 실제로는 {owner}({ownerMac})에 있습니다',
   },
   VipForeignMac: {
     en: 'A machine that is no controller answers for the VIP {vip}: {host} sees {mac}, the owner is {owner} ({ownerMac})',
-    ko: '컨트롤러가 아닌 장비가 VIP {vip}에 응답합니다: {host}이(가) 본 MAC {mac}, 실제 소유자 {owner}({ownerMac})',
+    ko: '컨트롤러가 아닌 서버가 VIP {vip}에 응답합니다: {host}이(가) 본 MAC {mac}, 실제 소유자 {owner}({ownerMac})',
   },
   VipFlapping: {
     en: '{host} became MASTER {count} times in ten minutes',
@@ -49,7 +49,7 @@ export const keepalivedMessages: Messages = {
   },
   KeepalivedFault: {
     en: 'keepalived on {host} is in FAULT and cannot take the VIP; failing checks: {checks}',
-    ko: '{host}의 keepalived가 FAULT 상태라 VIP를 가질 수 없습니다; 실패한 검사: {checks}',
+    ko: '{host}의 keepalived가 FAULT 상태라 VIP를 가질 수 없습니다. 실패한 검사: {checks}',
   },
   KeepalivedCheckFailing: {
     en: 'Checks of keepalived fail on {host}: {checks}',
@@ -57,7 +57,7 @@ export const keepalivedMessages: Messages = {
   },
   KeepalivedNotReady: {
     en: 'keepalived on {host} runs, but its state is {state}: it could not take the VIP now',
-    ko: '{host}의 keepalived가 실행 중이지만 상태가 {state}입니다: 지금은 VIP를 가질 수 없습니다',
+    ko: '{host}의 keepalived가 실행 중이지만 상태가 {state}입니다. 지금은 VIP를 가질 수 없습니다',
   },
   KeepalivedStateUnknown: {
     en: 'keepalived on {host} keeps no event log: whether it could take the VIP is not known',
@@ -73,7 +73,7 @@ export const keepalivedMessages: Messages = {
   },
   VipUnchecked: {
     en: 'keepalived on {host} checks no service: the address stays there whatever fails but the machine itself. Phase 5 writes functional checks',
-    ko: '{host}의 keepalived가 서비스를 점검하지 않습니다. 장비 자체가 죽지 않는 한 무엇이 고장 나도 주소가 남습니다. 5단계가 기능 점검을 기록합니다',
+    ko: '{host}의 keepalived가 서비스를 점검하지 않습니다. 서버 자체가 죽지 않는 한 무엇이 고장 나도 주소가 남습니다. 5단계가 기능 점검을 기록합니다',
   },
   VipCheckShallow: {
     en: 'The check "{command}" on {host} only asks whether something runs: a database that is not Primary or a hung mount passes it. Phase 5 writes checks that ask the services',
@@ -162,6 +162,6 @@ export const moveVipMessages: Messages = {
   },
   VipForeignMachine: {
     en: 'A machine outside of the cluster ({mac}) answers for {vip}. Find it and take the address away from it; nothing here can.',
-    ko: '클러스터 밖의 장비({mac})가 {vip}에 응답합니다. 찾아서 주소를 제거하십시오. 여기서는 할 수 없습니다.',
+    ko: '클러스터 밖의 서버({mac})가 {vip}에 응답합니다. 찾아서 주소를 제거하십시오. 여기서는 할 수 없습니다.',
   },
 };

@@ -25,11 +25,11 @@ export const lifecycleMessages: Messages = {
   },
   MembersTooFew: {
     en: '{service} would be left with {left} members, and lose its quorum with any one of them. Add another controller first.',
-    ko: '{service} 구성원이 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다. 먼저 다른 컨트롤러를 추가하십시오.',
+    ko: '{service} 멤버가 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다. 먼저 다른 컨트롤러를 추가하십시오.',
   },
   MembersKeepOff: {
     en: '{host} does not learn that it is out, and would claim the virtual address and Slurm. Never start it on this network with its old disk.',
-    ko: '{host}은(는) 자신이 제외된 것을 모르므로 가상 주소와 Slurm을 차지하려 합니다. 기존 디스크로 이 네트워크에서 다시 켜지 마십시오.',
+    ko: '{host}은(는) 자신이 제외된 것을 모르므로 VIP와 Slurm을 차지하려 합니다. 기존 디스크로 이 네트워크에서 다시 켜지 마십시오.',
   },
   UpgradeThere: {
     en: 'All machines run {to} already. For newer packages of it: hpcha-tui upgrade',
@@ -45,7 +45,7 @@ export const lifecycleMessages: Messages = {
   },
   UpgradeSlurmTooFar: {
     en: 'Slurm {wanted} reads neither the queue nor the accounting of {now}. Install and run {between} first; or keep the accounts and export the history: hpcha-tui upgrade --to {to} --empty-queue',
-    ko: 'Slurm {wanted}은(는) {now}의 대기열과 회계 DB를 읽지 못합니다. 먼저 {between}을(를) 설치해 실행하거나, 계정은 유지하고 이력은 내보내십시오: hpcha-tui upgrade --to {to} --empty-queue',
+    ko: 'Slurm {wanted}은(는) {now}의 대기열과 어카운팅 DB를 읽지 못합니다. 먼저 {between}을(를) 설치해 실행하거나, 계정은 유지하고 이력은 내보내십시오: hpcha-tui upgrade --to {to} --empty-queue',
   },
   UpgradeForgets: {
     en: 'Slurm begins anew with its accounts and QOS: without usage, reservations and drained nodes, and with job 1 unless slurm.options has FirstJobId. Its history is kept in {folder} on {host}.',

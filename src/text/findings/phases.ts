@@ -57,7 +57,7 @@ export const phaseMessages: Messages = {
   },
   GlusterReplica2Accepted: {
     en: 'Two replicas without an arbiter, as accepted: the loss of the first brick stops all writes.',
-    ko: '중재자 없이 복제본 2개를 쓰도록 설정되었습니다. 첫 번째 브릭을 잃으면 모든 쓰기가 멈춥니다.',
+    ko: '아비터 없이 복제본 2개를 쓰도록 설정되었습니다. 첫 번째 브릭을 잃으면 모든 쓰기가 멈춥니다.',
   },
   GlusterNoReplica: {
     en: 'The volume has one copy of everything: the loss of its controller is the loss of the data. Set storage.gluster.replica_count: 3 before it is made; a volume is not reshaped here later.',
@@ -141,7 +141,7 @@ export const phaseMessages: Messages = {
   },
   GaleraEvenWithoutArbitrator: {
     en: '{servers} database nodes and no arbitrator: half of them is no majority, so the loss of one may stop all.',
-    ko: '데이터베이스 노드 {servers}대에 중재자가 없습니다. 절반은 과반이 아니므로 한 대만 잃어도 전체가 멈출 수 있습니다.',
+    ko: '데이터베이스 노드 {servers}대에 중재 노드가 없습니다. 절반은 과반이 아니므로 한 대만 잃어도 전체가 멈출 수 있습니다.',
   },
   GaleraFlushNotDurable: {
     en: 'innodb_flush_log_at_trx_commit is {value}: a power failure of all controllers loses the last second of acknowledged commits. Set database.flush_at_commit: 1 unless that is meant.',
@@ -161,7 +161,7 @@ export const phaseMessages: Messages = {
   },
   FirewallRulesByHand: {
     en: '{tool} is on at {host}, and network.firewall is off: it gets no rules from here. Type there as root: {commands}',
-    ko: '{host}에 {tool}이(가) 켜져 있지만 network.firewall이 off여서 규칙을 넣지 않습니다. 그 머신에서 root로 입력하십시오: {commands}',
+    ko: '{host}에 {tool}이(가) 켜져 있지만 network.firewall이 off여서 규칙을 넣지 않습니다. 그 서버에서 root로 입력하십시오: {commands}',
   },
   RedisOtherProgram: {
     en: '{host} has or can only get {found}, and the cluster is to run {wanted}: their data do not go together. Write redis.program: {found}, or give all controllers the same program.',
@@ -169,11 +169,11 @@ export const phaseMessages: Messages = {
   },
   BundleUnreadable: {
     en: '{folder} holds no bundle ({why}). Make it on a machine with the Internet: hpcha-tui bundle --release {release} --output {folder}',
-    ko: '{folder}에 번들이 없습니다({why}). 인터넷이 되는 머신에서 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+    ko: '{folder}에 번들이 없습니다({why}). 인터넷이 되는 서버에서 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
   },
   BundleOtherSystem: {
     en: 'The bundle is for {made}, and machines run {wanted}. Make one for them: hpcha-tui bundle --release {release} --output {folder}',
-    ko: '번들은 {made}용인데 머신은 {wanted}입니다. 맞는 번들을 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+    ko: '번들은 {made}용인데 서버는 {wanted}입니다. 맞는 번들을 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
   },
   BundleLacks: {
     en: 'The bundle lacks {names}. Copy it again, or complete it: hpcha-tui bundle --release {release} --output {folder} --add {names}',
@@ -181,7 +181,7 @@ export const phaseMessages: Messages = {
   },
   BundleNotUsed: {
     en: "{folder} holds no bundle, so packages come from the machines' own sources. Without the Internet, run hpcha-tui bundle first.",
-    ko: '{folder}에 번들이 없어 각 머신의 저장소에서 패키지를 받습니다. 인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
+    ko: '{folder}에 번들이 없어 각 서버의 저장소에서 패키지를 받습니다. 인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
   },
 };
 
@@ -218,7 +218,7 @@ export const phaseServiceMessages: Messages = {
   },
   AccountNumbersDiffer: {
     en: 'The account {account} has different numbers (uid:gid {numbers}), and its files on the volume would belong to somebody else. None is renumbered here: give it the same numbers on all machines (usermod -u, groupmod -g, then chown its files), then run this again.',
-    ko: '{account} 계정의 번호(uid:gid)가 장비마다 다릅니다({numbers}). 볼륨에 있는 파일의 소유자가 달라집니다. 여기서는 번호를 바꾸지 않습니다. 모든 장비에서 같은 번호로 맞춘 뒤(usermod -u, groupmod -g, 그리고 파일 chown) 다시 실행하십시오.',
+    ko: '{account} 계정의 번호(uid:gid)가 서버마다 다릅니다({numbers}). 볼륨에 있는 파일의 소유자가 달라집니다. 여기서는 번호를 바꾸지 않습니다. 모든 서버에서 같은 번호로 맞춘 뒤(usermod -u, groupmod -g, 그리고 파일 chown) 다시 실행하십시오.',
   },
   AccountNumbersTaken: {
     en: 'The account {account} on {host} has the numbers {found} (uid:gid), the configuration wants {wanted}. It is not renumbered here: correct accounts.{account}, or give it these numbers yourself (usermod -u, groupmod -g, then chown its files).',
@@ -230,7 +230,7 @@ export const phaseServiceMessages: Messages = {
   },
   SlurmJobsNotConfined: {
     en: 'slurm.process_tracking asks for control groups, and this Slurm cannot use those of the machines (version 2 needs Slurm 22.05): jobs are followed by their processes and not confined to their cores and memory.',
-    ko: 'slurm.process_tracking에 cgroup이 설정되어 있지만 이 Slurm은 장비의 cgroup v2를 쓸 수 없습니다(Slurm 22.05부터 지원). 작업은 프로세스로 추적하며 코어와 메모리 제한은 적용되지 않습니다.',
+    ko: 'slurm.process_tracking에 cgroup이 설정되어 있지만 이 Slurm은 서버의 cgroup v2를 쓸 수 없습니다(Slurm 22.05부터 지원). 작업은 프로세스로 추적하며 코어와 메모리 제한은 적용되지 않습니다.',
   },
   SlurmOneAccountingHost: {
     en: 'Only one controller can run slurmdbd: while it is away, records wait in slurmctld. Enable slurm and mariadb on a second one.',
@@ -266,7 +266,7 @@ export const phaseServiceMessages: Messages = {
   },
   VipWithoutStandby: {
     en: 'Only {host} has keepalived: if it is lost, nobody takes the virtual address.',
-    ko: 'keepalived가 {host}에만 있습니다. 잃으면 가상 주소를 받을 곳이 없습니다.',
+    ko: 'keepalived가 {host}에만 있습니다. 잃으면 VIP를 받을 곳이 없습니다.',
   },
   GrafanaNotOffered: {
     en: 'A password for Grafana is configured, and the package sources of {host} offer no package grafana: it is not deployed there. The history is kept all the same, and drawn on the page Monitoring; with Grafana’s repository or a mirror among the sources, phase 6 deploys it.',

@@ -33,7 +33,7 @@ export const redisMessages: Messages = {
   },
   RedisNoPersistence: {
     en: 'Redis on {host} (port {port}) keeps nothing on disk: if it restarts as master, all data is lost',
-    ko: '{host}의 Redis(포트 {port})가 디스크에 아무것도 저장하지 않습니다: 마스터로 재시작하면 모든 데이터를 잃습니다',
+    ko: '{host}의 Redis(포트 {port})가 디스크에 아무것도 저장하지 않습니다. 마스터로 재시작하면 모든 데이터를 잃습니다',
   },
   RedisMemoryHigh: {
     en: 'Redis on {host} (port {port}) uses {percent} % of its maxmemory',
@@ -77,7 +77,7 @@ export const redisMessages: Messages = {
   },
   RedisUnboundedLoss: {
     en: 'min-replicas-to-write is off on {host}: cut off from its replicas, it goes on accepting writes that will be lost',
-    ko: '{host}의 min-replicas-to-write가 꺼져 있습니다: 복제본과 끊겨도 쓰기를 계속 받고, 그 쓰기는 유실됩니다',
+    ko: '{host}의 min-replicas-to-write가 꺼져 있습니다. 복제본과 끊겨도 쓰기를 계속 받고, 그 쓰기는 유실됩니다',
   },
   RedisTwoMasters: {
     en: 'Several Redis masters and no agreement: {masters}',
@@ -129,7 +129,7 @@ export const redisMessages: Messages = {
   },
   RedisStaleSentinels: {
     en: 'The sentinel on {host} knows {others} others instead of {expected}: dead ones count in every majority until SENTINEL RESET',
-    ko: '{host}의 센티널이 다른 센티널을 {expected}개가 아닌 {others}개로 압니다: 죽은 센티널도 SENTINEL RESET 전까지 과반 계산에 들어갑니다',
+    ko: '{host}의 센티널이 다른 센티널을 {expected}개가 아닌 {others}개로 압니다. 죽은 센티널도 SENTINEL RESET 전까지 과반 계산에 들어갑니다',
   },
   RedisSentinelsMissing: {
     en: 'The sentinel on {host} knows only {others} of {expected} others',
@@ -145,11 +145,11 @@ export const redisMessages: Messages = {
   },
   RedisClusterStateFail: {
     en: 'Redis on {host} (port {port}) finds the cluster failed while others do not: it is cut off',
-    ko: '{host}의 Redis(포트 {port})만 클러스터를 실패로 봅니다: 고립된 상태입니다',
+    ko: '{host}의 Redis(포트 {port})만 클러스터를 실패로 봅니다. 고립된 상태입니다',
   },
   RedisClusterSlotsMissing: {
     en: 'Only {assigned} of 16384 slots have an owner: part of the keys has no home',
-    ko: '슬롯 16384개 중 {assigned}개만 담당 노드가 있습니다: 일부 키를 저장할 곳이 없습니다',
+    ko: '슬롯 16384개 중 {assigned}개만 담당 노드가 있습니다. 일부 키를 저장할 곳이 없습니다',
   },
   RedisClusterSlotsFailing: {
     en: '{slots} slots belong to a failed master',
@@ -161,7 +161,7 @@ export const redisMessages: Messages = {
   },
   RedisClusterTooSmall: {
     en: 'Only {masters} masters hold slots: losing one leaves no majority',
-    ko: '슬롯을 가진 마스터가 {masters}개뿐입니다: 하나를 잃으면 과반이 없습니다',
+    ko: '슬롯을 가진 마스터가 {masters}개뿐입니다. 하나를 잃으면 과반이 없습니다',
   },
   RedisClusterDisagreement: {
     en: 'The nodes do not agree who owns which slots',
@@ -181,7 +181,7 @@ export const redisMessages: Messages = {
   },
   RedisClusterColocatedMasters: {
     en: '{host} holds {count} of {masters} masters: if it dies next, nothing can fail over',
-    ko: '{host}이(가) 마스터 {masters}개 중 {count}개를 가지고 있습니다: 다음에 이 호스트가 죽으면 페일오버를 할 수 없습니다',
+    ko: '{host}이(가) 마스터 {masters}개 중 {count}개를 가지고 있습니다. 다음에 이 호스트가 죽으면 페일오버를 할 수 없습니다',
   },
   RedisMasterWithoutReplica: {
     en: 'The master {node} has no replica on another controller',
@@ -197,6 +197,6 @@ export const redisMessages: Messages = {
   },
   RedisSentinelLayout: {
     en: '{sentinels} sentinels with a quorum of {quorum}: if the machine of the master dies, nobody can fail over, or one alone decides. Three with a quorum of 2 are the least',
-    ko: '센티널 {sentinels}개, 쿼럼 {quorum}: 마스터 머신이 죽으면 페일오버가 되지 않거나 혼자 결정하게 됩니다. 최소 3개와 쿼럼 2가 필요합니다',
+    ko: '센티널 {sentinels}개, 쿼럼 {quorum}: 마스터 서버가 죽으면 페일오버가 되지 않거나 혼자 결정하게 됩니다. 최소 3개와 쿼럼 2가 필요합니다',
   },
 };

@@ -5,7 +5,7 @@ import type {Messages} from '../../core/message.ts';
 export const runMessages: Messages = {
   UndoRunUnknown: {
     en: 'The journal of run {run} cannot be read on this machine: what it changed is not known.',
-    ko: '이 장비에서 실행 {run}의 기록을 읽을 수 없어 무엇을 바꿨는지 알 수 없습니다.',
+    ko: '이 서버에서 실행 {run}의 기록을 읽을 수 없어 무엇을 바꿨는지 알 수 없습니다.',
   },
   UndoRunElsewhere: {
     en: 'Run {run} was a run of the cluster {cluster}, this is {here}: what it changed is taken back there, with the configuration of {cluster}.',
@@ -17,7 +17,7 @@ export const runMessages: Messages = {
   },
   UndoNothing: {
     en: 'Run {run} changed nothing that has a way back of its own: look at its steps, and converge what should be different.',
-    ko: '실행 {run}이(가) 바꾼 것 중 되돌리는 방법이 정해진 것이 없습니다. 단계를 확인하고 필요한 설정을 적용하십시오.',
+    ko: '실행 {run}이(가) 바꾼 것 중 되돌리는 방법이 정해진 것이 없습니다. 스텝을 확인하고 필요한 설정을 적용하십시오.',
   },
   OperationUnresolved: {
     en: 'Run {run} ({title}, by {operator}) ended {result} ({why}), and nobody has said that it was looked at. See what it left behind (runs show {run} where it was started; journal), then: acknowledge --run {run}. To go on without: --override OperationUnresolved.',
@@ -122,7 +122,7 @@ export const drillMessages: Messages = {
   },
   DrillLeftToDo: {
     en: '{drill}: healed, but for what no service mends by itself: {what}. hpcha-tui switch-redis spreads the masters again.',
-    ko: '{drill}: 서비스가 스스로 바로잡지 않는 것만 남고 모두 정상이 되었습니다: {what}. hpcha-tui switch-redis로 마스터를 다시 분산하세요.',
+    ko: '{drill}: 서비스가 스스로 바로잡지 않는 것만 남고 모두 정상이 되었습니다: {what}. hpcha-tui switch-redis로 마스터를 다시 분산하십시오.',
   },
   DrillAborted: {
     en: '{drill} was ended before its time and taken back: {why}',
@@ -130,7 +130,7 @@ export const drillMessages: Messages = {
   },
   DrillBusyMachine: {
     en: 'This machine had a load of {load} on {processors} processors: its figures for {drill} tell of that, not of the cluster',
-    ko: '이 장비의 부하가 프로세서 {processors}개에 {load}이었습니다: {drill} 수치는 클러스터가 아니라 이 부하를 보여 줍니다',
+    ko: '이 서버의 부하가 프로세서 {processors}개에 {load}이었습니다: {drill} 수치는 클러스터가 아니라 이 부하를 보여 줍니다',
   },
   DrillNotSeen: {
     en: '{drill}: {code} was expected to be reported while the fault lasted, and was not.',
@@ -142,6 +142,6 @@ export const drillMessages: Messages = {
   },
   DrillOneVantage: {
     en: '{drill}: only this machine watched ({why}).',
-    ko: '{drill}: 이 장비에서만 관찰했습니다({why}).',
+    ko: '{drill}: 이 서버에서만 관찰했습니다({why}).',
   },
 };

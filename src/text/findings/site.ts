@@ -33,11 +33,11 @@ export const siteMessages: Messages = {
   },
   UserDiffers: {
     en: '{user} is not the same on all machines ({numbers}): jobs fail there, or files belong to somebody else. Check LDAP or SSSD there, or give the user a uid under users.',
-    ko: '{user}의 번호가 머신마다 다릅니다({numbers}). 작업이 실패하거나 파일 소유자가 달라집니다. LDAP·SSSD를 확인하거나 users에 uid를 적으십시오.',
+    ko: '{user}의 번호가 서버마다 다릅니다({numbers}). 작업이 실패하거나 파일 소유자가 달라집니다. LDAP·SSSD를 확인하거나 users에 uid를 적으십시오.',
   },
   UserNumbersTaken: {
     en: '{user} is to be {wanted}, and is: {numbers}. Nobody is renumbered: write the numbers that the machines have.',
-    ko: '{user}은(는) {wanted}이어야 하는데 실제는 {numbers}입니다. 번호는 바꾸지 않으므로 머신의 번호를 설정에 적으십시오.',
+    ko: '{user}은(는) {wanted}이어야 하는데 실제는 {numbers}입니다. 번호는 바꾸지 않으므로 서버의 번호를 설정에 적으십시오.',
   },
   SlurmNoRebootProgram: {
     en: 'Slurm has no program to reboot nodes with. Set slurm.options.RebootProgram: /usr/sbin/reboot and run phase 4.',

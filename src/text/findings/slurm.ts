@@ -5,7 +5,7 @@ import type {Messages} from '../../core/message.ts';
 export const slurmMessages: Messages = {
   SlurmWithoutNodes: {
     en: 'slurmctld does not start without a compute node: name at least one under nodes.compute_nodes, or set slurm: false on every controller',
-    ko: '계산 노드 없이는 slurmctld가 시작되지 않습니다. nodes.compute_nodes에 하나 이상 적거나 모든 컨트롤러에서 slurm: false로 하세요',
+    ko: '계산 노드 없이는 slurmctld가 시작되지 않습니다. nodes.compute_nodes에 하나 이상 적거나 모든 컨트롤러에서 slurm: false로 하십시오',
   },
   SlurmNoController: {
     en: 'No slurmctld runs on any controller',
@@ -17,7 +17,7 @@ export const slurmMessages: Messages = {
   },
   SlurmTakeoverUnderWay: {
     en: '{controller} was in control and is gone; a standby takes over in about {left} s',
-    ko: '제어하던 {controller}이(가) 사라졌습니다; 대기 컨트롤러가 약 {left}초 안에 이어받습니다',
+    ko: '제어하던 {controller}이(가) 사라졌습니다. 대기 컨트롤러가 약 {left}초 안에 이어받습니다',
   },
   SlurmHeartbeatLate: {
     en: 'The heartbeat of {controller} is late: {age} s old, takeover at {timeout} s',
@@ -45,7 +45,7 @@ export const slurmMessages: Messages = {
   },
   SlurmStateDirDiverged: {
     en: 'The controllers do not read the same Slurm state: if that stays so, a takeover loses jobs',
-    ko: '컨트롤러들이 읽는 Slurm 상태가 서로 다릅니다: 계속되면 이어받을 때 작업을 잃습니다',
+    ko: '컨트롤러들이 읽는 Slurm 상태가 서로 다릅니다. 계속되면 이어받을 때 작업을 잃습니다',
   },
   SlurmStateDirLocal: {
     en: "Slurm's state on {host} ({path}) is on {fstype}, not on the shared Gluster volume",
@@ -109,7 +109,7 @@ export const slurmMessages: Messages = {
   },
   SlurmAccountingLocalhost: {
     en: 'AccountingStorageHost is localhost: after a takeover accounting goes to another slurmdbd, or to none',
-    ko: 'AccountingStorageHost가 localhost입니다: 이어받은 뒤에는 다른 slurmdbd를 쓰거나 아무 데도 기록하지 못합니다',
+    ko: 'AccountingStorageHost가 localhost입니다. 이어받은 뒤에는 다른 slurmdbd를 쓰거나 아무 데도 기록하지 못합니다',
   },
   SlurmNodesDown: {
     en: '{down} of {total} compute nodes ({percent} %) are down or silent: {nodes}',

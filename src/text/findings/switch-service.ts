@@ -49,7 +49,7 @@ export const switchServiceMessages: Messages = {
   },
   RedisMastersApart: {
     en: 'Every Redis master is on a machine of its own: there is nothing to rebalance. To move one: --to HOST.',
-    ko: 'Redis 마스터가 모두 서로 다른 장비에 있어 재배치할 것이 없습니다. 옮기려면 --to HOST를 쓰십시오.',
+    ko: 'Redis 마스터가 모두 서로 다른 서버에 있어 재배치할 것이 없습니다. 옮기려면 --to HOST를 쓰십시오.',
   },
   RedisCannotSpread: {
     en: '{hosts} holds more than one Redis master, and no controller without a master has a replica of one of them. Repair the replicas first (start --phase 3), or move one by hand: --to HOST.',
@@ -61,7 +61,7 @@ export const switchServiceMessages: Messages = {
   },
   RedisNoReplicaThere: {
     en: 'No master of another machine has its replica on {host}. Choose a controller that has one.',
-    ko: '{host}에는 다른 장비 마스터의 복제본이 없습니다. 복제본이 있는 컨트롤러를 고르십시오.',
+    ko: '{host}에는 다른 서버 마스터의 복제본이 없습니다. 복제본이 있는 컨트롤러를 고르십시오.',
   },
   SlurmNoStandby: {
     en: 'slurm.conf names one controller only: there is nobody to take over. Enable Slurm on a second one.',
@@ -125,7 +125,7 @@ export const switchServiceMessages: Messages = {
   },
   AlignNothing: {
     en: 'The virtual address and the control of Slurm are on {host} already.',
-    ko: '가상 주소와 Slurm 제어가 이미 {host}에 함께 있습니다.',
+    ko: 'VIP와 Slurm 제어가 이미 {host}에 함께 있습니다.',
   },
   PartUnknownHost: {
     en: '{host} is no controller of this cluster. Those are {names}.',
@@ -181,7 +181,7 @@ export const switchServiceMessages: Messages = {
   },
   PartAddress: {
     en: '{host} holds the virtual address, and no other controller could take it. Look at their reasons: failover-vip --dry-run.',
-    ko: '{host}이(가) 가상 주소를 갖고 있으며 받을 수 있는 컨트롤러가 없습니다. 이유 확인: failover-vip --dry-run.',
+    ko: '{host}이(가) VIP를 갖고 있으며 받을 수 있는 컨트롤러가 없습니다. 이유 확인: failover-vip --dry-run.',
   },
   PartNoSpare: {
     en: '{service}: after that no further controller may fail.',
@@ -195,7 +195,7 @@ export const switchServiceMessages: Messages = {
     en: 'The brick of {away} is away, so it cannot be seen when {host} has every file again: take no other controller out before the volume is whole and healed.',
     ko: '{away}의 브릭이 없어 {host}이(가) 모든 파일을 다시 받았는지 확인할 수 없습니다. 볼륨이 온전히 복구되기 전에는 다른 컨트롤러를 빼지 마십시오.',
   },
-  PartMovesAddress: {en: 'The virtual address moves to {to}.', ko: '가상 주소가 {to}(으)로 옮겨집니다.'},
+  PartMovesAddress: {en: 'The virtual address moves to {to}.', ko: 'VIP가 {to}(으)로 옮겨집니다.'},
   PartMovesRedis: {
     en: 'The Redis master moves to another controller.',
     ko: 'Redis 마스터가 다른 컨트롤러로 옮겨집니다.',

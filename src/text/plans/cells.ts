@@ -97,11 +97,11 @@ export const conditionTexts: PlanTexts = {
   'it runs {os} {version}': '{os} {version} 실행 중',
   'at an unknown position': '위치 모름',
   'it is no controller of this cluster': '이 클러스터의 컨트롤러가 아님',
-  'it holds the virtual address': '가상 주소를 갖고 있음',
+  'it holds the virtual address': 'VIP를 갖고 있음',
   'no other controller is left': '남은 컨트롤러가 없음',
   'this build deploys none': '이 빌드는 배포하지 않음',
   'the configuration enables them on no other controller': '설정에서 다른 컨트롤러에 켜져 있지 않음',
-  'no other controller can take the virtual address': '가상 주소를 받을 다른 컨트롤러가 없음',
+  'no other controller can take the virtual address': 'VIP를 받을 다른 컨트롤러가 없음',
   'they were not seen on any other controller: phase 6 sets them up': '다른 컨트롤러에서 확인되지 않음: 6단계가 구성함',
   '{host} is the one that it is about': '대상은 {host}',
   'MariaDB {version}, and 10.5 with Galera 4 is the least (separate monitoring rights, safe bootstrap)':

@@ -87,11 +87,11 @@ const hosts: PlanTexts = {
   '{*name} is the name of two hosts': '{name}은(는) 두 호스트의 이름임',
   'give every host a name of its own': '호스트마다 다른 이름을 쓰십시오',
   '{*name} and {*other} are one name to the machines: only capitals or the domain differ':
-    '{name}과(와) {other}은(는) 대소문자나 도메인만 달라 장비에는 같은 이름임',
+    '{name}과(와) {other}은(는) 대소문자나 도메인만 달라 서버에는 같은 이름임',
   '{address} is also the address of {host}': '{address}은(는) {host}의 주소이기도 함',
   'give every host an address of its own': '호스트마다 다른 주소를 쓰십시오',
   '{address} is the address of {host}': '{address}은(는) {host}의 주소임',
-  'the VIP must be an address that no machine has': 'VIP는 어느 장비에도 없는 주소여야 합니다',
+  'the VIP must be an address that no machine has': 'VIP는 어느 서버에도 없는 주소여야 합니다',
   '{hosts} are all vip_owner': '{hosts}이(가) 모두 vip_owner임',
   'leave vip_owner: true on one controller': 'vip_owner: true는 컨트롤러 하나에만 두십시오',
   '{host} is vip_owner but has keepalived: false': '{host}은(는) vip_owner인데 keepalived: false임',
@@ -140,9 +140,9 @@ const services: PlanTexts = {
   'replica 1 keeps one copy: losing that controller loses the files':
     'replica 1은 사본이 하나뿐임: 그 컨트롤러를 잃으면 파일도 잃음',
   '{count} database nodes without an arbitrator: a split in half stops both halves':
-    '중재자 없는 데이터베이스 노드 {count}대: 반으로 나뉘면 양쪽 모두 멈춤',
+    '중재 노드 없는 데이터베이스 노드 {count}대: 반으로 나뉘면 양쪽 모두 멈춤',
   'use three or five, or leave one controller with mariadb: false for the arbitrator':
-    '3대나 5대로 하거나, 중재자를 위해 컨트롤러 하나를 mariadb: false로 두십시오',
+    '3대나 5대로 하거나, 중재 노드를 위해 컨트롤러 하나를 mariadb: false로 두십시오',
   'cluster mode needs three controllers with redis, but there are {count}':
     'cluster 모드에는 redis 컨트롤러 3대가 필요한데 {count}대뿐임',
   'use mode: sentinel, or add controllers': 'mode: sentinel로 쓰거나 컨트롤러를 추가하십시오',
@@ -174,7 +174,7 @@ const slurmAndWeb: PlanTexts = {
   'more than one partition is the default': '기본 파티션이 둘 이상임',
   'leave default: true on one': 'default: true는 하나에만 두십시오',
   '{host} may hold the virtual address and has no web services: while it does, no browser reaches them there':
-    '{host}은(는) 가상 주소를 가질 수 있지만 웹 서비스가 없습니다. 그동안 브라우저는 그 주소로 웹 서비스에 접속할 수 없습니다',
+    '{host}은(는) VIP를 가질 수 있지만 웹 서비스가 없습니다. 그동안 브라우저는 그 주소로 웹 서비스에 접속할 수 없습니다',
   'set web: true for {host}, or keepalived: false, or give it the lowest priority and know it':
     '{host}에 web: true 또는 keepalived: false를 지정하거나, 알고 있는 상태로 가장 낮은 우선순위를 주십시오',
   'the web services keep users and sessions in MariaDB and Redis, and no controller has {service}':

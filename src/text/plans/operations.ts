@@ -27,7 +27,7 @@ const galera: PlanTexts = {
   'let systemd start mariadb here': 'systemd가 여기서 mariadb를 시작할 수 있게 하기',
   'bootstrap the cluster from here': '여기서 클러스터 부트스트랩',
   'stop mariadb and mask it': 'mariadb 중지 후 mask',
-  'remove what an aborted bootstrap left': '중단된 부트스트랩의 잔재 제거',
+  'remove what an aborted bootstrap left': '중단된 부트스트랩의 남은 항목 제거',
   'name all members in the settings': '설정에 모든 멤버 기록',
   'copy grastate.dat and gvwstate.dat aside': 'grastate.dat와 gvwstate.dat 사본 보관',
   'set safe_to_bootstrap in grastate.dat': 'grastate.dat에 safe_to_bootstrap 설정',
@@ -79,7 +79,7 @@ const address: PlanTexts = {
   'see the address on {host} alone, three times': '주소가 {host}에만 있는지 세 번 확인',
   'put keepalived into maintenance': 'keepalived를 유지보수로 전환',
   'take keepalived out of maintenance': 'keepalived 유지보수 해제',
-  'repair {vip}: {=keeps}': '{vip} 수리: {keeps}',
+  'repair {vip}: {=keeps}': '{vip} 복구: {keeps}',
   'the election decides': '선출에 맡김',
   '{host} keeps it': '{host}이(가) 유지',
   'the address moves to {host}': '주소가 {host}(으)로 이동',
@@ -93,7 +93,7 @@ const address: PlanTexts = {
   'start keepalived': 'keepalived 시작',
   'announce the address': '주소 알리기',
   'see one owner': '소유자가 하나인지 확인',
-  'bring the virtual address and the control of Slurm to {host}': '가상 주소와 Slurm 제어를 {host}(으)로 모으기',
+  'bring the virtual address and the control of Slurm to {host}': 'VIP와 Slurm 제어를 {host}(으)로 모으기',
 };
 
 const redis: PlanTexts = {
@@ -172,7 +172,7 @@ const maintenance: PlanTexts = {
   'bring {host} back into service': '{host}을(를) 서비스로 되돌리기',
   'let it hold Redis slots again': '다시 Redis 슬롯을 갖게 하기',
   'keep the address away from it': '주소가 오지 않게 하기',
-  'let its jobs end': '그 장비의 작업이 끝나기를 기다림',
+  'let its jobs end': '그 서버의 작업이 끝나기를 기다림',
   'let it take no new jobs': '새 작업을 받지 않게 하기',
   'wait until its jobs have ended': '작업이 끝날 때까지 기다리기',
   'let it take jobs again': '다시 작업을 받게 하기',
@@ -287,13 +287,13 @@ export const lossTexts: PlanTexts = {
   'Nothing now: {action} may be run again on what that run left behind.':
     '지금은 없음: 그 실행이 남긴 상태 위에서 {action}을(를) 다시 실행할 수 있게 됩니다.',
   'What the run had brought about: {count} of its steps are taken back, the others have no way back.':
-    '그 실행이 바꾼 것: 단계 {count}개를 되돌리며, 나머지는 되돌리는 방법이 없습니다.',
+    '그 실행이 바꾼 것: 스텝 {count}개를 되돌리며, 나머지는 되돌리는 방법이 없습니다.',
   'Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.':
     '없음: 있는 것은 그대로 두고, 재시작이 필요하면 컨트롤러를 한 대씩 재시작합니다.',
   'Nothing: it writes its own files, rows, keys, jobs and users, and takes them away.':
     '없음: 시험용 파일, 행, 키, 작업, 사용자를 만들고 다시 지웁니다.',
   'Connections to the virtual address: it moves away and back, each time within a fraction of a second.':
-    '가상 주소의 연결: 주소가 옮겨 갔다가 돌아오며, 매번 1초가 안 되는 동안 끊깁니다.',
+    'VIP의 연결: 주소가 옮겨 갔다가 돌아오며, 매번 1초가 안 되는 동안 끊깁니다.',
 
   'Nothing: writes wait a few seconds until the new master has all of them; clients connect anew.':
     '없음: 새 마스터가 쓰기를 모두 받을 때까지 쓰기가 몇 초 기다리며, 클라이언트는 다시 연결합니다.',
@@ -338,7 +338,7 @@ export const lossTexts: PlanTexts = {
   'No stored data: nobody can sign in, submit or watch in a browser until the next start; jobs and files stay.':
     '저장된 데이터는 잃지 않음: 다음 시작까지 브라우저로 로그인, 제출, 조회를 할 수 없습니다. 작업과 파일은 그대로입니다.',
   'No stored data: nobody holds the virtual address until the next start.':
-    '저장된 데이터는 잃지 않음: 다음 시작까지 가상 주소를 가진 곳이 없습니다.',
+    '저장된 데이터는 잃지 않음: 다음 시작까지 VIP를 가진 곳이 없습니다.',
   'No stored data: {service} is away until the next start.':
     '저장된 데이터는 잃지 않음: 다음 시작까지 {service}이(가) 멈춥니다.',
 

@@ -16,7 +16,7 @@ export const packageTexts: PlanTexts = {
     '공간을 확보한 뒤(df -h /, apt-get clean) 다시 실행하십시오',
   'another package manager is at work; wait for it, then run the same again':
     '다른 패키지 관리자가 실행 중입니다. 끝난 뒤 다시 실행하십시오',
-  'set the clock of the machine, then run the same again': '머신의 시계를 맞춘 뒤 다시 실행하십시오',
+  'set the clock of the machine, then run the same again': '서버의 시계를 맞춘 뒤 다시 실행하십시오',
   "install the current key of that source, such as the distribution's archive keyring":
     '그 저장소의 최신 키(배포판의 archive keyring 등)를 설치하십시오',
   'check the package sources (/etc/apt/sources.list.d) and the network; without the Internet: hpcha-tui bundle':
@@ -25,6 +25,6 @@ export const packageTexts: PlanTexts = {
     '그 패키지가 있는 저장소를 추가하십시오(Ubuntu: add-apt-repository universe). 인터넷이 없다면: hpcha-tui bundle',
   'installed packages and the source do not go together: look at apt-mark showhold, or make the bundle anew':
     '설치된 패키지와 저장소가 맞지 않습니다. apt-mark showhold를 확인하거나 번들을 새로 만드십시오',
-  'see /var/log/apt/term.log on the machine': '그 머신의 /var/log/apt/term.log를 확인하십시오',
+  'see /var/log/apt/term.log on the machine': '그 서버의 /var/log/apt/term.log를 확인하십시오',
   'not announced: install iputils-arping': '주소를 알리지 못했습니다. iputils-arping을 설치하십시오',
 };

@@ -5,9 +5,9 @@ import type {Message, PlanTexts} from '../../core/message.ts';
 const accounts: PlanTexts = {
   '{host}: {=title}: failed: {*saw}': '{host}: {title}: 실패: {saw}',
   '{host}: {=title}: it is not known how it ended: {*saw}': '{host}: {title}: 결과를 알 수 없음: {saw}',
-  'stopped before the next step: {*why}': '다음 단계 전에 멈춤: {why}',
+  'stopped before the next step: {*why}': '다음 스텝 전에 멈춤: {why}',
   '{changed} steps changed something, {unchanged} had nothing to change, {skipped} were not begun':
-    '변경한 단계 {changed}개, 바꿀 것이 없던 단계 {unchanged}개, 시작하지 않은 단계 {skipped}개',
+    '변경한 스텝 {changed}개, 바꿀 것이 없던 스텝 {unchanged}개, 시작하지 않은 스텝 {skipped}개',
   'it is not known how it ended': '결과를 알 수 없음',
   'not begun': '시작 안 함',
   'not finished: {*titles}': '끝나지 않음: {titles}',
@@ -18,7 +18,7 @@ const accounts: PlanTexts = {
   'nothing is rolled back; running the same again does what is still missing':
     '되돌리지 않았습니다. 같은 것을 다시 실행하면 남은 일을 마저 합니다',
   'the journal cannot be written: {*why}': '기록을 쓸 수 없음: {why}',
-  'the machine of the Runner is shutting down': '실행기의 장비가 종료되는 중',
+  'the machine of the Runner is shutting down': '실행기의 서버가 종료되는 중',
   'cancelled by {*who}': '{who}이(가) 취소함',
   'run {run} belongs to the cluster {*cluster} (open the console with the configuration of {*same})':
     '실행 {run}은(는) 클러스터 {cluster}의 실행입니다({same}의 설정으로 콘솔을 여십시오)',
@@ -93,10 +93,10 @@ const confirmations: PlanTexts = {
   'nothing was changed': '바뀐 것은 없습니다',
   'a reason is wanted; nothing was changed': '이유가 필요합니다. 바뀐 것은 없습니다',
   'that is not {target}; nothing was changed': '{target}이(가) 아닙니다. 바뀐 것은 없습니다',
-  'this is disruptive: --yes alone is not enough': '중단 위험이 있는 작업입니다: --yes만으로는 부족합니다',
+  'this is disruptive: --yes alone is not enough': '서비스가 잠시 중단되는 작업입니다: --yes만으로는 부족합니다',
   'this is destructive: --yes alone is not enough': '고위험 작업입니다: --yes만으로는 부족합니다',
-  'this is disruptive: a reason is wanted': '중단 위험이 있는 작업입니다: 이유가 필요합니다',
-  'this is destructive: a reason is wanted': '고위험 작업입니다: 이유가 필요합니다',
+  'this is disruptive: a reason is wanted': '서비스가 잠시 중단되는 작업입니다. 이유가 필요합니다',
+  'this is destructive: a reason is wanted': '고위험 작업입니다. 이유가 필요합니다',
   '--confirm {*given} does not name {target}': '--confirm {given}은(는) {target}이(가) 아닙니다',
   'there is no terminal to confirm on; nothing was changed': '확인을 입력할 터미널이 없습니다. 바뀐 것은 없습니다',
   '{*flags}, or --dry-run to see what it would do': '{flags} 또는 --dry-run으로 무엇을 할지 확인',
@@ -116,7 +116,7 @@ const onTheWay: PlanTexts = {
   'restoring failed, trying again: {*why}': '복원 실패, 다시 시도 중: {why}',
   '{seconds} s: preflight': '{seconds}초: 사전 점검',
   '{seconds} s: baseline': '{seconds}초: 기준 측정',
-  '{seconds} s: armed': '{seconds}초: 복원 장전',
+  '{seconds} s: armed': '{seconds}초: 자동 복구 예약',
   '{seconds} s: inject': '{seconds}초: 장애 주입',
   '{seconds} s: observe': '{seconds}초: 관찰',
   '{seconds} s: restore': '{seconds}초: 복원',
@@ -141,7 +141,7 @@ const drillRuns: PlanTexts = {
   'ended early: {*why}': '일찍 끝남: {why}',
   'aborted and restored: {code} on {host} was seen': '중단하고 복원함: {host}에서 {code} 확인',
   'nobody here can take power from a controller and give it back: only a lab on this machine can':
-    '여기서는 컨트롤러의 전원을 끄고 켤 수 없음: 이 장비의 시험 환경에서만 가능',
+    '여기서는 컨트롤러의 전원을 끄고 켤 수 없음: 이 서버의 시험 환경에서만 가능',
   'no controller is left to watch from': '관찰할 컨트롤러가 남지 않음',
   'copying the program to {host}, once for this build': '{host}에 프로그램 복사 중(이 빌드에 한 번)',
 };
@@ -158,7 +158,7 @@ const drillEnds: PlanTexts = {
   '{service} did not come back, lost {lost} of {acked}': '{service} 돌아오지 않음, 유실 {lost}/{acked}',
   '{service} {seconds} s': '{service} {seconds} s',
   '{service} {seconds} s, lost {lost} of {acked}': '{service} {seconds} s, 유실 {lost}/{acked}',
-  'load of this machine': '이 장비의 부하',
+  'load of this machine': '이 서버의 부하',
   attempts: '시도',
   'attempts not kept': '보관하지 않은 시도',
   'not watched: {*why}': '관찰하지 않음: {why}',
@@ -223,13 +223,13 @@ const journal: PlanTexts = {
 };
 
 const runs: PlanTexts = {
-  'no runs yet (they are kept on the machine that started them)': '아직 실행이 없음(시작한 장비에 보관됨)',
+  'no runs yet (they are kept on the machine that started them)': '아직 실행이 없음(시작한 서버에 보관됨)',
   'unknown, its Runner is gone': '결과를 알 수 없음, 실행기가 사라짐',
   'asked run {run} to stop after the steps that run now: {*command}':
-    '실행 {run}에 지금 도는 단계까지만 하고 멈추라고 요청함: {command}',
+    '실행 {run}에 지금 도는 스텝까지만 하고 멈추라고 요청함: {command}',
   'run {run} has ended ({*result})': '실행 {run}은(는) 이미 끝남({result})',
   'the Runner of {run} is gone': '{run}의 실행기가 사라짐',
-  'run {run} is still running here (pid {pid})': '실행 {run}이(가) 이 장비에서 아직 진행 중(pid {pid})',
+  'run {run} is still running here (pid {pid})': '실행 {run}이(가) 이 서버에서 아직 진행 중(pid {pid})',
   'the lock is held by {*who}': '잠금을 가진 쪽: {who}',
   'not confirmed; nothing was released': '확인되지 않아 아무것도 풀지 않았음',
   'left out, because its meta.json is damaged: {*path}': 'meta.json이 손상되어 목록에서 뺐습니다: {path}',
@@ -243,11 +243,11 @@ export const recordTexts: PlanTexts = {...journal, ...runs};
 // The titles of drills in both languages, by their number; a report keeps the English one and is read in either.
 
 export const drillTitles = {
-  D01: {en: 'planned move of the virtual address', ko: '가상 주소 계획 이동'},
+  D01: {en: 'planned move of the virtual address', ko: 'VIP 계획 이동'},
   D02: {en: 'orderly switch of the Redis master and of slurmctld', ko: 'Redis 마스터와 slurmctld 정상 전환'},
-  D03: {en: 'keepalived killed on the owner of the address', ko: '주소 소유자의 keepalived 강제 종료'},
+  D03: {en: 'keepalived killed on the owner of the address', ko: 'VIP 보유 서버의 keepalived 강제 종료'},
   D04: {en: 'mariadbd killed on a node that is not the writer', ko: '쓰기 노드가 아닌 곳의 mariadbd 강제 종료'},
-  D05: {en: 'mariadbd stopped on the owner of the address', ko: '주소 소유자의 mariadbd 정상 중지'},
+  D05: {en: 'mariadbd stopped on the owner of the address', ko: 'VIP 보유 서버의 mariadbd 정상 중지'},
   D06: {en: 'slurmctld in control killed', ko: '제어 중인 slurmctld 강제 종료'},
   D07: {en: 'active slurmdbd stopped', ko: '활성 slurmdbd 중지'},
   D08: {en: 'Redis master killed', ko: 'Redis 마스터 강제 종료'},
@@ -263,7 +263,7 @@ export const drillTitles = {
     en: 'trap: a stopped node that claims to be safe to bootstrap',
     ko: '함정: 부트스트랩이 안전하다고 하는 중지 노드',
   },
-  D23: {en: 'the database on the owner of the address frozen', ko: '주소 소유자의 데이터베이스 멈춤'},
+  D23: {en: 'the database on the owner of the address frozen', ko: 'VIP 보유 서버의 데이터베이스 멈춤'},
 } as const satisfies Readonly<Record<string, Message>>;
 
 const titles: PlanTexts = Object.fromEntries(Object.values(drillTitles).map(({en, ko}) => [en, ko]));
@@ -273,7 +273,7 @@ export const drillTexts: PlanTexts = {
   'drill {drill}, {=title}, on {host}': '훈련 {drill} {title}, 대상 {host}',
   'this build deploys none': '이 빌드는 웹 서비스를 배포하지 않음',
   'the configuration enables them on no other controller': '설정상 다른 컨트롤러에서는 사용하지 않음',
-  'no other controller can take the virtual address': '가상 주소를 받을 다른 컨트롤러가 없음',
+  'no other controller can take the virtual address': 'VIP를 받을 다른 컨트롤러가 없음',
   'they were not seen on any other controller: phase 6 sets them up':
     '다른 컨트롤러에서 확인되지 않음: 단계 6이 구성함',
   'D{number}: {=title}': 'D{number}: {title}',

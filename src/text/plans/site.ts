@@ -20,7 +20,7 @@ export const siteTexts: PlanTexts = {
   '{key} is needed here': '여기에 {key}이(가) 필요합니다',
   'write it, or remove the section': '값을 적거나 이 항목을 지우십시오',
   'a witness belongs to exactly two controllers, and runs their arbitrator':
-    'witness는 컨트롤러가 정확히 두 대일 때 쓰며 중재자를 실행합니다',
+    'witness는 컨트롤러가 정확히 두 대일 때 쓰며 중재 노드를 실행합니다',
   'three controllers need none': '컨트롤러가 세 대이면 필요 없습니다',
   'this is no http:// or https:// address': 'http:// 또는 https:// 주소가 아닙니다',
   'alerts are sent by the web services, and no controller has them':

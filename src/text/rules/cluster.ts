@@ -9,11 +9,11 @@ export const memberRules: Messages = {
   },
   GlusterPeerMissing: {
     en: 'One of the two does not have the other in its pool: critical.',
-    ko: '둘 중 하나라도 상대를 풀의 멤버로 갖고 있지 않으면 위험.',
+    ko: '둘 중 하나라도 상대를 풀의 멤버로 갖고 있지 않으면 심각.',
   },
   GlusterPeerAsymmetry: {
     en: 'One sees the other connected and not the other way round: warning, critical in the second sample.',
-    ko: '한쪽만 상대를 연결된 것으로 보면 경고, 두 번째 표본에서도 그러면 위험.',
+    ko: '한쪽만 상대를 연결된 것으로 보면 경고, 두 번째 측정에서도 그러면 심각.',
   },
   GlusterPeersApart: {
     en: 'Both see each other disconnected while both controllers were seen: warning.',
@@ -21,19 +21,19 @@ export const memberRules: Messages = {
   },
   GlusterPeerRejected: {
     en: 'A peer is in the state "Peer Rejected": critical.',
-    ko: '피어 상태가 "Peer Rejected"이면 위험.',
+    ko: '피어 상태가 "Peer Rejected"이면 심각.',
   },
   GlusterVolumeMissing: {
     en: 'The pool answers and has no volume of the configured name: critical.',
-    ko: '풀은 응답하나 설정된 이름의 볼륨이 없으면 위험.',
+    ko: '풀은 응답하나 설정된 이름의 볼륨이 없으면 심각.',
   },
   GlusterVolumeStopped: {
     en: 'The volume exists and is not started: critical.',
-    ko: '볼륨이 있으나 시작되지 않았으면 위험.',
+    ko: '볼륨이 있으나 시작되지 않았으면 심각.',
   },
   GlusterHealPending: {
     en: 'Entries wait to be healed: information while a brick is down, warning in the second sample with all bricks up.',
-    ko: '복구 대기 항목이 있음. 브릭이 중단된 동안은 정보, 모든 브릭이 정상인데 두 번째 표본에도 있으면 경고.',
+    ko: '복구 대기 항목이 있음. 브릭이 중단된 동안은 정보, 모든 브릭이 정상인데 두 번째 측정에도 있으면 경고.',
   },
   GaleraNotDeployedHere: {
     en: 'The configuration wants MariaDB there, others have it and this one has not: warning.',
@@ -53,11 +53,11 @@ export const memberRules: Messages = {
   },
   SlurmctldUnasked: {
     en: 'slurmctld runs there, and no controller could ask it with scontrol ping: unknown.',
-    ko: 'slurmctld는 도는데 어느 컨트롤러도 scontrol ping으로 물어볼 수 없었으면 알 수 없음.',
+    ko: 'slurmctld는 도는데 어느 컨트롤러도 scontrol ping으로 물어볼 수 없었으면 확인 불가.',
   },
   SlurmConfUnread: {
     en: 'slurm.conf is not there or cannot be read: unknown.',
-    ko: 'slurm.conf가 없거나 읽을 수 없으면 알 수 없음.',
+    ko: 'slurm.conf가 없거나 읽을 수 없으면 확인 불가.',
   },
   SlurmNotCompared: {
     en: 'A digest could not be read, so a difference would go unseen: information.',
@@ -69,7 +69,7 @@ export const memberRules: Messages = {
   },
   SlurmClusterUnread: {
     en: 'Nodes and jobs could not be asked for although somebody is in control: unknown.',
-    ko: '제어 중인 컨트롤러가 있는데 노드와 작업을 조회하지 못하면 알 수 없음.',
+    ko: '제어 중인 컨트롤러가 있는데 노드와 작업을 조회하지 못하면 확인 불가.',
   },
   SlurmBackupInControl: {
     en: 'A fresh heartbeat comes from another than the first SlurmctldHost: information.',
@@ -93,11 +93,11 @@ export const memberRules: Messages = {
   },
   KeepalivedStateUnknown: {
     en: 'The daemon runs and its event log says no state: unknown; information where the kernel holds the address.',
-    ko: '데몬은 도는데 이벤트 기록에 상태가 없으면 알 수 없음. 커널이 주소를 가진 곳이면 정보.',
+    ko: '데몬은 도는데 이벤트 기록에 상태가 없으면 확인 불가. 커널이 주소를 가진 곳이면 정보.',
   },
   HostCallsItselfOtherwise: {
     en: 'The machine’s own hostname is not the configured one: warning.',
-    ko: '장비의 호스트 이름이 설정과 다르면 경고.',
+    ko: '서버의 호스트 이름이 설정과 다르면 경고.',
   },
   TimeNotSynchronised: {
     en: 'chronyc says that the clock is not synchronised, or chrony is installed and its unit does not run: warning.',
@@ -111,7 +111,7 @@ export const memberRules: Messages = {
 export const postureRules: Messages = {
   GaleraEvenSize: {
     en: 'An even number of database servers and no arbitrator: information.',
-    ko: '데이터베이스 서버가 짝수이고 중재자가 없으면 정보.',
+    ko: '데이터베이스 서버가 짝수이고 중재 노드가 없으면 정보.',
   },
   GaleraFlushOff: {
     en: 'innodb_flush_log_at_trx_commit is 0: warning; information where the configuration asks for it.',
@@ -124,11 +124,11 @@ export const postureRules: Messages = {
   },
   GaleraNamesDiffer: {
     en: 'The files of the servers set different values of wsrep_cluster_name: critical.',
-    ko: '서버마다 wsrep_cluster_name이 다르면 위험.',
+    ko: '서버마다 wsrep_cluster_name이 다르면 심각.',
   },
   GaleraVersionsDiffer: {
     en: 'Nodes run different versions: warning; long-term series of MariaDB that are no neighbours: critical.',
-    ko: '노드의 버전이 서로 다르면 경고, MariaDB 장기 지원 계열이 인접하지 않으면 위험.',
+    ko: '노드의 버전이 서로 다르면 경고, MariaDB 장기 지원 계열이 인접하지 않으면 심각.',
   },
   GaleraSlowDetection: {
     en: 'evs.suspect_timeout is PT5S or more: information.',
@@ -152,7 +152,7 @@ export const postureRules: Messages = {
   },
   RedisNotClustered: {
     en: 'cluster_enabled is 0 and the configuration says cluster mode: critical.',
-    ko: '설정은 클러스터 모드인데 cluster_enabled가 0이면 위험.',
+    ko: '설정은 클러스터 모드인데 cluster_enabled가 0이면 심각.',
   },
   RedisMasterWithoutReplica: {
     en: 'A living master has no living replica on another controller: warning.',

@@ -5,15 +5,15 @@ import type {Messages} from '../../core/message.ts';
 export const controlRules: Messages = {
   SlurmNoController: {
     en: 'slurmctld runs nowhere, and every controller was seen or is confirmed to be gone: critical.',
-    ko: '모든 컨트롤러를 확인(또는 중단이 확인)했고 slurmctld가 어디에도 없으면 위험.',
+    ko: '모든 컨트롤러를 확인(또는 중단이 확인)했고 slurmctld가 어디에도 없으면 심각.',
   },
   SlurmNobodyInControl: {
     en: 'The newest heartbeat is older than SlurmctldTimeout: critical.',
-    ko: '최신 하트비트가 SlurmctldTimeout보다 오래되면 위험.',
+    ko: '최신 하트비트가 SlurmctldTimeout보다 오래되면 심각.',
   },
   SlurmTakeoverUnderWay: {
     en: 'The heartbeat is still fresh and its writer is gone: critical until a standby has taken over.',
-    ko: '하트비트는 아직 유효하나 쓴 컨트롤러가 사라짐. 예비가 이어받을 때까지 위험.',
+    ko: '하트비트는 아직 유효하나 쓴 컨트롤러가 사라짐. 예비가 이어받을 때까지 심각.',
   },
   SlurmHeartbeatLate: {
     en: 'The heartbeat is older than two beats and a second: warning.',
@@ -21,31 +21,31 @@ export const controlRules: Messages = {
   },
   SlurmHeartbeatForeign: {
     en: 'The heartbeat names an index that slurm.conf does not have, or a controller there that is none of the configuration: critical.',
-    ko: '하트비트의 인덱스가 slurm.conf에 없거나 그 컨트롤러가 설정에 없으면 위험.',
+    ko: '하트비트의 인덱스가 slurm.conf에 없거나 그 컨트롤러가 설정에 없으면 심각.',
   },
   SlurmDualControl: {
     en: 'The writer of the heartbeat changed and changed back sooner than a takeover can, read by one controller: critical.',
-    ko: '하트비트를 쓴 컨트롤러가 승계 시간보다 빨리 바뀌었다 돌아온 것을 한 컨트롤러가 읽으면 위험.',
+    ko: '하트비트를 쓴 컨트롤러가 승계 시간보다 빨리 바뀌었다 돌아온 것을 한 컨트롤러가 읽으면 심각.',
   },
   SlurmControlDisputed: {
     en: 'slurmdbd knows another controller in control than the heartbeat: warning, critical if the writer does not answer.',
-    ko: 'slurmdbd와 하트비트가 말하는 제어 컨트롤러가 다르면 경고, 쓴 쪽이 무응답이면 위험.',
+    ko: 'slurmdbd와 하트비트가 말하는 제어 컨트롤러가 다르면 경고, 쓴 쪽이 무응답이면 심각.',
   },
   SlurmControlUnknown: {
     en: 'slurmctld runs and no heartbeat could be read anywhere: unknown.',
-    ko: 'slurmctld는 도는데 하트비트를 어디서도 읽지 못하면 알 수 없음.',
+    ko: 'slurmctld는 도는데 하트비트를 어디서도 읽지 못하면 확인 불가.',
   },
   SlurmStateDirLocal: {
     en: 'StateSaveLocation is not on fuse.glusterfs: critical.',
-    ko: 'StateSaveLocation이 fuse.glusterfs 위에 없으면 위험.',
+    ko: 'StateSaveLocation이 fuse.glusterfs 위에 없으면 심각.',
   },
   SlurmStateDirDiverged: {
     en: 'Controllers read different paths or heartbeats: critical; different contents only once: warning.',
-    ko: '컨트롤러마다 경로나 하트비트가 다르면 위험, 내용 차이가 한 번뿐이면 경고.',
+    ko: '컨트롤러마다 경로나 하트비트가 다르면 심각, 내용 차이가 한 번뿐이면 경고.',
   },
   SlurmStateDirUnreadable: {
     en: 'The heartbeat file cannot be read: critical on the controller in control, else warning.',
-    ko: '하트비트 파일을 읽지 못함. 제어 중인 컨트롤러면 위험, 아니면 경고.',
+    ko: '하트비트 파일을 읽지 못함. 제어 중인 컨트롤러면 심각, 아니면 경고.',
   },
   SlurmctldDown: {
     en: 'The unit slurmctld does not run there: warning.',
@@ -53,13 +53,13 @@ export const controlRules: Messages = {
   },
   SlurmctldNotAnswering: {
     en: 'slurmctld runs and scontrol ping calls it DOWN: critical for the one in control, else warning.',
-    ko: 'slurmctld는 도는데 scontrol ping이 DOWN이라 함. 제어 중이면 위험, 아니면 경고.',
+    ko: 'slurmctld는 도는데 scontrol ping이 DOWN이라 함. 제어 중이면 심각, 아니면 경고.',
   },
   SlurmMungeDown: {
     en: 'munge does not run: critical on the controller in control, else warning.',
-    ko: 'munge가 실행 중이 아님. 제어 중인 컨트롤러면 위험, 아니면 경고.',
+    ko: 'munge가 실행 중이 아님. 제어 중인 컨트롤러면 심각, 아니면 경고.',
   },
-  SlurmMungeKeyDrift: {en: 'The digests of munge.key differ: critical.', ko: 'munge.key의 다이제스트가 다르면 위험.'},
+  SlurmMungeKeyDrift: {en: 'The digests of munge.key differ: critical.', ko: 'munge.key의 다이제스트가 다르면 심각.'},
   SlurmConfigDrift: {en: 'The digests of slurm.conf differ: warning.', ko: 'slurm.conf의 다이제스트가 다르면 경고.'},
   SlurmdbdDown: {
     en: 'slurm.conf names it for accounting and slurmdbd does not run there: warning.',
@@ -71,11 +71,11 @@ export const controlRules: Messages = {
   },
   SlurmAccountingQueue: {
     en: 'Records waiting for slurmdbd: above 25 % of the limit or for a minute warning, above 75 % critical.',
-    ko: 'slurmdbd를 기다리는 기록이 한도의 25% 초과이거나 1분 지속되면 경고, 75% 초과면 위험.',
+    ko: 'slurmdbd를 기다리는 기록이 한도의 25% 초과이거나 1분 지속되면 경고, 75% 초과면 심각.',
   },
   SlurmNodesDown: {
     en: 'Nodes that cannot work: above 5 % warning, above 20 % critical, fewer information.',
-    ko: '일하지 못하는 노드 5% 초과 경고, 20% 초과 위험, 그 이하는 정보.',
+    ko: '일하지 못하는 노드 5% 초과 경고, 20% 초과 심각, 그 이하는 정보.',
   },
   SlurmKillTaskFailed: {
     en: 'A node is drained with the reason "Kill task failed": warning.',
@@ -85,7 +85,7 @@ export const controlRules: Messages = {
 
   VipAbsent: {
     en: 'No kernel holds the address: warning during a takeover (three adverts and 2 s), then critical; at once if nobody is able to take it.',
-    ko: '주소를 가진 커널이 없음. 승계 시간(광고 3회+2초)까지 경고, 이후 위험. 이어받을 곳이 없으면 바로 위험.',
+    ko: '주소를 가진 커널이 없음. 승계 시간(광고 3회+2초)까지 경고, 이후 심각. 이어받을 곳이 없으면 바로 심각.',
   },
   VipSlowAdverts: {
     en: 'A controller has or will get a keepalived before 2.2.8 that was built with link-time optimisation, as Ubuntu builds it: phase 5 then writes VRRP 2 with adverts of one second for all.',
@@ -93,27 +93,27 @@ export const controlRules: Messages = {
   },
   VipOwnerUnseen: {
     en: 'Nobody seen holds the address, and a controller that could hold it was not seen: unknown.',
-    ko: '확인된 곳에는 주소가 없고 확인 못 한 컨트롤러가 있으면 알 수 없음.',
+    ko: '확인된 곳에는 주소가 없고 확인 못 한 컨트롤러가 있으면 확인 불가.',
   },
   VipDuplicate: {
     en: 'Two kernels hold the address: critical if it stays over two samples, is long settled, or one has no daemon.',
-    ko: '두 커널이 주소를 가짐. 두 표본 연속이거나 오래 지속됐거나 한쪽에 데몬이 없으면 위험.',
+    ko: '두 커널이 주소를 가짐. 두 번 연속이거나 오래 지속됐거나 한쪽에 데몬이 없으면 심각.',
   },
   VipOrphaned: {
     en: 'The address is held where keepalived is dead, or settled in another state than MASTER: critical.',
-    ko: 'keepalived가 죽었거나 MASTER가 아닌 상태로 굳은 곳에 주소가 있으면 위험.',
+    ko: 'keepalived가 죽었거나 MASTER가 아닌 상태로 굳은 곳에 주소가 있으면 심각.',
   },
   VipMasterWithoutAddress: {
     en: 'MASTER for longer than a takeover and the kernel has no address: critical.',
-    ko: '승계 시간이 지났는데 MASTER인 곳의 커널에 주소가 없으면 위험.',
+    ko: '승계 시간이 지났는데 MASTER인 곳의 커널에 주소가 없으면 심각.',
   },
   VipForeignMac: {
     en: 'A neighbour table has a MAC for the address that no controller has: critical.',
-    ko: '이웃 테이블의 VIP MAC이 어느 컨트롤러의 것도 아니면 위험.',
+    ko: '이웃 테이블의 VIP MAC이 어느 컨트롤러의 것도 아니면 심각.',
   },
   VipStaleNeighbour: {
     en: "A neighbour table has another controller's MAC for the address: warning, critical after 60 s.",
-    ko: '이웃 테이블이 VIP를 다른 컨트롤러의 MAC으로 알면 경고, 60초가 지나면 위험.',
+    ko: '이웃 테이블이 VIP를 다른 컨트롤러의 MAC으로 알면 경고, 60초가 지나면 심각.',
   },
   VipFlapping: {
     en: 'Became MASTER more than twice in 10 minutes: warning.',
@@ -125,7 +125,7 @@ export const controlRules: Messages = {
   },
   VipOnUnhealthyNode: {
     en: 'The owner of the address is not Primary in Galera, its Gluster mount is missing, foreign, hangs or fails the write check, or nginx does not answer there and does elsewhere: critical.',
-    ko: '주소를 가진 곳의 Galera가 Primary가 아니거나, Gluster 마운트가 없거나 다른 것이거나 멈추거나 쓰기 점검에 실패하거나, nginx가 그곳에서만 응답하지 않으면 위험.',
+    ko: '주소를 가진 곳의 Galera가 Primary가 아니거나, Gluster 마운트가 없거나 다른 것이거나 멈추거나 쓰기 점검에 실패하거나, nginx가 그곳에서만 응답하지 않으면 심각.',
   },
   KeepalivedDown: {en: 'The unit keepalived does not run: warning.', ko: 'keepalived 유닛이 실행 중이 아니면 경고.'},
   KeepalivedFault: {
@@ -139,7 +139,7 @@ export const controlRules: Messages = {
 
   ReadingLost: {
     en: 'The controller answers and this reading did not succeed: unknown.',
-    ko: '컨트롤러는 응답하나 이 항목을 읽지 못하면 알 수 없음.',
+    ko: '컨트롤러는 응답하나 이 항목을 읽지 못하면 확인 불가.',
   },
   ControllerLost: {
     en: 'We cannot reach it, and its peers (Galera, Redis, Slurm, Gluster, ping) confirm that it is gone: warning.',
@@ -151,7 +151,7 @@ export const controlRules: Messages = {
   },
   ControllerUnreachable: {
     en: 'We cannot reach it and nobody can say anything: unknown. Unreachable is not down.',
-    ko: '접속할 수 없고 아무도 확인해 주지 못하면 알 수 없음. 접속 불가는 중단이 아님.',
+    ko: '접속할 수 없고 아무도 확인해 주지 못하면 확인 불가. 접속 불가는 중단이 아님.',
   },
   ControllerRefusesUs: {
     en: 'Login or host key were refused: our way in is wrong, which says nothing about it. Unknown.',
@@ -159,7 +159,7 @@ export const controlRules: Messages = {
   },
   NodePartitioned: {
     en: 'Reachable for us, non-Primary in Galera and without any Gluster peer: critical.',
-    ko: '우리는 접속되나 Galera non-Primary이고 Gluster 피어가 하나도 없으면 위험.',
+    ko: '우리는 접속되나 Galera non-Primary이고 Gluster 피어가 하나도 없으면 심각.',
   },
   NoTolerance: {
     en: 'The least tolerance of the deployed services is 0: warning, also when all is green.',
@@ -171,23 +171,23 @@ export const controlRules: Messages = {
   },
   DiskFull: {
     en: 'Used at least thresholds.disk_critical_percent: critical.',
-    ko: '사용률이 thresholds.disk_critical_percent 이상이면 위험.',
+    ko: '사용률이 thresholds.disk_critical_percent 이상이면 심각.',
   },
   DiskDatadirFull: {
     en: 'More than 95 % used under the database: critical, a full one aborts the server.',
-    ko: '데이터베이스 디스크 사용률이 95%를 넘으면 위험. 가득 차면 서버가 중단됨.',
+    ko: '데이터베이스 디스크 사용률이 95%를 넘으면 심각. 가득 차면 서버가 중단됨.',
   },
   InodesFilling: {
     en: 'Inodes used at least the disk thresholds: warning or critical.',
-    ko: 'inode 사용률이 디스크 임계값 이상이면 경고 또는 위험.',
+    ko: 'inode 사용률이 디스크 임계값 이상이면 경고 또는 심각.',
   },
   FilesystemReadOnly: {
     en: 'A file system that services need is mounted read-only: critical.',
-    ko: '서비스에 필요한 파일 시스템이 읽기 전용이면 위험.',
+    ko: '서비스에 필요한 파일 시스템이 읽기 전용이면 심각.',
   },
   MemoryLow: {
     en: 'Memory available below 5 %: warning; below 2 %: critical.',
-    ko: '가용 메모리 5% 미만 경고, 2% 미만 위험.',
+    ko: '가용 메모리 5% 미만 경고, 2% 미만 심각.',
   },
   ClockSkew: {
     en: 'Controllers differ by thresholds.clock_skew_warning_ms or _critical_ms; the odd one out is named.',
@@ -195,7 +195,7 @@ export const controlRules: Messages = {
   },
   OwnClockDiffers: {
     en: 'All controllers agree and this machine differs: information.',
-    ko: '컨트롤러는 모두 일치하고 이 장비만 다르면 정보.',
+    ko: '컨트롤러는 모두 일치하고 이 서버만 다르면 정보.',
   },
   UnitFailed: {
     en: 'systemd counts a failed unit: warning if it is one of ours or a mount, else information.',
@@ -212,7 +212,7 @@ export const controlRules: Messages = {
   },
   DrillRtoDisagrees: {
     en: 'The last drill of its kind from this machine took more than 1.5 times the predicted time and 0.5 s to recover: information here, a warning in its report. It stands until a newer drill agrees.',
-    ko: '이 장비에서 한 같은 종류의 마지막 훈련이 예측의 1.5배에 0.5초를 더한 것보다 오래 걸렸음. 여기서는 정보, 보고서에서는 경고. 더 새로운 훈련이 예측과 맞을 때까지 남음.',
+    ko: '이 서버에서 한 같은 종류의 마지막 훈련이 예측의 1.5배에 0.5초를 더한 것보다 오래 걸렸음. 여기서는 정보, 보고서에서는 경고. 더 새로운 훈련이 예측과 맞을 때까지 남음.',
   },
   BackupsOld: {
     en: 'A nightly copy is configured, and the newest name under /var/lib/hpcha/backups on the controllers that were seen is more than 50 h old: warning.',
@@ -225,7 +225,7 @@ export const controlRules: Messages = {
   },
   NoControllerReachable: {
     en: 'Of several controllers none lets us in: unknown.',
-    ko: '여러 컨트롤러 중 어느 곳에도 접속하지 못하면 알 수 없음.',
+    ko: '여러 컨트롤러 중 어느 곳에도 접속하지 못하면 확인 불가.',
   },
   ControllerReturning: {
     en: 'It answers again or has just booted, and not all of its services are back: warning.',
@@ -276,7 +276,7 @@ export const webRules: Messages = {
   },
   WebServiceNowhere: {
     en: 'The service, or nginx in front of them all, works on none of the controllers that were seen: critical; warning while one was not seen and is not confirmed to be gone.',
-    ko: '확인된 컨트롤러 중 서비스나 그 앞의 nginx가 동작하는 곳이 없으면 위험, 확인하지 못했고 사라진 것으로 확인되지도 않은 곳이 있으면 경고.',
+    ko: '확인된 컨트롤러 중 서비스나 그 앞의 nginx가 동작하는 곳이 없으면 심각, 확인하지 못했고 사라진 것으로 확인되지도 않은 곳이 있으면 경고.',
   },
   WebProxyDown: {en: 'The unit nginx does not run: warning.', ko: 'nginx 유닛이 실행 중이 아니면 경고.'},
   WebProxySilent: {
@@ -287,10 +287,10 @@ export const webRules: Messages = {
     en: 'No certificate could be read where nginx takes it from: warning.',
     ko: 'nginx가 쓰는 위치에서 인증서를 읽지 못하면 경고.',
   },
-  WebCertificateExpired: {en: 'Its end lies in the past: critical.', ko: '만료 시각이 지났으면 위험.'},
+  WebCertificateExpired: {en: 'Its end lies in the past: critical.', ko: '만료 시각이 지났으면 심각.'},
   WebCertificateEnds: {
     en: 'It ends sooner than it should have been renewed: warning; within three days: critical. For one that lives for weeks or days: the last 1/4, the last 1/10 of its life.',
-    ko: '갱신됐어야 할 시점보다 가까이 만료되면 경고, 3일 이내면 위험. 수명이 짧은 인증서는 수명의 마지막 1/4이면 경고, 1/10이면 위험.',
+    ko: '갱신됐어야 할 시점보다 가까이 만료되면 경고, 3일 이내면 심각. 수명이 짧은 인증서는 수명의 마지막 1/4이면 경고, 1/10이면 심각.',
   },
   WebCertificateNotYet: {en: 'Its beginning lies in the future: warning.', ko: '시작 시각이 미래이면 경고.'},
   WebVersionsDiffer: {

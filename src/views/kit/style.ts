@@ -1,9 +1,10 @@
 // How a screen looks and speaks: theme, signs and language in one object that every screen function is given.
 
 import type {ThemeName} from '../../core/command.ts';
-import type {CellLevel, Finding, FindingLevel, FindingParams} from '../../core/finding.ts';
+import type {CellLevel, Finding, FindingLevel} from '../../core/finding.ts';
 import type {Language, Message} from '../../core/message.ts';
-import {type UiTextId, uiText} from '../../text/console.ts';
+import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
+import type {ParamsOf} from '../../text/define.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
 import {type Theme, themes} from './theme.ts';
@@ -96,7 +97,7 @@ export type Style = {
   readonly glyphs: GlyphSet;
   readonly language: Language;
   /** A text of the console's own catalogue. */
-  say(id: UiTextId, params?: FindingParams): string;
+  say<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
   /** A text that came with the data in both languages: a judge's word or line. */
   read(text: Message): string;
   /** A text of a plan, a run or a drill, which is English where it is kept. */
@@ -120,7 +121,7 @@ export function makeStyle(options: StyleOptions): Style {
     theme: themes[options.theme],
     glyphs: glyphSets[options.glyphs],
     language,
-    say: (id, params = {}) => written(uiText(language, id, params)),
+    say: (id, ...[params]) => written(uiText(language, id, params)),
     read: (text) => written(text[language]),
     words: (text) => written(planWords(text, language)),
     tell: (finding) => written(findingText(finding, language)),

@@ -3,17 +3,15 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {remedyCommand} from '../../core/finding.ts';
-import type {Incident} from '../../core/incident.ts';
-import {currentStage, isAlarming, isOrdered} from '../../core/incident.ts';
+import {currentStage, type Incident, isAlarming, isOrdered} from '../../core/incident.ts';
 import {formatClock, formatDuration} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import type {Voice} from '../../incidents/story.ts';
-import {consequencesOf, incidentJson, storyLine} from '../../incidents/story.ts';
-import {alertText} from '../../text/alerts.ts';
+import {consequencesOf, incidentJson, storyLine, type Voice} from '../../incidents/story.ts';
 import {uiText} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
+import {alertText} from '../../text/incidents.ts';
 import type {Alert} from './channels.ts';
 
 /** `at`: when somebody last saw the incident, or told its end. */

@@ -6,14 +6,13 @@ import {secrets} from '../../actions/web/paths.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import {silencesFolder} from '../../core/web/services.ts';
-import {alertText} from '../../text/alerts.ts';
+import {alertText} from '../../text/incidents.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {localController, publicConfig} from '../helpers/this-controller.ts';
 import {ifGiven, readCredentialsFrom} from '../settings.ts';
 import {type Alert, sendAlert} from './channels.ts';
-import type {NotifierDeps} from './notifier.ts';
-import {Notifier} from './notifier.ts';
+import {Notifier, type NotifierDeps} from './notifier.ts';
 
 function sender(config: ClusterConfig, credential: WebContext['credential']): NotifierDeps['send'] {
   return async (index, alert) => {

@@ -1,13 +1,13 @@
 // Actions and runs on the pages: planned and started by the act helper, followed on whichever controller began them.
 
 import * as z from 'zod';
-import {offerOf, offers} from '../../actions/offers.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Language} from '../../core/message.ts';
 import {auditTailLook} from '../../probes/host/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
 import {findingText} from '../../text/findings.ts';
+import {offerOf, offers} from '../../text/offers.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';

@@ -12,7 +12,7 @@ import {judge} from '../../monitor/judge.ts';
 import {hostPollTasks, initialSnapshot, watchChanges} from '../../monitor/poll-tasks.ts';
 import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {attempt} from '../../probes/probe.ts';
-import {asksOn, perClusterProbes} from '../../probes/services.ts';
+import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.ts';
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import type {AskPeer} from './ask-peer.ts';

@@ -42,7 +42,7 @@ describe('the report of a drill', () => {
     expect(text).toContain('| redis | 2.00 s | 2.40 s | 돌아오지 않음 |');
     expect(text).toContain('- 경고: ');
     expect(text).toContain('상태: 사전 점검 0.00 s, 장애 주입 5.00 s');
-    expect(text).toContain('조건: 이 장비의 부하 0.1 0.2 0.3, 시도 40');
+    expect(text).toContain('조건: 이 서버의 부하 0.1 0.2 0.3, 시도 40');
     expect(text).toContain('한 칸 1초; F 장애, R 복원');
   });
 

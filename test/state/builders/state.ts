@@ -1,12 +1,12 @@
 // Builds states, plans and runs for tests.
 
-import {offers} from '../../../src/actions/offers.ts';
 import type {Operation} from '../../../src/core/operation.ts';
 import type {Danger, Plan, Step} from '../../../src/core/plan.ts';
 import type {ActionPlan, ConsoleSummary} from '../../../src/state/console-deps.ts';
 import type {ConsoleEvent} from '../../../src/state/console-event.ts';
 import {type ConsoleState, initialState} from '../../../src/state/console-state.ts';
 import {reduce} from '../../../src/state/reduce.ts';
+import {offers} from '../../../src/text/offers.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';
 
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'];

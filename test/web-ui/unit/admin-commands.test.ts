@@ -1,7 +1,7 @@
 // The exact command for what a page may not run.
 
 import {describe, expect, it} from 'vitest';
-import {offerOf} from '../../../src/actions/offers.ts';
+import {offerOf} from '../../../src/text/offers.ts';
 import {commandOf} from '../../../web/admin/actions/command-of.ts';
 import type {Offer, ShownPlan} from '../../../web/shared/api/actions.ts';
 

@@ -42,8 +42,8 @@ export const adminTexts = {
     en: 'What was typed has changed: the plan below is of before.',
     ko: '입력이 바뀌었습니다. 아래는 이전 입력의 계획입니다.',
   },
-  'plan.stage': {en: '{title} (steps: {count})', ko: '{title} ({count}단계)'},
-  'plan.size': {en: 'Steps: {steps}, hosts: {hosts}', ko: '호스트 {hosts}대, 단계 {steps}개'},
+  'plan.stage': {en: '{title} (steps: {count})', ko: '{title} ({count}스텝)'},
+  'plan.size': {en: 'Steps: {steps}, hosts: {hosts}', ko: '호스트 {hosts}대, 스텝 {steps}개'},
   'plan.refused-heading': {en: 'Refused', ko: '거부됨'},
   'plan.refused-lead': {
     en: 'It is not safe now. Every condition that is not met:',
@@ -83,7 +83,7 @@ export const adminTexts = {
   'runs.cancel': {en: 'Ask it to stop', ko: '중지 요청'},
   'runs.cancel-ask': {
     en: 'The steps that run now are finished first. Nothing is undone.',
-    ko: '진행 중인 단계는 끝까지 합니다. 되돌리지 않습니다.',
+    ko: '진행 중인 스텝은 끝까지 합니다. 되돌리지 않습니다.',
   },
   'runs.cancelling': {en: 'It was asked to stop.', ko: '중지를 요청했습니다.'},
   'runs.steps': {en: 'Steps', ko: '단계'},

@@ -7,7 +7,7 @@ export const glanceTexts = {
   'glance.may-lose': {en: 'May still lose', ko: '더 잃어도 되는 수'},
   'glance.controllers': {en: 'Controllers', ko: '컨트롤러'},
   'glance.answer': {en: '{seen} of {count} answer', ko: '{count}대 중 {seen}대 응답'},
-  'glance.vip': {en: 'Virtual address', ko: '가상 주소'},
+  'glance.vip': {en: 'Virtual address', ko: 'VIP'},
   'glance.compute': {en: 'Compute nodes', ko: '계산 노드'},
   'glance.nodes-of': {en: '{up} of {total} can work', ko: '{total}대 중 {up}대 사용 가능'},
   'glance.jobs': {en: 'Jobs in the cluster', ko: '클러스터 작업'},

@@ -4,8 +4,100 @@
 
 import type {ActionOffer} from '../core/action-offer.ts';
 import {managedServices} from '../core/service.ts';
-import {drillTitles} from '../text/plans/runs.ts';
-import {storageOffers} from './offers-storage.ts';
+import {siteOffers} from './offers-site.ts';
+import {drillTitles} from './plans/runs.ts';
+
+const storageOffers = [
+  {
+    id: 'restart-galera',
+    title: {en: 'restart Galera, rolling', ko: 'Galera 순차 재시작'},
+    explain: {
+      en: 'Restarts every database node one at a time behind a gate; the owner of the address comes last.',
+      ko: '모든 데이터베이스 노드를 한 대씩 상태를 확인하며 재시작합니다. 주소를 가진 노드는 마지막입니다.',
+    },
+    danger: 'disruptive',
+    services: ['mariadb'],
+    fields: [],
+  },
+  {
+    id: 'resolve-split-brain',
+    title: {en: 'choose a database history', ko: '데이터베이스 이력 선택'},
+    explain: {
+      en: 'After a split brain: shows both sides; with --keep the others are put aside and receive a full copy.',
+      ko: '스플릿 브레인 후 양쪽을 보여 주고, --keep으로 고르면 나머지는 따로 보관하고 전체 사본을 받습니다.',
+    },
+    danger: 'destructive',
+    services: ['mariadb'],
+    fields: [
+      {
+        name: 'keep',
+        kind: 'text',
+        title: {en: 'controller, or first characters of the uuid, that lives', ko: '남길 컨트롤러 또는 uuid의 앞 글자'},
+        required: false,
+      },
+    ],
+  },
+  {
+    id: 'heal-gluster',
+    title: {en: 'heal the volume', ko: '볼륨 치유'},
+    explain: {
+      en: 'Starts bricks that lack a process, heals, and waits until nothing is pending.',
+      ko: '프로세스가 없는 브릭을 시작하고 치유하며, 남은 것이 없을 때까지 기다립니다.',
+    },
+    danger: 'safe',
+    services: ['glusterfs'],
+    fields: [],
+  },
+  {
+    id: 'settle-gluster-entry',
+    title: {en: 'settle a split-brain entry', ko: '스플릿 브레인 항목 해결'},
+    explain: {
+      en: 'Keeps one controller’s copy of an entry that is in split brain; the other copies are overwritten.',
+      ko: '스플릿 브레인 항목에서 한 컨트롤러의 사본을 남기고 나머지를 덮어씁니다.',
+    },
+    danger: 'destructive',
+    services: ['glusterfs'],
+    fields: [
+      {
+        name: 'path',
+        kind: 'text',
+        title: {en: 'path from the root of the volume', ko: '볼륨 최상위부터의 경로'},
+        required: true,
+      },
+      {name: 'keep', kind: 'controller', title: {en: 'whose copy lives', ko: '남길 사본의 컨트롤러'}, required: true},
+    ],
+  },
+  {
+    id: 'replace-brick',
+    title: {en: 'take in a replaced disk', ko: '교체한 디스크 받아들이기'},
+    explain: {
+      en: 'Takes an empty disk at the same place as a brick again and fills it from the other copies.',
+      ko: '같은 자리의 빈 디스크를 브릭으로 다시 받아들이고 다른 사본으로 채웁니다.',
+    },
+    danger: 'destructive',
+    services: ['glusterfs'],
+    fields: [
+      {
+        name: 'host',
+        kind: 'controller',
+        title: {en: 'whose disk was replaced', ko: '디스크를 교체한 컨트롤러'},
+        required: true,
+      },
+    ],
+  },
+  ...siteOffers,
+  {
+    id: 'adopt',
+    title: {en: 'take the cluster over', ko: '클러스터 인수'},
+    explain: {
+      en: 'Brings a running cluster that others built under this program, service by service; says before what would be lost.',
+      ko: '다른 방법으로 구축되어 운영 중인 클러스터를 서비스별로 인수합니다. 잃게 될 것은 미리 알려 줍니다.',
+    },
+    danger: 'disruptive',
+    services: [],
+    fields: [],
+  },
+] as const satisfies readonly ActionOffer[];
 
 // What can be done about the virtual address, as data for menus and the command line.
 
@@ -15,7 +107,7 @@ export const vipOffers = [
     title: {en: 'move the VIP', ko: 'VIP 이동'},
     explain: {
       en: 'Moves the virtual address to another controller, proves that it arrived, and measures the gap; refused with reasons where the target could not serve.',
-      ko: '가상 주소를 다른 컨트롤러로 옮기고, 도착을 확인하고, 끊긴 시간을 잽니다. 대상이 서비스할 수 없으면 이유를 밝히고 거부합니다.',
+      ko: 'VIP를 다른 컨트롤러로 옮기고, 도착을 확인하고, 끊긴 시간을 잽니다. 대상이 서비스할 수 없으면 이유를 밝히고 거부합니다.',
     },
     danger: 'disruptive',
     services: ['keepalived'],
@@ -23,10 +115,10 @@ export const vipOffers = [
   },
   {
     id: 'repair-vip',
-    title: {en: 'repair the VIP', ko: 'VIP 수리'},
+    title: {en: 'repair the VIP', ko: 'VIP 복구'},
     explain: {
       en: 'Ends a virtual address that two controllers hold, that nobody holds, that a dead daemon left behind, or that neighbours send to the wrong machine.',
-      ko: '가상 주소가 중복되거나, 아무도 갖고 있지 않거나, 죽은 데몬이 남겼거나, 이웃이 엉뚱한 곳으로 보내는 상태를 바로잡습니다.',
+      ko: 'VIP가 중복되거나, 아무도 갖고 있지 않거나, 죽은 데몬이 남겼거나, 이웃이 엉뚱한 곳으로 보내는 상태를 바로잡습니다.',
     },
     danger: 'disruptive',
     services: ['keepalived'],
@@ -139,7 +231,7 @@ export const switchOffers = [
     title: {en: 'move the Redis master', ko: 'Redis 마스터 이동'},
     explain: {
       en: 'Moves the Redis master without losing a write: writes wait until the new one has them all. In cluster mode also sets masters apart that share a machine.',
-      ko: '쓰기를 잃지 않고 Redis 마스터를 옮깁니다. 새 마스터가 모두 받을 때까지 쓰기를 잠시 멈춥니다. 클러스터 모드에서는 한 장비에 몰린 마스터도 나눕니다.',
+      ko: '쓰기를 잃지 않고 Redis 마스터를 옮깁니다. 새 마스터가 모두 받을 때까지 쓰기를 잠시 멈춥니다. 클러스터 모드에서는 한 서버에 몰린 마스터도 나눕니다.',
     },
     danger: 'disruptive',
     services: ['redis'],
@@ -161,7 +253,7 @@ export const switchOffers = [
     title: {en: 'bring VIP and Slurm together', ko: 'VIP와 Slurm 제어 맞추기'},
     explain: {
       en: 'Brings the virtual address and the control of Slurm onto one controller; by default the address follows Slurm.',
-      ko: '가상 주소와 Slurm 제어를 한 컨트롤러로 모읍니다. 기본은 주소가 Slurm을 따라갑니다.',
+      ko: 'VIP와 Slurm 제어를 한 컨트롤러로 모읍니다. 기본은 주소가 Slurm을 따라갑니다.',
     },
     danger: 'disruptive',
     services: ['keepalived', 'slurm'],
@@ -234,10 +326,10 @@ export const offers = [
   },
   {
     id: 'test',
-    title: {en: 'test end to end', ko: '종단 시험'},
+    title: {en: 'test end to end', ko: '전체 동작 테스트'},
     explain: {
       en: 'Proves that the cluster does its work: written on each controller, read on all, the address moved and back; leaves nothing behind.',
-      ko: '각 컨트롤러에서 쓰고 모두에서 읽으며, 가상 주소를 옮겼다 되돌려 클러스터의 동작을 확인합니다. 흔적을 남기지 않습니다.',
+      ko: '각 컨트롤러에서 쓰고 모두에서 읽으며, VIP를 옮겼다 되돌려 클러스터의 동작을 확인합니다. 흔적을 남기지 않습니다.',
     },
     danger: 'disruptive',
     services: [],
@@ -278,7 +370,7 @@ export const offers = [
     title: {en: 'undo a run', ko: '실행 되돌리기'},
     explain: {
       en: 'Takes back the steps of a run that name a way back, the last one first; the others stay as they are.',
-      ko: '되돌리는 방법이 정해진 실행 단계를 마지막 것부터 되돌립니다. 나머지는 그대로 둡니다.',
+      ko: '되돌리는 방법이 정해진 실행 스텝을 마지막 것부터 되돌립니다. 나머지는 그대로 둡니다.',
     },
     danger: 'destructive',
     services: [],
