@@ -335,6 +335,8 @@ describe('the layout', () => {
   });
 
   it.each([
+    // The others read Korean: units of time, and the sound before a particle.
+    ['what is said in Korean', /[가-힣]/, ['text/', 'config/spellings.ts', 'core/slurm-job.ts', 'core/message.ts']],
     ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['core/service.ts']],
     ['who holds the address', /\.vipOn !==? null/, ['cluster/keepalived.ts', 'probes/keepalived/']],
     ['who writes the heartbeat of Slurm', /heartbeat\??\.index\]/, ['cluster/slurm.ts', 'probes/slurm/', 'views/']],
@@ -345,6 +347,26 @@ describe('the layout', () => {
         (path) => !homes.some((home) => path.startsWith(home)) && pattern.test(readFileSync(join(src, path), 'utf8')),
       );
     expect(elsewhere).toEqual([]);
+  });
+
+  it('has at most 600 files', () => {
+    expect(sources(src).length).toBeLessThanOrEqual(600);
+  });
+
+  it('has no circle of imports', () => {
+    const needs = new Map(
+      sources(src).map((path) => [
+        path,
+        importsOf(path)
+          .filter(({typeOnly, dynamic}) => !typeOnly && !dynamic)
+          .map(({target}) => resolve(path, '..', target)),
+      ]),
+    );
+    for (let before = 0; before !== needs.size; ) {
+      before = needs.size;
+      for (const [path, targets] of needs) if (!targets.some((each) => needs.has(each))) needs.delete(path);
+    }
+    expect([...needs.keys()]).toEqual([]);
   });
 
   it('gives a Permit to nobody but the Runner', () => {

@@ -8,9 +8,8 @@ import type {PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type ProbeId, polledProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
-import {aimsOf, drillById} from './drills/catalogue.ts';
+import {aimsOf, drillById, roleNames, rolesOf} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/faults.ts';
-import {roleNames, rolesOf} from './drills/roles.ts';
 import {step} from './step.ts';
 
 // The canaries of a drill: which service is watched through which way, from this machine and from one controller.

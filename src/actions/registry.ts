@@ -5,32 +5,36 @@ import type {PlanResult} from '../core/plan.ts';
 import {services} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionId} from '../text/offers.ts';
-import type {ActionContext} from './action.ts';
-import {textOf, wrongInput} from './action.ts';
+import {type ActionContext, textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
 import {planEverything} from './archive/backup.ts';
 import {isOfSnapshot, planClusterRestore, planFromSnapshot} from './archive/restore.ts';
 import {type DrillInput, drillNeeds, planDrill} from './drill.ts';
-import {planHeal} from './glusterfs/heal-gluster.ts';
+import {planHeal, planSettleEntry} from './glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from './glusterfs/replace-brick.ts';
-import {planSettleEntry} from './glusterfs/settle-gluster-entry.ts';
 import {glusterNeeds} from './glusterfs/volume.ts';
 import {firstContactNeeds, planFirstContact, readFirstContact} from './host/first-contact.ts';
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
 import {planRepairVip, repairVipNeeds} from './keepalived/repair-vip.ts';
 import {type MaintenanceInput, maintenanceNeeds, planMaintenance} from './maintenance.ts';
-import {backupName, backupNeeds} from './mariadb/backup.ts';
+import {backupName, backupNeeds, planRestore, type RestoreInput, restoreNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
 import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
-import {planRestore, type RestoreInput, restoreNeeds} from './mariadb/restore.ts';
 import {planMembers, readMembers} from './members/plan.ts';
 import {acknowledgeNeeds, guarded, planAcknowledge} from './past-runs.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {type PhaseRange, planSetup, setupNeeds} from './setup.ts';
-import {readJob, readNodes, readReservation} from './slurm/inputs.ts';
-import {planJob, planNodes, planReservation, slurmWorkNeeds} from './slurm/slurm-work.ts';
+import {
+  planJob,
+  planNodes,
+  planReservation,
+  readJob,
+  readNodes,
+  readReservation,
+  slurmWorkNeeds,
+} from './slurm/slurm-work.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
 import {planStop, stopNeeds} from './stop.ts';
 import {testNames} from './test/scenario.ts';

@@ -12,10 +12,15 @@ import {redisPhase} from './redis/deploy.ts';
 import {redisDrain, stopRedis} from './redis/leave.ts';
 import {slurmPhase} from './slurm/deploy.ts';
 import {slurmDrain, stopSlurm} from './slurm/leave.ts';
-import {glusterScenario, mariadbScenario, redisScenario, slurmScenario} from './test/data-scenarios.ts';
-import {keepalivedScenario} from './test/keepalived-scenario.ts';
 import type {PlanScenario} from './test/scenario.ts';
-import {webScenario} from './test/web-scenario.ts';
+import {
+  glusterScenario,
+  keepalivedScenario,
+  mariadbScenario,
+  redisScenario,
+  slurmScenario,
+  webScenario,
+} from './test/scenarios.ts';
 import type {StopInput, StopPart} from './unit-steps.ts';
 import {webPhase} from './web/deploy.ts';
 import {stopWeb} from './web/leave.ts';

@@ -7,8 +7,8 @@ import type {Plan, PlanResult} from '../core/plan.ts';
 import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
-import {backupScenario} from './test/data-scenarios.ts';
 import {type Scenario, type TestName, testNames} from './test/scenario.ts';
+import {backupScenario} from './test/scenarios.ts';
 
 /** `all`, or one of `testNames`. */
 export type TestInput = {

@@ -11,7 +11,7 @@ import {word} from '../text/cells.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';
-import {lacksGpus} from './slurm/deploy-gpus.ts';
+import {lacksGpus} from './slurm/deploy-site.ts';
 import {slurmPlaces} from './slurm/paths.ts';
 import {check, step} from './step.ts';
 

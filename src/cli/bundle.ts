@@ -18,7 +18,7 @@ import {
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {byteProgress, formatBytes} from '../core/quantity.ts';
-import {appPackages} from '../core/web/apps.ts';
+import {appPackages} from '../core/web/services.ts';
 import {digestOf} from '../runner/send-file.ts';
 import {bundleText} from '../text/commands.ts';
 import type {CliIo} from './io.ts';

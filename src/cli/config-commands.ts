@@ -22,7 +22,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
       .command('absorb')
       .description('take settings that were added by hand on the machines into the file')
       .option('--dry-run', 'only show them'),
-    async (io, options) => (await import('./config-absorb.ts')).runConfigAbsorb(io, options),
+    async (io, options) => (await import('./edit-config.ts')).runConfigAbsorb(io, options),
   );
   bind(
     config.command('init [file]').description('write a commented example with mode 0600; never overwrites'),

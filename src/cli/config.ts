@@ -8,6 +8,8 @@ import {groupMessages} from '../config/fault-messages.ts';
 import {configFileName, findConfig} from '../config/find-config.ts';
 import {jsonSchema} from '../config/known-keys.ts';
 import {importText} from '../config/legacy/import-text.ts';
+import type {Fate} from '../config/legacy/rules.ts';
+import type {Translation} from '../config/legacy/translate.ts';
 import {loadConfig, reviewFile} from '../config/load.ts';
 import type {ConfigMessage} from '../config/message.ts';
 import {readKey} from '../config/read-key.ts';
@@ -16,7 +18,6 @@ import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import {oldFileText} from '../text/commands.ts';
 import {planWords} from '../text/plans.ts';
-import {translationReport} from './config-translation.ts';
 import type {CliIo} from './io.ts';
 import {tellWarnings} from './loaded-config.ts';
 import {languageOf} from './options.ts';
@@ -232,4 +233,38 @@ export async function runConfigSudoers(
   const {config} = await loadConfig(findConfig(given, io.env, io.cwd), io.env);
   io.stdout((await import('../probes/catalogue.ts')).sudoersFor(config, user));
   return 0;
+}
+
+// What `config check` says of a file of the replaced scripts: what became of its keys, and which need a decision.
+
+/** Lines of the report; those to decide follow it. `all`: with the name of every key. */
+function translationReport(
+  fates: Translation['fates'],
+  decisions: number,
+  language: Language,
+  all: boolean,
+): readonly string[] {
+  const keysOf = (fate: Fate): readonly string[] => [...fates].filter(([, each]) => each === fate).map(([key]) => key);
+  const named = (keys: readonly string[]): readonly string[] => (all ? keys.map((key) => `      ${key}`) : []);
+  const reasons = (['unread', 'fixed', 'seen', 'site', 'own-words'] as const)
+    .map((fate) => ({fate, keys: keysOf(fate)}))
+    .filter(({keys}) => keys.length > 0)
+    .toSorted((a, b) => b.keys.length - a.keys.length);
+  const count = (list: readonly {readonly keys: readonly string[]}[]): number =>
+    list.reduce((sum, {keys}) => sum + keys.length, 0);
+
+  const [taken, translated, unknown] = [keysOf('taken'), keysOf('translated'), keysOf('unknown')];
+
+  return [
+    oldFileText(language, 'head', {keys: fates.size}),
+    `  ${oldFileText(language, 'used', {used: taken.length + translated.length, translated: translated.length})}`,
+    ...named([...taken, ...translated]),
+    ...(reasons.length === 0 ? [] : [`  ${oldFileText(language, 'without', {count: count(reasons)})}`]),
+    ...reasons.flatMap(({fate, keys}) => [`    ${oldFileText(language, fate, {count: keys.length})}`, ...named(keys)]),
+
+    ...(unknown.length === 0
+      ? []
+      : [`  ${oldFileText(language, 'unknown', {count: unknown.length})}`, ...named(unknown)]),
+    ...(decisions === 0 ? [] : [`  ${oldFileText(language, 'decisions', {count: decisions})}:`]),
+  ];
 }

@@ -13,9 +13,7 @@ import {judge} from '../monitor/judge.ts';
 import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
 import {type Poller, startPoller} from '../monitor/poller.ts';
 import type {ActionRequest} from '../operate/plan-action.ts';
-
 import {readStanding, StandingDrills} from '../runner/drill/drill-store.ts';
-
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../state/console-deps.ts';
@@ -23,9 +21,11 @@ import type {ConsoleState} from '../state/console-state.ts';
 import type {Transport} from '../transport/host.ts';
 import {completeLine, readLine} from './console/command-line.ts';
 import {type ConsoleMemory, openMemory} from './console/console-memory.ts';
-import {attachRun, cancelRun, listRuns} from './console/console-runs.ts';
 import {
+  attachRun,
   type ConsoleRecorder,
+  cancelRun,
+  listRuns,
   type OpenCluster,
   openCluster,
   refuseSameName,

@@ -2,7 +2,7 @@
 
 import {setTimeout as delay} from 'node:timers/promises';
 import {hostnames} from '../actions/compose.ts';
-import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
+import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import {hostsOf} from '../config/order.ts';
 import {type HpchaError as Failure, HpchaError, isHpchaError} from '../core/error.ts';
 import {fewAtATime, hostsAtOnce} from '../core/many.ts';
@@ -12,7 +12,7 @@ import type {HostName} from '../core/service.ts';
 import {narrowed} from '../operate/plan-action.ts';
 import {loginText} from '../text/commands.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
-import {type OwnKey, ownKey} from '../transport/own-key.ts';
+import {type OwnKey, ownKey} from '../transport/identities.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {WebFacts, WebServiceFacts} from '../core/facts.ts';
+import type {WebFacts, WebServiceFacts} from '../core/facts/services.ts';
 import {exitCodeOf, type Level, rollUp} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';

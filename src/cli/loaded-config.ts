@@ -1,6 +1,6 @@
 // Says on stderr what the configuration's checker warns of, in the reader's language.
 
-import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
+import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
 import type {Language} from '../core/message.ts';

@@ -4,6 +4,7 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import {type LogLine, priorityNames} from '../core/facts/host.ts';
+import type {Language} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
 import {logLook, logSpans, parseLogLine} from '../probes/streams.ts';
@@ -13,7 +14,8 @@ import type {StreamState, Transport} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
 import {sudoAnswer} from './loaded-config.ts';
-import {type CommandOptions, oneConfig} from './options.ts';
+import {type CommandOptions, languageOf, oneConfig} from './options.ts';
+import {describeError} from './print-error.ts';
 
 // Follows the journals of all controllers and hands on what came, in batches: a thousand lines a second are four events.
 
@@ -87,7 +89,7 @@ export async function runLogs(io: CliIo, options: CommandOptions): Promise<numbe
   const transport = openTransport(loaded.config, {secrets: loaded.secrets, askPassword: sudoAnswer(io, loaded)});
   try {
     if (options['follow'] === true) return await follow({io, transport, hosts, span, wanted, print});
-    return await once({io, transport, hosts, span, wanted, print});
+    return await once({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
   } finally {
     await transport.close();
   }
@@ -102,7 +104,7 @@ type Job = {
   print(line: LogLine): void;
 };
 
-async function once({io, transport, hosts, span, wanted, print}: Job): Promise<number> {
+async function once({io, transport, hosts, span, wanted, print}: Job, language: Language): Promise<number> {
   const answers = await Promise.all(
     hosts.map(async (host) => {
       try {
@@ -114,8 +116,13 @@ async function once({io, transport, hosts, span, wanted, print}: Job): Promise<n
           );
         return lines;
       } catch (thrown) {
-        const {what, hint} = toHpchaError(thrown, host);
-        io.stderr(`error: ${host}: ${what}\n${hint === undefined ? '' : `  do: ${hint}\n`}`);
+        io.stderr(
+          describeError(toHpchaError(thrown, host), {
+            json: false,
+            verbose: false,
+            language,
+          }).text,
+        );
         return null;
       }
     }),

@@ -1,9 +1,9 @@
 // `node add|replace|remove`: changes the list of machines in the file and on the cluster together.
 
 import {knownHosts, textOf, wrongInput} from '../actions/action.ts';
+import {textWith, textWithout, textWithSuccessor} from '../config/edit.ts';
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
-import {textWith, textWithout, textWithSuccessor} from '../config/members.ts';
 import {controllerNamed, hostOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';

@@ -4,17 +4,20 @@ import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
-
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
-import {refuseChangesInWatch, refuseRepeatedValues, refuseSpareWords} from './argument-checks.ts';
 import {addCompletionCommand} from './completion.ts';
 import {addConfigCommands} from './config-commands.ts';
 import type {CliIo} from './io.ts';
 import {addLookCommands, addReplayCommands} from './look-commands.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
-import {languageOfArguments, makeBind} from './options.ts';
-
+import {
+  languageOfArguments,
+  makeBind,
+  refuseChangesInWatch,
+  refuseRepeatedValues,
+  refuseSpareWords,
+} from './options.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';

@@ -9,7 +9,7 @@ import {formatClock} from '../core/quantity.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement, VipPlace} from '../core/verdict.ts';
 import type {ConsoleSummary} from '../state/console-deps.ts';
-import type {ConsoleEvent} from '../state/console-event.ts';
+import type {ConsoleEvent} from '../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../state/feed.ts';
 import {
   type Delta,

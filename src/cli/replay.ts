@@ -2,19 +2,29 @@
 
 import {readdir, stat} from 'node:fs/promises';
 import {join} from 'node:path';
+import {readPublicConfig} from '../config/public-config.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Instant} from '../core/reading.ts';
+import type {Level} from '../core/finding.ts';
+import {alarmsBetween, type Incident, withIncidents} from '../core/incident.ts';
+import {formatClock} from '../core/quantity.ts';
+import {type Instant, seenValue} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
+import {type HostName, type ServiceId, services} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
+import {incidentJson, reportLines, type Voice} from '../incidents/story.ts';
+import {rejudge} from '../monitor/judge.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import type {ConsoleDeps, ReplaySource, Stop} from '../state/console-deps.ts';
-import type {ConsoleEvent} from '../state/console-event.ts';
+import type {ConsoleEvent} from '../state/console-state.ts';
 import type {ReplayControl} from '../state/replay.ts';
 import {type Recording, ReplayPlayer} from '../state/replay-player.ts';
+import {uiText} from '../text/console.ts';
+import {incidentText} from '../text/incidents.ts';
 import {completeLine, readLine} from './console/command-line.ts';
 import {runConsole} from './console/run-console.ts';
 import {chooseScreen, screenFlags} from './console/terminal.ts';
 import type {CliIo} from './io.ts';
-import {judgeRecording, rejudgedText} from './judge-recording.ts';
 import type {CommandOptions} from './options.ts';
 import {readRecording, summariseRecording} from './read-recording.ts';
 
@@ -216,4 +226,101 @@ export async function listRecordings(io: CliIo, options: CommandOptions): Promis
   if (found.length === 0) io.stderr(`no recording lies in ${root}\n`);
   for (const {path, bytes} of found) io.stdout(`${String(Math.ceil(bytes / 1024)).padStart(6)} KiB  ${path}\n`);
   return 0;
+}
+
+// `replay FILE --judge`: the recorded readings by today's rules, and where the verdict differs from the one then.
+
+export type Rejudged = {
+  readonly moments: readonly {readonly recorded: Judgement; readonly today: Judgement}[];
+  /** Oldest first. */
+  readonly incidents: readonly Incident[];
+  readonly alarms: number;
+};
+
+/** Throws HpchaError `bad-data` for a recording without readings. */
+export function judgeRecording({head, events}: Recording, path: string): Rejudged {
+  const judged = events.flatMap(({event}) =>
+    event.type === 'judged' && event.snapshot !== undefined
+      ? [{recorded: event.judgement, snapshot: event.snapshot}]
+      : [],
+  );
+  const [first] = judged;
+  if (first === undefined)
+    throw new HpchaError({code: 'bad-data', where: path, what: 'it holds no readings that could be judged'});
+  const config = readPublicConfig(head.config ?? JSON.stringify(configBehind(first.recorded, first.snapshot)), path);
+  const today = rejudge(
+    judged.map(({snapshot}) => snapshot),
+    config,
+  );
+  const told = today.map(({incidents = []}) => incidents);
+  return {
+    moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
+    incidents: told.reduce(withIncidents, []).toReversed(),
+    alarms: told.flatMap((incidents, index) => alarmsBetween(told[index - 1] ?? incidents, incidents)).length,
+  };
+}
+
+/** Older recordings have no configuration: what their first moment shows of it, and defaults for the rest. */
+function configBehind({cluster, vip, controllers}: Judgement, snapshot: Snapshot): object {
+  const isOn = (service: ServiceId, host: HostName): boolean => {
+    const reading = readingOf(snapshot, service, host);
+    return reading.kind !== 'none' || reading.why === 'not-deployed';
+  };
+  const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
+  const mount = Object.values(snapshot.hosts.glusterfs).flatMap((each) => seenValue(each)?.mount?.path ?? [])[0];
+  const managed = services.filter((service) => service !== 'host');
+  return {
+    cluster: {name: cluster},
+    network: {vip: vip.address},
+    nodes: {
+      controllers: Object.entries(controllers).map(([hostname, {address}]) => ({
+        hostname,
+        ip_address: address,
+        services: Object.fromEntries(managed.map((service) => [service, isOn(service, hostname)])),
+      })),
+    },
+    redis: {
+      mode: Object.values(snapshot.hosts.redis).some((each) => seenValue(each)?.sentinel === null)
+        ? 'cluster'
+        : 'sentinel',
+    },
+    storage: {
+      gluster:
+        volume === null
+          ? {}
+          : {
+              volume_name: volume.name,
+              replica_count: Math.max(1, volume.replicaCount - volume.arbiterCount),
+              arbiter: volume.arbiterCount > 0,
+              brick_path: volume.bricks[0]?.path,
+              mount_point: mount,
+            },
+    },
+  };
+}
+
+/** The verdicts one after another, each once for as long as it stood. */
+export function verdictsOf({moments}: Rejudged, side: 'recorded' | 'today'): readonly Level[] {
+  return moments.map((moment) => moment[side].level).filter((level, index, all) => level !== all[index - 1]);
+}
+
+function rejudgedText(result: Rejudged, json: boolean, voice: Voice): string {
+  const turns = result.moments
+    .map(({recorded, today}) => ({at: today.at, recorded: recorded.level, today: today.level}))
+    .filter((turn, index, all) => turn.recorded !== all[index - 1]?.recorded || turn.today !== all[index - 1]?.today);
+  const changes = {recorded: verdictsOf(result, 'recorded').length - 1, today: verdictsOf(result, 'today').length - 1};
+  if (json) {
+    const verdicts = turns.map((turn) => ({...turn, at: new Date(turn.at).toISOString()}));
+    return `${JSON.stringify({schema: 1, changes, alarms: result.alarms, verdicts, incidents: result.incidents.map(incidentJson)})}\n`;
+  }
+  const level = (name: Level): string => uiText(voice.language, `level.${name}`);
+  const lines = turns.map(({at, recorded, today}) => {
+    const verdict =
+      recorded === today
+        ? level(today)
+        : incidentText(voice.language, 'differs', {today: level(today), recorded: level(recorded)});
+    return `${formatClock(at, voice.zoneOffsetMinutes)}  ${verdict}`;
+  });
+  const reports = result.incidents.flatMap((incident) => ['', ...reportLines(incident, voice)]);
+  return `${[...lines, ...reports, '', incidentText(voice.language, 'changes', {...changes, alarms: result.alarms})].join('\n')}\n`;
 }

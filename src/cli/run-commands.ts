@@ -29,7 +29,7 @@ export function addRunCommands(program: Command, bind: Bind): void {
     addRunFlags(program.command('stop'))
       .description('stop everything, or one service, in the safe order')
       .option('--service <name>', 'this service alone'),
-    async (io, options) => (await import('./stop.ts')).runStop(io, options),
+    async (io, options) => (await import('./setup.ts')).runStop(io, options),
   );
   bind(
     addRunFlags(program.command('test'))
@@ -143,6 +143,6 @@ function addRuns(program: Command, bind: Bind): void {
       .command('release [id]')
       .description('let go of the lock of a run whose Runner is gone')
       .option('--yes', 'do not ask (scripts)'),
-    async (io, options, words) => (await import('./runs-release.ts')).runRunsRelease(io, options, words[0]),
+    async (io, options, words) => (await import('./runs.ts')).runRunsRelease(io, options, words[0]),
   );
 }

@@ -1,7 +1,7 @@
-// The command `setup`: everything, on all controllers, from one place; base is phase 0, multihead is phases 1–7.
+// The commands `setup`, `start` and `stop`.
 
 import {HpchaError} from '../core/error.ts';
-
+import {type ServiceId, services} from '../core/service.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
 import {type PhasesInput, phaseNumber, runFlags, withoutSkipped} from './run/run-flags.ts';
@@ -58,4 +58,33 @@ export function startRange(options: CommandOptions): PhasesInput {
   const range = one === undefined ? {from: from ?? 0, to: to ?? 7} : {from: one, to: one};
   if (range.from <= range.to) return withoutSkipped(range, options);
   throw new HpchaError({code: 'usage', where: 'start', what: `phase ${range.from} comes after phase ${range.to}`});
+}
+
+// The command `stop`: everything or one service, in the safe order; remembers the last Galera node out.
+
+export async function runStop(io: CliIo, options: CommandOptions): Promise<number> {
+  const flags = runFlags(options);
+  return (await import('./run/plan-and-run.ts')).planAndRun(io, {
+    request: {action: 'stop', input: stopInput(options), overrides: flags.overrides},
+    options,
+    flags,
+    rolling: false,
+  });
+}
+
+export function stopInput(options: CommandOptions): {readonly service?: ServiceId} {
+  const service = serviceOf(options['service']);
+  return service === undefined ? {} : {service};
+}
+
+function serviceOf(given: unknown): ServiceId | undefined {
+  if (given === undefined) return undefined;
+  const found = services.find((service) => service === given);
+  if (found !== undefined && found !== 'host') return found;
+  throw new HpchaError({
+    code: 'usage',
+    where: 'stop',
+    what: `there is no service ${String(given)}`,
+    hint: `one of: ${services.filter((service) => service !== 'host').join(', ')}`,
+  });
 }

@@ -12,7 +12,7 @@ export function addServeCommand(program: Command, bind: Bind): void {
     program
       .command('send-test-alert')
       .description('on a controller, as root: one message through each channel (test-alerts does it)'),
-    async (io) => (await import('../web/alerts/open-alerts.ts')).sendTestAlerts(io.stdout),
+    async (io) => (await import('../web/alerts/notifier.ts')).sendTestAlerts(io.stdout),
   );
   bind(
     program
@@ -88,7 +88,7 @@ export function addAdministratorCommand(program: Command, bind: Bind): void {
       if (what === 'exists') return administratorExists(file, io);
       if (what === 'first') return makeAdministrator(file, io);
       if (user !== '' && (what === 'reset' || what === 'pending')) {
-        const {passwordPending, resetFromStdin} = await import('../web/auth/reset-password.ts');
+        const {passwordPending, resetFromStdin} = await import('../web/auth/administrator.ts');
         return what === 'reset' ? resetFromStdin(file, user, io) : passwordPending(file, user, io);
       }
       const hint =

@@ -1,8 +1,7 @@
 // How many bricks may still go: quorum of each replica set and of the pool (docs/services.md#gluster-quorum).
 
 import type {ControllerConfig} from '../config/schema.ts';
-import type {GlusterVolumeFacts} from '../core/facts/services.ts';
-import type {GlusterBrickFacts, GlusterFacts} from '../core/facts.ts';
+import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
 import {entryOf} from '../core/gluster-peer.ts';
 import {type HostName, isRunning, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';

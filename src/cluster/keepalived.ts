@@ -1,7 +1,7 @@
 // The VIP as all controllers together describe it: who holds it, who could, and whom nobody could ask.
 
 import {controllersOf} from '../config/order.ts';
-import type {KeepalivedFacts} from '../core/facts.ts';
+import type {KeepalivedFacts} from '../core/facts/services.ts';
 import type {Reading} from '../core/reading.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';

@@ -2,7 +2,7 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {GaleraFacts} from '../core/facts.ts';
+import type {GaleraFacts} from '../core/facts/services.ts';
 import type {Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';

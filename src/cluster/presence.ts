@@ -2,7 +2,7 @@
 
 import {controllersOf} from '../config/order.ts';
 import type {ControllerConfig} from '../config/schema.ts';
-import type {RedisInstanceFacts, SentinelFacts} from '../core/facts.ts';
+import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/services.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';

@@ -1,6 +1,6 @@
 // A Redis cluster as its nodes describe it: every node's opinion, and the one opinion that the verdict is built on.
 
-import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts.ts';
+import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts/services.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 import {hostAt, numberIn, type RedisHost} from './redis.ts';
 

@@ -1,6 +1,6 @@
 // The controllers of Redis with what was read there, so that every rule about Redis starts from the same list.
 
-import type {RedisInstanceFacts, SentinelFacts, SentinelPeerFacts} from '../core/facts.ts';
+import type {RedisInstanceFacts, SentinelFacts, SentinelPeerFacts} from '../core/facts/services.ts';
 import {type HostName, isRunning, majorityOf} from '../core/service.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 

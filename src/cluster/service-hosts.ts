@@ -3,13 +3,13 @@
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Instant, Reading} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
+import type {HostName, ManagedService} from '../core/service.ts';
 import {type PerHostFacts, readingOf, type Snapshot} from '../core/snapshot.ts';
 
 /** What every fact of the cluster is decided from. */
 export type Observed = {readonly snapshot: Snapshot; readonly config: ClusterConfig};
 
-export type ServiceHost<S extends 'redis' | 'slurm'> = {
+export type ServiceHost<S extends ManagedService> = {
   readonly host: HostName;
   readonly address: string;
   readonly reading: Reading<PerHostFacts[S]>;
@@ -19,7 +19,7 @@ export type ServiceHost<S extends 'redis' | 'slurm'> = {
 };
 
 /** In column order. */
-export function serviceHosts<S extends 'redis' | 'slurm'>(
+export function serviceHosts<S extends ManagedService>(
   service: S,
   {snapshot, config}: Observed,
 ): readonly ServiceHost<S>[] {

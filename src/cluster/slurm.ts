@@ -1,6 +1,6 @@
 // Slurm as all controllers together describe it: the order of succession, the heartbeat, and who is in control by it.
 
-import type {SlurmFacts} from '../core/facts.ts';
+import type {SlurmFacts} from '../core/facts/services.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {witnessOf} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';

@@ -1,8 +1,7 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
-import {addressAfter} from '../core/address-blocks.ts';
 import {HpchaError} from '../core/error.ts';
-import {memoized} from '../core/many.ts';
+import {addressAfter, memoized} from '../core/many.ts';
 import {isSame} from '../core/plan.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {foldHosts} from '../core/slurm-conf.ts';

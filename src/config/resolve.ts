@@ -1,13 +1,12 @@
 // Fills in what may be left out: priorities by order, ssh settings a host, passwords from the environment section.
 
 import type * as z from 'zod';
-import {addressAfter} from '../core/address-blocks.ts';
+import {addressAfter} from '../core/many.ts';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
 import {isSameMachine} from './order.ts';
-import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
-import {servicesSchema} from './schema.ts';
+import {type ClusterConfig, type clusterSchema, type SshConfig, servicesSchema} from './schema.ts';
 import {firstFilled} from './substitute.ts';
 
 type Parsed = z.output<typeof clusterSchema>;

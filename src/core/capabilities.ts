@@ -1,8 +1,7 @@
 // The one table of what differs between versions of the programs that the phases set up. A phase asks for a capability by name and never
 // for a distribution; another release is right as soon as its versions are known.
 
-import type {SurveyFacts} from './facts.ts';
-import {isAtLeast, shownVersion} from './package-version.ts';
+import type {SurveyFacts} from './facts/host.ts';
 import type {ServiceId} from './service.ts';
 
 /** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
@@ -178,4 +177,34 @@ export function slurmSuccessors(version: string): readonly string[] {
   return place < 0
     ? [own]
     : slurmReleases.slice(place, place + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
+}
+
+// Versions as packages carry them, and their order as far as a number of the program itself says something.
+
+/**
+ * The program's own version in a package's: `1:2.2.4-0.2build1` → 2.2.4. `20.11.7+really20.11.4-2` is the older one that its maintainers
+ * went back to (Debian's way of writing it). Null where no number stands there.
+ */
+export function programVersion(packageVersion: string): readonly number[] | null {
+  return digitsOf(packageVersion)?.split('.').map(Number) ?? null;
+}
+
+function digitsOf(packageVersion: string): string | undefined {
+  return /^\d+(?:\.\d+)*/.exec(packageVersion.replace(/^\d+:/, '').replace(/^.*\+really/, ''))?.[0];
+}
+
+/** Whether a program is that version or a later one: 10 is later than 9, and 6.2 the same as 6.2.0. One that cannot be read is not. */
+export function isAtLeast(packageVersion: string, least: string): boolean {
+  const [own, other] = [programVersion(packageVersion), programVersion(least)];
+  if (own === null || other === null) return false;
+  for (let place = 0; place < Math.max(own.length, other.length); place += 1) {
+    const difference = (own[place] ?? 0) - (other[place] ?? 0);
+    if (difference !== 0) return difference > 0;
+  }
+  return true;
+}
+
+/** `1:2.2.4-0.2build1` → `2.2.4`; what is no version stays as it is. */
+export function shownVersion(packageVersion: string): string {
+  return digitsOf(packageVersion) ?? packageVersion;
 }

@@ -1,8 +1,7 @@
 // One table of the supported distributions: package names, unit names, and the versions that their archives have.
 
-import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
-import type {SurveyFacts} from './facts.ts';
-import {isAtLeast} from './package-version.ts';
+import {isAtLeast, type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
+import type {SurveyFacts} from './facts/host.ts';
 
 /** Groups of packages that phases ask for by meaning. */
 export type PackageSet =

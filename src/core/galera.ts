@@ -1,6 +1,6 @@
 // What follows from the figures of Galera: its provider options, and how a server would come back (by IST or by a whole copy).
 
-import type {GaleraFacts} from './facts.ts';
+import type {GaleraFacts} from './facts/services.ts';
 import type {HostName} from './service.ts';
 
 export type ReturnForecast =

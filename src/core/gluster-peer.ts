@@ -1,6 +1,6 @@
 // Finding a controller among the peers that a glusterd lists.
 
-import type {GlusterPeerFacts} from './facts.ts';
+import type {GlusterPeerFacts} from './facts/services.ts';
 import type {HostName} from './service.ts';
 
 /** By uuid where the other told its own, else by name: a pool may know its members by address. */

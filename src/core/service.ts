@@ -1,6 +1,6 @@
 // The services that controllers run, when a unit of theirs does its work, and how many make a majority.
 
-import type {UnitFacts} from './facts.ts';
+import type {UnitFacts} from './facts/host.ts';
 import type {PerClusterProbe} from './snapshot.ts';
 
 /** What everybody may know of a service. How it is watched: probes/services.ts; how it is operated: actions/services.ts. */

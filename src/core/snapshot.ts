@@ -1,24 +1,19 @@
 // A Snapshot: all readings at a moment. Judges, actions and screens take it; nobody fetches behind its back.
 
-import type {InventoryFacts} from './facts/inventory.ts';
+import type {HostFacts, InventoryFacts, ReachFacts, SurveyFacts} from './facts/host.ts';
 import type {
   GaleraFacts,
   GaleraRecoveryFacts,
   GlusterFacts,
   GlusterVolumeFacts,
-  HostFacts,
   KeepalivedFacts,
-  ReachFacts,
   RedisFacts,
   SlurmClusterFacts,
   SlurmFacts,
-  SurveyFacts,
   WebFacts,
-} from './facts.ts';
-import type {Instant, Reading} from './reading.ts';
-import {notAsked} from './reading.ts';
-import type {HostName} from './service.ts';
-import {countingServices, managedServices, services, serviceTable} from './service.ts';
+} from './facts/services.ts';
+import {type Instant, notAsked, type Reading} from './reading.ts';
+import {countingServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 
 /** Probes that are read once a controller (or, for `reach`, `survey`, also once a compute node). */
 export type PerHostFacts = {

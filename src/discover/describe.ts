@@ -2,11 +2,10 @@
 
 import type {SshConfig} from '../config/schema.ts';
 import {isAccountingOption, isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
-import type {InventoryFacts} from '../core/facts/inventory.ts';
-import {redisDirective} from '../core/facts/inventory.ts';
-import type {SlurmLine} from '../core/slurm-conf.ts';
+import {type InventoryFacts, redisDirective} from '../core/facts/host.ts';
 import {
   expandHosts,
+  type SlurmLine,
   sameKey,
   slurmEntities,
   slurmGlobals,

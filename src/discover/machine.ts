@@ -2,9 +2,7 @@
 
 import {posix} from 'node:path';
 import type {Look} from '../core/argv.ts';
-import type {AccountNumbers} from '../core/facts/host.ts';
-import type {InventoryFacts} from '../core/facts/inventory.ts';
-import {redisDirective} from '../core/facts/inventory.ts';
+import {type AccountNumbers, type InventoryFacts, redisDirective} from '../core/facts/host.ts';
 import {unquoted, withoutComment} from '../core/quoting.ts';
 import type {HostName} from '../core/service.ts';
 import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
@@ -13,7 +11,7 @@ import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
 import {isAddress, parseResolved, resolveLook} from '../probes/host-names.ts';
 import {readInventory, readRedisConf, readWhole, settingsLook, wordsByLine} from '../probes/inventory.ts';
 import {galeraOptionsLook} from '../probes/mariadb/commands.ts';
-import {galeraSettings, mariadbInclude} from '../probes/mariadb/options.ts';
+import {galeraSettings, mariadbInclude} from '../probes/mariadb/read.ts';
 import {wholeText, withIncludes} from '../probes/option-files.ts';
 import {linesByFile} from '../probes/read-kit.ts';
 import {slurmConfPath} from '../probes/slurm/commands.ts';

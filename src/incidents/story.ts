@@ -12,7 +12,7 @@ import {word} from '../text/cells.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
-import {interruptions} from './consequences.ts';
+import {interruptions} from './causes.ts';
 
 export type Voice = {readonly language: Language; readonly zoneOffsetMinutes: number};
 

@@ -2,21 +2,43 @@
 
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
-import {keyOf, rollUp} from '../core/finding.ts';
-import type {CauseKind, Incident, IncidentStage, RoleMove} from '../core/incident.ts';
-import {causeKinds, currentStage, endOf, isAlarming} from '../core/incident.ts';
+import {type Finding, keyOf, rollUp} from '../core/finding.ts';
+import {
+  type CauseKind,
+  causeKinds,
+  currentStage,
+  endOf,
+  type Incident,
+  type IncidentStage,
+  isAlarming,
+  type RoleMove,
+} from '../core/incident.ts';
 import type {Instant} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
-import {services} from '../core/service.ts';
+import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import type {Cause} from './causes.ts';
-import {causesOf, returning} from './causes.ts';
-import {consequences, followsFrom, isDisturbedBy, isSideOf, passingSeconds, sidesOf} from './consequences.ts';
-import type {Roles} from './course.ts';
-import {courseWith, holdersOf, lastHeard, outagesAfter, takenAt, wayBackStage} from './course.ts';
-import {levelOverTime, withFindings} from './levels.ts';
+import {
+  type Cause,
+  causesOf,
+  consequences,
+  followsFrom,
+  isDisturbedBy,
+  isSideOf,
+  passingSeconds,
+  returning,
+  sidesOf,
+} from './causes.ts';
+import {
+  courseWith,
+  holdersOf,
+  lastHeard,
+  levelOverTime,
+  outagesAfter,
+  type Roles,
+  takenAt,
+  wayBackStage,
+  withFindings,
+} from './course.ts';
 import {isSuspicion, needsAllSides} from './suspicions.ts';
 
 /** A finding that comes back within this time has not been away. */

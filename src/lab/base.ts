@@ -1,16 +1,116 @@
-// Builds the tree that all machines of all labs stand on: debootstrap once, then the recipe; half-built ones never get the final name.
+// The base system that all lab machines lie on: its recipe, and how it is built once.
 
+import {createHash} from 'node:crypto';
 import {chmod, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import type {Mirrors} from '../bundle/apt-sources.ts';
-import {archiveKeyring} from '../bundle/apt-sources.ts';
+import {archiveKeyring, type Mirrors} from '../bundle/apt-sources.ts';
 import {debianArch} from '../core/distribution.ts';
-import {baseName, baseRecipe, type Kind, OPERATORS, type Recipe} from './base-recipe.ts';
-import {CONFINED, run} from './command-line.ts';
 import type {Progress} from './context.ts';
 import {removeTree} from './disk.ts';
-import {fileExists, isMissing} from './files.ts';
-import type {LabRoot} from './paths.ts';
+import {CONFINED, run} from './host-process.ts';
+import {BASE_PACKAGES, type Release} from './packages.ts';
+import {fileExists, isMissing, type LabRoot} from './paths.ts';
+import {type RecipeFile, recipeOf, type Trait, traitsTitle} from './traits.ts';
+
+/** What a lab's machines are: a release of Debian, and in which ways they behave like another distribution. */
+export type Kind = {readonly release: Release; readonly traits: readonly Trait[]};
+
+/** Units that make no sense in a container or that would fetch from the internet; masked, so that `systemctl --failed` stays empty. */
+const MASKED_UNITS: readonly string[] = [
+  ...['apt-daily.timer', 'apt-daily.service', 'apt-daily-upgrade.timer', 'apt-daily-upgrade.service'],
+  ...[
+    'e2scrub_all.timer',
+    'e2scrub_reap.service',
+    'fstrim.timer',
+    'systemd-pstore.service',
+    'systemd-timesyncd.service',
+  ],
+  ...[
+    'console-getty.service',
+    'getty@tty1.service',
+    'container-getty@.service',
+    'systemd-networkd-wait-online.service',
+  ],
+  ...[
+    'dev-hugepages.mount',
+    'sys-kernel-debug.mount',
+    'sys-kernel-tracing.mount',
+    'sys-fs-fuse-connections.mount',
+    'proc-sys-fs-binfmt_misc.automount',
+  ],
+];
+
+/** `operator1` may become root without a password, `operator2` only with one: the two cases of `become: sudo`. */
+export const OPERATORS: readonly string[] = ['operator1', 'operator2'];
+
+/** What /etc/hosts holds before a machine adds itself. */
+export const BASE_HOSTS = '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n';
+
+const RECIPE_FILES: readonly RecipeFile[] = [
+  {path: '/etc/apt/sources.list', mode: 0o644, content: 'deb [trusted=yes] file:/srv/apt ./\n'},
+  {path: '/etc/hosts', mode: 0o644, content: BASE_HOSTS},
+  {path: '/etc/resolv.conf', mode: 0o644, content: '# The lab has no route outside and no name server.\n'},
+  {path: '/etc/machine-id', mode: 0o444, content: ''},
+  {path: '/etc/default/locale', mode: 0o644, content: 'LANG=C.UTF-8\n'},
+  {
+    path: '/etc/ssh/sshd_config.d/10-lab.conf',
+    mode: 0o644,
+    content: 'PermitRootLogin prohibit-password\nPasswordAuthentication no\nUseDNS no\n',
+  },
+  {
+    path: '/etc/systemd/journald.conf.d/10-lab.conf',
+    mode: 0o644,
+    content: '[Journal]\nStorage=persistent\nSystemMaxUse=64M\nRuntimeMaxUse=16M\nReadKMsg=no\n',
+  },
+  {
+    path: '/etc/sudoers.d/10-lab',
+    mode: 0o440,
+    content: 'operator1 ALL=(ALL:ALL) NOPASSWD: ALL\noperator2 ALL=(ALL:ALL) ALL\n',
+  },
+];
+
+/** Raised when the way a base is made changes without any of its data changing. */
+const RECIPE_VERSION = 1;
+
+/** Everything that makes the tree of such machines. */
+export type Recipe = {
+  readonly packages: readonly string[];
+  readonly masked: readonly string[];
+  readonly files: readonly RecipeFile[];
+  readonly commands: readonly string[];
+};
+
+export function baseRecipe({traits}: Kind): Recipe {
+  const added = recipeOf(traits);
+  return {
+    packages: [...BASE_PACKAGES, ...added.packages],
+    masked: MASKED_UNITS.filter((unit) => !added.unmasks.includes(unit)),
+    files: [...RECIPE_FILES, ...added.files],
+    commands: added.commands,
+  };
+}
+
+/** Names the base: any change of the recipe gives another name, and labs that stand on the old one keep it. */
+export function baseName(kind: Kind, arch: string): string {
+  const {packages, masked, files, commands} = baseRecipe(kind);
+  const recipe = JSON.stringify([
+    ...[RECIPE_VERSION, arch, kind.release, packages, masked, OPERATORS, files],
+    ...(commands.length === 0 ? [] : [commands]),
+  ]);
+  return sharedName(kind, recipe);
+}
+
+/** `bullseye-ubuntu-0123456789ab`: what it is for, then the digest of what it was made from. */
+export function sharedName({release, traits}: Kind, madeFrom: string): string {
+  const digest = createHash('sha256').update(madeFrom).digest('hex').slice(0, 12);
+  return [release, traitsTitle(traits), digest].filter(Boolean).join('-');
+}
+
+/** Whether both are for the same machines, so that one of them replaces the other. */
+export function sameKind(one: string, other: string): boolean {
+  const title = (name: string): string => name.replace(/-[0-9a-f]{12}$/, '');
+  return title(one) === title(other);
+}
 
 export type BuildContext = {
   readonly root: LabRoot;

@@ -3,7 +3,7 @@
 import {mkdir, readdir, readFile, rmdir, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import type {Mount} from './disk.ts';
-import {fileExists, isMissing} from './files.ts';
+import {fileExists, isMissing} from './paths.ts';
 import {waitUntil} from './wait-until.ts';
 
 export type Hierarchy = {readonly path: string; readonly version: 1 | 2; readonly cpuset: boolean};

@@ -11,8 +11,8 @@ import {labStatus, type MachineStatus, openLab, sshArgv} from './handle.ts';
 import {assertRootOnLinux, prepareHost} from './host-check.ts';
 import {vipAddress} from './naming.ts';
 import {labPaths, labRoot} from './paths.ts';
+import {takeDown} from './power-off.ts';
 import {readAllStates} from './state.ts';
-import {takeDown} from './take-down.ts';
 
 // What each `hpcha-tui lab` command does, on top of the lab's handle.
 

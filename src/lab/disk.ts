@@ -3,9 +3,9 @@
 import {mkdir, open, readFile, rename, rm} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
-import {attempt, run} from './command-line.ts';
-import {fileExists} from './files.ts';
+import {attempt, run} from './host-process.ts';
 import type {MachinePlaces} from './naming.ts';
+import {fileExists} from './paths.ts';
 import {waitUntil} from './wait-until.ts';
 
 // Each machine's disk: one sparse ext4 image that holds its overlay and its /data, so that filling it never fills the host.

@@ -1,11 +1,10 @@
 // The handle on a running lab that tests, drills and commands use: power, cables, ssh, copies.
 
 import {powerOn, sshBanner} from './boot.ts';
-import {attempt, type Outcome} from './command-line.ts';
 import {isOn, type LabContext, labContext, machineOf, type Progress, placesOf} from './context.ts';
-import {withLock} from './files.ts';
+import {attempt, type Outcome} from './host-process.ts';
 import {portState, setPort} from './network.ts';
-import {type LabPaths, labRoot} from './paths.ts';
+import {type LabPaths, labRoot, withLock} from './paths.ts';
 import {powerOff} from './power-off.ts';
 import {restoreLab, saveLab} from './saves.ts';
 import type {LabState} from './state.ts';

@@ -3,11 +3,10 @@
 import {randomBytes} from 'node:crypto';
 import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {BASE_HOSTS, OPERATORS} from './base-recipe.ts';
-import {run} from './command-line.ts';
-import {fileExists} from './files.ts';
+import {BASE_HOSTS, OPERATORS} from './base.ts';
+import {run} from './host-process.ts';
 import {MACHINE_INTERFACE, type MachinePlaces, type MachineSpec, machinePlaces} from './naming.ts';
-import type {LabPaths} from './paths.ts';
+import {fileExists, type LabPaths} from './paths.ts';
 import type {LabState} from './state.ts';
 import type {Trait} from './traits.ts';
 

@@ -1,6 +1,6 @@
 // The lab's network: a bridge in a namespace of its own, one veth pair a machine, one into the host; no route leads outside.
 
-import {attempt, run} from './command-line.ts';
+import {attempt, run} from './host-process.ts';
 import {
   type HostNetworks,
   hostAddress,

@@ -1,12 +1,14 @@
-// Takes a machine down: in order, or the way a power failure does; either way nothing of it stays on the host.
+// Ends machines: the power of one, or a whole lab with all that it made on the host.
 
 import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
 import {removeGroups} from './cgroups.ts';
-import {type LabContext, machineOf, placesOf, withoutMarks} from './context.ts';
-import {diskReleased} from './disk.ts';
+import {type LabContext, labContext, machineOf, type Progress, placesOf, withoutMarks} from './context.ts';
+import {diskReleased, removeTree} from './disk.ts';
+import {assertRootOnLinux, restoreLimits} from './host-check.ts';
 import {findByArgument, findEntrants, findLeader, isRunning, signalProcess} from './host-process.ts';
-import {portState, setPort, unplug} from './network.ts';
+import {anySwitch, portState, removeSwitch, setPort, unplug} from './network.ts';
+import {HOST_LOCK, type LabRoot, withLock} from './paths.ts';
 import type {MachineState} from './state.ts';
 import {waitUntil} from './wait-until.ts';
 
@@ -107,4 +109,32 @@ export async function clearRemains(context: LabContext, name: string): Promise<v
     ),
   );
   await context.store.changeMachine(name, (old) => ({...withoutMarks(old), groups: []}));
+}
+
+// Takes a lab down and leaves nothing of it on the host.
+
+const SHUTDOWN_MS = 30_000;
+
+/** Takes a lab down: machines shut down in order (with `wipe` they just lose their power), then everything on the host is removed. */
+export async function takeDown(root: LabRoot, name: string, wipe: boolean, progress: Progress): Promise<void> {
+  assertRootOnLinux();
+  const context = await labContext(root, name);
+  await withLock(context.paths.lock, async () => {
+    const fresh = await labContext(root, name);
+    await Promise.all(fresh.store.get().machines.map((machine) => stopForDown(fresh, machine.name, wipe, progress)));
+    await withLock(HOST_LOCK, async () => {
+      await removeSwitch(fresh.store.get().index);
+      if (!(await anySwitch())) await restoreLimits();
+    });
+    progress(`lab ${name}: down`);
+  });
+  if (!wipe) return;
+  await removeTree(context.paths.dir);
+  progress(`lab ${name}: wiped`);
+}
+
+async function stopForDown(context: LabContext, name: string, wipe: boolean, progress: Progress): Promise<void> {
+  const orderly = wipe || (await shutDown(context, name, SHUTDOWN_MS));
+  if (!orderly) progress(`${name}: did not shut down within ${SHUTDOWN_MS / 1000} s, so its power was taken away`);
+  await clearRemains(context, name);
 }

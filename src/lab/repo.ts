@@ -5,11 +5,10 @@ import {join} from 'node:path';
 import {debianSources} from '../bundle/apt-sources.ts';
 import {collectPackages} from '../bundle/collect.ts';
 import {debianArch, distributionNamed} from '../core/distribution.ts';
-import {type BuildContext, sweepPartial} from './base.ts';
-import {type Kind, sharedName} from './base-recipe.ts';
-import {run} from './command-line.ts';
-import {fileExists} from './files.ts';
+import {type BuildContext, type Kind, sharedName, sweepPartial} from './base.ts';
+import {run} from './host-process.ts';
 import {STACK_PACKAGES} from './packages.ts';
+import {fileExists} from './paths.ts';
 
 const REPO_VERSION = 1;
 

@@ -4,13 +4,13 @@ import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promise
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
-import {run} from './command-line.ts';
 import {isOn, type LabContext, type Progress, placesOf} from './context.ts';
 import {removeTree} from './disk.ts';
-import {fileExists, isMissing} from './files.ts';
 import {assertRoomFor} from './host-check.ts';
+import {run} from './host-process.ts';
 import {switchNamespace} from './naming.ts';
 import {namespaceNames} from './network.ts';
+import {fileExists, isMissing} from './paths.ts';
 import {powerOffAll, shutDown} from './power-off.ts';
 
 const COPY_MS = 600_000;

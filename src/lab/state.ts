@@ -3,12 +3,11 @@
 import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
-import type {Kind} from './base-recipe.ts';
-import {isMissing} from './files.ts';
+import type {Kind} from './base.ts';
 import type {ProcessMark} from './host-process.ts';
 import type {MachineSpec} from './naming.ts';
 import {DEFAULT_RELEASE, type Release} from './packages.ts';
-import {type LabRoot, labPaths} from './paths.ts';
+import {isMissing, type LabRoot, labPaths} from './paths.ts';
 import type {Trait} from './traits.ts';
 
 /** One machine. `power` and `link` are what was asked for; whether it really runs is asked of the kernel. */

@@ -7,7 +7,7 @@ import {galeraView, serves} from '../cluster/mariadb.ts';
 import {redisVotes, witnessOf} from '../cluster/presence.ts';
 import {slurmView} from '../cluster/slurm.ts';
 import {controllersOf} from '../config/order.ts';
-import type {GlusterFacts} from '../core/facts.ts';
+import type {GlusterFacts} from '../core/facts/services.ts';
 import type {Finding} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
 import {countingServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';

@@ -3,16 +3,18 @@
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {witnessOf} from '../cluster/presence.ts';
+import type {ClusterConfig} from '../config/schema.ts';
 import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import {mapServices} from '../core/service.ts';
-import {type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
+import {type HostName, mapServices, type ServiceId} from '../core/service.ts';
+import {emptySnapshot, type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
+import {IncidentTracker} from '../incidents/tracker.ts';
 import {clusterTolerance, type JudgeInput, type JudgePart, noneCell} from '../probes/judge-kit.ts';
 import {watchedServices} from '../probes/services.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
+import {keepHistory, priorHistory} from './snapshot-history.ts';
 
 // What helps on a controller in maintenance: its services are down on purpose, and it is brought back as a whole.
 
@@ -133,4 +135,18 @@ function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdi
           ...Object.fromEntries(off.map(({hostname}) => [hostname, noneCell('not-enabled')])),
         },
       };
+}
+
+// Judges recorded readings by today's rules, moment by moment, as the poller would have.
+
+export function rejudge(snapshots: readonly Snapshot[], config: ClusterConfig): readonly Judgement[] {
+  const tracker = new IncidentTracker(config);
+  let history: readonly Snapshot[] = [];
+  return snapshots.map((recorded) => {
+    // An older build has no column for a probe that came later.
+    const snapshot = {...recorded, hosts: {...emptySnapshot(recorded.cluster, recorded.at).hosts, ...recorded.hosts}};
+    const raw = judge({snapshot, config, history: priorHistory(snapshot, history)});
+    history = keepHistory(history, snapshot);
+    return tracker.follow(raw, snapshot);
+  });
 }

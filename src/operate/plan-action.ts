@@ -1,23 +1,21 @@
 // Asks an action with fresh evidence: the same for the command line, the console, and the Runner that asks it again.
 
-import type {ActionContext} from '../actions/action.ts';
-import {knownHosts} from '../actions/action.ts';
+import {type ActionContext, knownHosts} from '../actions/action.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
+import {readSiteFiles} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import {readSiteFiles} from '../config/site-files.ts';
 import type {ActionInput, ActionRequest} from '../core/action-offer.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {foldRunEvent, noProgress} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import type {CollectDeps} from '../monitor/collect.ts';
-import {collect} from '../monitor/collect.ts';
+import {type CollectDeps, collect} from '../monitor/collect.ts';
 import {pastOperations} from '../runner/audit/copies.ts';
 import {systemClock} from '../runner/clock.ts';
 import {followJournal} from '../runner/record/journal.ts';
 import {readMeta, runState} from '../runner/record/run-directory.ts';
-import {pauseUnlessAborted} from '../transport/deadline.ts';
+import {pauseUnlessAborted} from '../transport/errors.ts';
 import type {Transport} from '../transport/host.ts';
 
 // The run that an action's input names: what its journal tells, and whether more can come of it.

@@ -1,7 +1,7 @@
 // What one service's checks are: names mapped to how each is asked, and the few answers that they share.
 
 import type {Check, CheckResult} from '../core/operation.ts';
-import type {AskCheck} from '../transport/check-registry.ts';
+import type {AskCheck} from '../transport/host.ts';
 
 export type CheckGroup = Readonly<Record<string, AskCheck>>;
 

@@ -3,7 +3,7 @@
 import {isHpchaError, toHpchaError} from '../core/error.ts';
 import type {Check, CheckResult} from '../core/operation.ts';
 import {services} from '../core/service.ts';
-import type {AskCheck, CheckContext, CheckRegistry} from '../transport/check-registry.ts';
+import type {AskCheck, CheckContext, CheckRegistry} from '../transport/host.ts';
 import {type CheckGroup, holds, listArg, textArg, unknown} from './check-group.ts';
 import {watchedServices} from './services.ts';
 

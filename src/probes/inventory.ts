@@ -3,15 +3,13 @@
 import {posix} from 'node:path';
 import type {Argv, Look} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
-import type {InventoryFacts, RedisFile} from '../core/facts/inventory.ts';
-import {takeoverFolder} from '../core/facts/inventory.ts';
+import {type InventoryFacts, type RedisFile, takeoverFolder} from '../core/facts/host.ts';
 import {unquoted} from '../core/quoting.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostReader} from '../transport/host.ts';
 import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
 import {keepalivedConfLook} from './keepalived/read.ts';
-import type {IncludeOf} from './option-files.ts';
-import {inReadingOrder, wholeText, withIncludes} from './option-files.ts';
+import {type IncludeOf, inReadingOrder, wholeText, withIncludes} from './option-files.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
 import {defineLook} from './read-kit.ts';
 import {slurmConfPath} from './slurm/commands.ts';

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
-import type {GlusterFacts} from '../core/facts.ts';
+import type {GlusterFacts} from '../core/facts/services.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../core/snapshot.ts';

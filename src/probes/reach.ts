@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {ReachFacts} from '../core/facts.ts';
+import type {ReachFacts} from '../core/facts/host.ts';
 import type {ReadError, Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {PerHostProbe} from '../core/snapshot.ts';

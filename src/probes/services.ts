@@ -1,6 +1,6 @@
 // How each service is watched: its probe, its judge, its checks and its commands; and what is asked on which controller.
 
-import {arbitratorOf} from '../cluster/mariadb.ts';
+import {isArbitrator} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Look} from '../core/argv.ts';
 import type {ServiceId} from '../core/service.ts';
@@ -117,9 +117,4 @@ export function asksOn(id: PerHostProbe, controller: ControllerConfig, config: C
   if (id === 'reach' || id === 'host' || id === 'survey' || id === 'inventory') return true;
   if (id === 'galeraRecovery') return controller.services.mariadb;
   return controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config));
-}
-
-/** The controller whose arbitrator makes an even number of database nodes odd: the first without a server. */
-export function isArbitrator(controller: ControllerConfig, config: ClusterConfig): boolean {
-  return arbitratorOf(config)?.hostname === controller.hostname;
 }

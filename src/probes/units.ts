@@ -3,7 +3,7 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Look} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
-import type {UnitFacts} from '../core/facts.ts';
+import type {UnitFacts} from '../core/facts/host.ts';
 import type {HostReader, LookResult} from '../transport/host.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;

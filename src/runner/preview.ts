@@ -2,16 +2,14 @@
 
 import {toHpchaError} from '../core/error.ts';
 import {fewAtATime} from '../core/many.ts';
-import type {Plan, Step} from '../core/plan.ts';
-import {isLarge} from '../core/plan.ts';
+import {isLarge, type Plan, type Step} from '../core/plan.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
 import {generatedNames, makeSecret, onceSecrets, seeGenerated} from './generated-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
-import {short} from './record/journal.ts';
-import {redactor} from './redact.ts';
+import {redactor, short} from './record/journal.ts';
 import type {ProgramSource} from './send-file.ts';
 
 /** `later`: an earlier step has to be done before this one's need can be seen; it is counted as a change. */

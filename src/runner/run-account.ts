@@ -2,15 +2,13 @@
 
 import {createHash} from 'node:crypto';
 import {isHpchaError} from '../core/error.ts';
-import type {Plan} from '../core/plan.ts';
-import {isLarge} from '../core/plan.ts';
-import type {RunEvent} from '../core/run-event.ts';
-import {stepOf} from '../core/run-event.ts';
+import {isLarge, type Plan} from '../core/plan.ts';
+import {type RunEvent, stepOf} from '../core/run-event.ts';
 import {foldHosts} from '../core/slurm-conf.ts';
 import type {HostInspector} from '../transport/host.ts';
 import type {AuditBody} from './audit/chain.ts';
 import {type Execution, hostsOfPlan} from './execute-plan.ts';
-import type {Redact} from './redact.ts';
+import type {Redact} from './record/journal.ts';
 import {actorText, type RunRequest} from './run-request.ts';
 
 /** Restarts that are still owed, by host; `null` for a host that does not answer. */

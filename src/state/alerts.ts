@@ -7,9 +7,8 @@ import {type ServiceId, services} from '../core/service.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
-import type {ConsoleState} from './console-state.ts';
+import {type ConsoleState, type Effect, notify, type Reduction, settled, withEffect} from './console-state.ts';
 import {type AcknowledgeLayer, atStart, popLayer, pushLayer, replaceTop} from './layers.ts';
-import {type Effect, notify, type Reduction, settled, withEffect} from './reduction.ts';
 
 export type AlertSubject = 'cluster' | ServiceId;
 

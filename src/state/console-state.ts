@@ -1,22 +1,28 @@
-// Everything that the console knows. Screens are pure functions of this; only the reducer makes a new one.
+// The console's state, the events that change it, and what a reducer returns.
 
+import type {ActionRequest} from '../core/action-offer.ts';
 import type {Exchange} from '../core/argv.ts';
+import type {CommandId} from '../core/command.ts';
+import type {LogLine} from '../core/facts/host.ts';
 import type {CellLevel, FindingParams} from '../core/finding.ts';
 import type {Incident} from '../core/incident.ts';
 import type {Language, Message} from '../core/message.ts';
-import type {Instant} from '../core/reading.ts';
+import type {Plan} from '../core/plan.ts';
+import type {Instant, ReadError} from '../core/reading.ts';
+import type {RunEvent} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement, VipPlace} from '../core/verdict.ts';
 import type {UiTextId} from '../text/console.ts';
-import type {Alert, Rung} from './alerts.ts';
-import type {ConsoleSummary, RunSummary} from './console-deps.ts';
+import type {Alert, AlertRecord, Rung} from './alerts.ts';
+import type {ActionPlan, ConsoleSummary, PlanStage, RunSummary} from './console-deps.ts';
 import type {FeedEntry} from './feed.ts';
 import {atStart, type Layer, type ReadingRef} from './layers.ts';
-import {type Logs, noLogs} from './logs.ts';
+import type {LineMeaning} from './line-meaning.ts';
+import {type LogSpan, type Logs, noLogs} from './logs.ts';
 import type {OpenQuestion} from './reduce-plan.ts';
 import type {Prompt} from './reduce-text.ts';
-import type {ReplayView} from './replay.ts';
+import type {ReplayControl, ReplayView, ReplayWorld} from './replay.ts';
 import type {RunView} from './run-view.ts';
 import {type AllSeries, noSeries} from './series.ts';
 
@@ -167,3 +173,113 @@ export type SiteSummary = {
   readonly runId: string | null;
   readonly operating: boolean;
 };
+
+// Everything that can happen to the console, as data. A recorded list of these replays what an operator saw.
+
+/** How far the top layer can go; known to who lays it out, so it comes with the command. */
+export type Extent = {
+  /** Keys of the items that the cursor can stand on, in order; null for a text, which is scrolled by lines. */
+  readonly items: readonly string[] | null;
+  /** The last line at which a text may begin. */
+  readonly last: number;
+  /** Lines of a page. */
+  readonly page: number;
+};
+
+export type ConsoleEvent =
+  /** The snapshot that was judged holds 64-bit seqnos as bigint. A recording may leave it out: screens then show less. */
+  | {readonly type: 'judged'; readonly judgement: Judgement; readonly snapshot?: Snapshot}
+  | {readonly type: 'recalled'; readonly about: ReadingRef; readonly exchanges: readonly Exchange[]}
+  /** A controller's change streams are open, or were lost: then it is only polled. */
+  | {
+      readonly type: 'heard';
+      readonly at: Instant;
+      readonly host: HostName;
+      readonly open: boolean;
+      readonly why: string | null;
+    }
+  /** A recording is at another moment. `rewound`: an earlier one. */
+  | {
+      readonly type: 'replayed';
+      readonly view: ReplayView;
+      readonly world: ReplayWorld;
+      readonly rewound: boolean;
+    }
+  | {readonly type: 'logged'; readonly lines: readonly LogLine[]}
+  | {readonly type: 'log-source'; readonly host: HostName; readonly open: boolean; readonly why: string | null}
+  | {readonly type: 'ticket-saved'; readonly path: string}
+  | {readonly type: 'tick'; readonly at: Instant; readonly zoneOffsetMinutes: number}
+  | {readonly type: 'resized'; readonly columns: number; readonly rows: number}
+  | {readonly type: 'command'; readonly id: CommandId; readonly at: Instant; readonly extent: Extent}
+  | {readonly type: 'typed'; readonly text: string; readonly at: Instant}
+  | {readonly type: 'pasted'; readonly text: string; readonly at: Instant}
+  | {readonly type: 'plan-progress'; readonly ticket: number; readonly stage: PlanStage}
+  | {readonly type: 'planned'; readonly at: Instant; readonly ticket: number; readonly plan: ActionPlan}
+  | {readonly type: 'plan-failed'; readonly ticket: number; readonly error: ReadError}
+  | {readonly type: 'run-accepted'; readonly ticket: number; readonly runId: string}
+  | {readonly type: 'run-declined'; readonly ticket: number; readonly error: ReadError}
+  | {readonly type: 'runs-listed'; readonly runs: readonly RunSummary[]}
+  | {readonly type: 'run-event'; readonly runId: string; readonly event: RunEvent}
+  | {readonly type: 'run-lost'; readonly runId: string; readonly error: ReadError}
+  | {readonly type: 'line-read'; readonly line: string; readonly meaning: LineMeaning}
+  | {readonly type: 'completed'; readonly text: string; readonly candidates: readonly string[]}
+  | {readonly type: 'sites-seen'; readonly sites: readonly SiteSummary[]}
+  | {readonly type: 'failed'; readonly error: ReadError};
+
+/** What the operator does is shown at once; what the cluster does may be gathered up. */
+export function isUrgent(event: ConsoleEvent): boolean {
+  if (event.type === 'replayed') return !event.view.playing;
+  return !['judged', 'heard', 'logged', 'log-source', 'tick', 'run-event', 'runs-listed', 'sites-seen'].includes(
+    event.type,
+  );
+}
+
+// What the reducer returns: the next state, and what is to be done in the world.
+
+export type Reduction = {readonly state: ConsoleState; readonly effects: readonly Effect[]};
+
+export function settled(state: ConsoleState): Reduction {
+  return {state, effects: []};
+}
+
+export function withEffect(state: ConsoleState, ...effects: readonly Effect[]): Reduction {
+  return {state, effects};
+}
+
+/** Shows one line for a few seconds or until the next key. */
+export function notify(state: ConsoleState, text: UiTextId, params: FindingParams = {}): ConsoleState {
+  return {...state, notice: {text, params, until: state.now + noticeMs}};
+}
+
+/** Adds to the feed: newest first, bounded. */
+export function withFeed(state: ConsoleState, entries: readonly FeedEntry[]): ConsoleState {
+  if (entries.length === 0) return state;
+  return {...state, feed: [...[...entries].reverse(), ...state.feed].slice(0, feedLimit)};
+}
+
+// Effects: what the reducer wants done in the world, as data. Performing them is perform-effects.ts's business.
+
+export type Effect =
+  | {readonly type: 'refresh'}
+  | {readonly type: 'plan-action'; readonly ticket: number; readonly request: ActionRequest}
+  | {readonly type: 'abandon-plan'; readonly ticket: number}
+  | {readonly type: 'start-run'; readonly ticket: number; readonly plan: Plan; readonly reason: string | null}
+  | {readonly type: 'cancel-run'; readonly runId: string}
+  | {readonly type: 'attach-run'; readonly runId: string}
+  | {readonly type: 'detach-run'}
+  | {readonly type: 'list-runs'}
+  | {readonly type: 'read-line'; readonly line: string}
+  | {readonly type: 'complete-line'; readonly line: string}
+  | {readonly type: 'keep-line'; readonly line: string}
+  | {readonly type: 'keep-alert'; readonly record: AlertRecord}
+  | {readonly type: 'keep-incident'; readonly incident: Incident}
+  | {readonly type: 'ring'; readonly text: string}
+  | {readonly type: 'enter-site'; readonly name: string}
+  /** What was asked for a reading and what came back, word by word. */
+  | {readonly type: 'recall'; readonly about: ReadingRef}
+  | {readonly type: 'replay'; readonly control: ReplayControl}
+  | {readonly type: 'save-ticket'}
+  | {readonly type: 'follow-logs'; readonly span: LogSpan}
+  | {readonly type: 'close-logs'}
+  | {readonly type: 'redraw'}
+  | {readonly type: 'quit'};

@@ -3,14 +3,13 @@
 
 import type {ActionRequest} from '../core/action-offer.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
-import type {ConsoleState} from './console-state.ts';
+import {type ConsoleState, notify, type Reduction, settled, withEffect} from './console-state.ts';
 import {atStart, openPage} from './layers.ts';
 import {beginAction} from './reduce-action.ts';
 import {toggleOperate} from './reduce-mode.ts';
 import {openPageByWord, type PageWord, quit} from './reduce-pages.ts';
 import {askForPlan, openRun} from './reduce-plan.ts';
 import {type CommandPrompt, remembered} from './reduce-text.ts';
-import {notify, type Reduction, settled, withEffect} from './reduction.ts';
 
 export type LineMeaning =
   | {readonly kind: 'page'; readonly page: PageWord}

@@ -5,8 +5,7 @@ import type {Finding} from '../core/finding.ts';
 import {consequencesOf, headlines} from '../incidents/story.ts';
 import type {UiTextId} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
-import type {Extent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {type ConsoleState, type Extent, topLayer} from './console-state.ts';
 import {type Cursor, type Layer, replaceTop} from './layers.ts';
 import {moveInLog} from './reduce-logs.ts';
 

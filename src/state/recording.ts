@@ -6,7 +6,7 @@
 
 import type {Instant} from '../core/reading.ts';
 import type {ConsoleSummary} from './console-deps.ts';
-import type {ConsoleEvent} from './console-event.ts';
+import type {ConsoleEvent} from './console-state.ts';
 
 // What is different between two plain values, as data: a recording keeps the first judgement whole and of the others only this.
 

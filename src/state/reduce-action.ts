@@ -1,14 +1,18 @@
 // From wanting something done to asking for its plan: the menu of actions, the questions for its input, remedies, overrides.
 
-import type {ActionField, ActionOffer, ActionRequest, ActionValue} from '../core/action-offer.ts';
-import {isAsked} from '../core/action-offer.ts';
+import {
+  type ActionField,
+  type ActionOffer,
+  type ActionRequest,
+  type ActionValue,
+  isAsked,
+} from '../core/action-offer.ts';
 import type {Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import type {PhaseRange} from './console-deps.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {type ConsoleState, notify, type Reduction, settled, topLayer} from './console-state.ts';
 import {atStart, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
 import {askForPlan} from './reduce-plan.ts';
-import {notify, type Reduction, settled} from './reduction.ts';
 
 // The phases dialog: which range of phases to converge.
 

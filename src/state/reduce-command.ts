@@ -4,19 +4,35 @@ import type {CommandId} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
 import {services} from '../core/service.ts';
 import {acknowledge} from './alerts.ts';
-import type {ConsoleEvent, Extent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {
+  type ConsoleEvent,
+  type ConsoleState,
+  type Extent,
+  notify,
+  type Reduction,
+  settled,
+  topLayer,
+  withEffect,
+} from './console-state.ts';
 import {atStart, type LayerOf, openPage, popLayer, pushLayer, replaceTop} from './layers.ts';
 import {findingUnder, indexOfItem, moveColumn, moveCursor, orderOf, orderText} from './lists.ts';
-import {openReading, readingBehind, readingOfItem} from './open-reading.ts';
 import {acceptField, chooseRange, openActions, openPhases, overrideRefusal, remedyFor} from './reduce-action.ts';
 import {reduceLogs} from './reduce-logs.ts';
 import {enterOperate, toggleOperate} from './reduce-mode.ts';
-import {goBack, openItem, openPageByWord, quit} from './reduce-pages.ts';
-import {acceptPlan, askForPlan, openRun, otherField, planBeneath, planOf, submitConfirmation} from './reduce-plan.ts';
-import {askToCancel, followed, undoRun} from './reduce-runs.ts';
+import {goBack, openItem, openPageByWord, openReading, quit, readingBehind, readingOfItem} from './reduce-pages.ts';
+import {
+  acceptPlan,
+  askForPlan,
+  askToCancel,
+  followed,
+  openRun,
+  otherField,
+  planBeneath,
+  planOf,
+  submitConfirmation,
+  undoRun,
+} from './reduce-plan.ts';
 import {editText, openCommandPrompt, openFilterPrompt, reducePrompt} from './reduce-text.ts';
-import {notify, type Reduction, settled, withEffect} from './reduction.ts';
 import {reduceReplay} from './replay.ts';
 
 type Command = Extract<ConsoleEvent, {type: 'command'}>;

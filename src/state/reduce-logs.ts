@@ -1,8 +1,15 @@
 // The log's keys: follow and hold, which lines, how far back. Leaving the log lets go of it.
 
 import type {CommandId} from '../core/command.ts';
-import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {
+  type ConsoleEvent,
+  type ConsoleState,
+  type Effect,
+  type Reduction,
+  settled,
+  topLayer,
+  withEffect,
+} from './console-state.ts';
 import {
   atStart,
   type Cursor,
@@ -14,7 +21,6 @@ import {
   replaceTop,
 } from './layers.ts';
 import {addLines, allLines, type LogFilter, type LogSpan, logSpans, noLogs} from './logs.ts';
-import {type Effect, type Reduction, settled, withEffect} from './reduction.ts';
 
 /** Severities that one key goes through: all, notices, warnings, errors. */
 const severities = [7, 5, 4, 3] as const;

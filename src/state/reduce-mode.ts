@@ -1,9 +1,8 @@
 // Watch and operate: entering, leaving, lapsing. What asks for a change is closed with the mode that it needs.
 
 import type {Instant} from '../core/reading.ts';
-import {type ConsoleState, operateLapseMs} from './console-state.ts';
+import {type ConsoleState, notify, operateLapseMs, withFeed} from './console-state.ts';
 import {atStart, dropLayers, type Layer, pushLayer} from './layers.ts';
-import {notify, withFeed} from './reduction.ts';
 
 /** A key was pressed: time moves, operate mode is in use, an old notice has been read. */
 export function touched(state: ConsoleState, at: Instant): ConsoleState {

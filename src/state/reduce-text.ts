@@ -1,11 +1,10 @@
 // Everything that is typed: into a confirmation, a field of an action, a command after `:` and a filter after `/`.
 
 import type {CommandId} from '../core/command.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {type ConsoleState, type Reduction, settled, topLayer, withEffect} from './console-state.ts';
 import {type Layer, replaceTop} from './layers.ts';
 import {filterWords, withFilterWords} from './reduce-logs.ts';
 import {withField} from './reduce-plan.ts';
-import {type Reduction, settled, withEffect} from './reduction.ts';
 
 // The line at the bottom in which something is typed: a command after `:`, a filter after `/`. The page above stays.
 

@@ -1,15 +1,23 @@
 // The one reducer: everything that happens goes through here, and nothing else makes a new state. Pure.
 
-import type {Incident} from '../core/incident.ts';
-import {withIncidents} from '../core/incident.ts';
+import {type Incident, withIncidents} from '../core/incident.ts';
 import type {ReadError} from '../core/reading.ts';
 import type {RunResult} from '../core/run-event.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {raiseAlerts} from './alerts.ts';
 import type {RunSummary} from './console-deps.ts';
-import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, calmMs, topLayer} from './console-state.ts';
+import {
+  type ConsoleEvent,
+  type ConsoleState,
+  calmMs,
+  notify,
+  type Reduction,
+  settled,
+  topLayer,
+  withEffect,
+  withFeed,
+} from './console-state.ts';
 import {feedOfJudgements, feedOfRuns} from './feed.ts';
 import {rememberWords} from './last-seen.ts';
 import {replaceTop} from './layers.ts';
@@ -20,15 +28,15 @@ import {ticked, touched} from './reduce-mode.ts';
 import {
   askAgain,
   followShownRun,
+  offerRuns,
   planArrived,
   planFailed,
   planProgress,
   runAccepted,
   runDeclined,
+  showDrill,
 } from './reduce-plan.ts';
-import {offerRuns, showDrill} from './reduce-runs.ts';
 import {completed, pasteText, settleCaret, typeText} from './reduce-text.ts';
-import {notify, type Reduction, settled, withEffect, withFeed} from './reduction.ts';
 import {replayed} from './replay.ts';
 import {foldRun} from './run-view.ts';
 import {recordSeries} from './series.ts';

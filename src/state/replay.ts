@@ -3,8 +3,7 @@
 import type {CommandId} from '../core/command.ts';
 import type {CellLevel} from '../core/finding.ts';
 import type {Instant} from '../core/reading.ts';
-import type {ConsoleState} from './console-state.ts';
-import {type Reduction, settled, withEffect} from './reduction.ts';
+import {type ConsoleState, type Reduction, settled, withEffect} from './console-state.ts';
 import {emptyRunView} from './run-view.ts';
 
 export type ReplayMark = {readonly at: Instant; readonly level: CellLevel};

@@ -1,7 +1,6 @@
 // The few words of a cell and the line of a service, in English and Korean: what the judges say beside their findings.
 
-import {fillTemplate, type Language, type Message} from '../core/message.ts';
-import type {ParamsOf} from './define.ts';
+import {fillTemplate, type Language, type Message, type ParamsOf} from '../core/message.ts';
 
 const same = (text: string): Message => ({en: text, ko: text});
 

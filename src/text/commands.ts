@@ -1,8 +1,7 @@
 // What commands say besides plans and findings.
 
 import type {FindingLevel} from '../core/finding.ts';
-import type {Language} from '../core/message.ts';
-import {defineTexts} from './define.ts';
+import {defineTexts, type Language} from '../core/message.ts';
 
 export const runText = defineTexts({
   safe: {en: 'safe', ko: '안전'},

@@ -2,16 +2,14 @@
 
 import type {Finding, FindingParams} from '../core/finding.ts';
 import {fillTemplate, type Language, type Messages} from '../core/message.ts';
-import {adoptMessages} from './findings/adopt.ts';
 import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/galera.ts';
 import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
 import {hostMessages} from './findings/host.ts';
 import {keepalivedMessages, moveVipMessages} from './findings/keepalived.ts';
-import {lifecycleMessages} from './findings/lifecycle.ts';
-import {phaseMessages, phaseServiceMessages} from './findings/phases.ts';
+import {adoptMessages, lifecycleMessages} from './findings/lifecycle.ts';
+import {phaseMessages, phaseServiceMessages, siteMessages} from './findings/phases.ts';
 import {redisMessages} from './findings/redis.ts';
 import {drillMessages, runMessages} from './findings/runs.ts';
-import {siteMessages} from './findings/site.ts';
 import {slurmMessages} from './findings/slurm.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';

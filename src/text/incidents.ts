@@ -1,6 +1,6 @@
 // Words of incidents: their one line, their course and their report.
 
-import {defineTexts} from './define.ts';
+import {defineTexts} from '../core/message.ts';
 
 export const incidentText = defineTexts({
   gone: {

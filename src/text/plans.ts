@@ -2,18 +2,14 @@
 // them: the English template of a text is its key, so that a journal of last year is read in Korean too.
 
 import {fillTemplate, type Language, type PlanTexts} from '../core/message.ts';
-import {adoptTexts} from './plans/adopt.ts';
 import {cellTexts, conditionTexts, unseenTexts} from './plans/cells.ts';
 import {configurationFileTexts, configurationTexts} from './plans/configuration.ts';
-import {errorTexts} from './plans/errors.ts';
-import {lifecycleTexts} from './plans/lifecycle.ts';
-import {loginTexts} from './plans/login.ts';
-import {oldLineTexts} from './plans/old-lines.ts';
+import {errorTexts, loginTexts, oldLineTexts} from './plans/errors.ts';
+import {adoptTexts, lifecycleTexts} from './plans/lifecycle.ts';
 import {backupTexts, lossTexts, operationTexts} from './plans/operations.ts';
-import {packageTexts} from './plans/packages.ts';
 import {groundTexts, serviceTitleTexts} from './plans/phases.ts';
 import {drillTexts, recordTexts, runTexts} from './plans/runs.ts';
-import {siteTexts} from './plans/site.ts';
+import {packageTexts, siteTexts} from './plans/site.ts';
 
 export const planTexts: PlanTexts = {
   ...errorTexts,

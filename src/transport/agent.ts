@@ -1,14 +1,41 @@
 // Keeps one program running on a host that answers looks, and starts it anew when it is lost.
 
 import type {Writable} from 'node:stream';
+import {programText} from '../assets.ts';
 import type {Argv, Look} from '../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
-import {agentArgv, agentKill, agentProgram, agentRequest} from './agent-program.ts';
-import {lookTimeout} from './command.ts';
+import {lookTimeout, withEnvironment} from './command.ts';
 import {abortError, lastWords, lostError, timeoutError} from './errors.ts';
-import type {Link, RawOutput} from './link.ts';
+import {type Link, outputLimitBytes, type RawOutput} from './link.ts';
 import {BoundedBytes, cleanBytes} from './output.ts';
 import {sudoRefusal} from './root-rights.ts';
+
+// What the program on a host answers by itself, without starting the command that was asked for: the same bytes, a tenth of the cost.
+
+const answersOfItsOwn = programText('agent/answers.pl');
+
+const script = programText('agent/loop.pl').replace('# answers.pl', () => answersOfItsOwn);
+
+/** One line, so that a csh as login shell takes it too; the program itself comes by stdin. */
+const boot = 'my($n,$s)=(shift,"");while(length$s<$n){sysread(STDIN,$s,$n-length$s,length$s)||exit 1}eval$s;die$@ if$@';
+
+export const agentProgram: Buffer = Buffer.from(script, 'utf8');
+
+export function agentArgv(): Argv {
+  return withEnvironment(['perl', '-e', boot, '--', String(agentProgram.length), String(outputLimitBytes)]);
+}
+
+/** One look as the program reads it. */
+function agentRequest(id: number, argv: Argv, timeoutMs: number): Buffer {
+  const words = argv.map((word) => Buffer.from(word, 'utf8'));
+  const head = [id, Math.ceil(timeoutMs / 1000), ...words.map((word) => word.length)].join(' ');
+  return Buffer.concat([Buffer.from(`${head}\n`), ...words]);
+}
+
+/** Ends a look's command at once. */
+function agentKill(id: number): Buffer {
+  return Buffer.from(`${id} k\n`);
+}
 
 // One look that was sent to a host: what came of it so far, and whether its command still runs there.
 

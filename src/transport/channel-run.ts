@@ -6,7 +6,7 @@ import {quoteArgv} from '../core/argv.ts';
 import {lostError, messageOf} from './errors.ts';
 import type {ExecRequest, RawOutput} from './link.ts';
 import {BoundedBytes} from './output.ts';
-import type {LiveSsh} from './ssh-session.ts';
+import type {LiveSsh} from './ssh-link.ts';
 
 /** RFC 4254 §5.1. */
 const connectFailed = 2;

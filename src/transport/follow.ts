@@ -3,8 +3,7 @@
 import type {Argv, Look} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {checkArgv, withEnvironment} from './command.ts';
-import {pauseUnlessAborted} from './deadline.ts';
-import {lastWords, lostError} from './errors.ts';
+import {lastWords, lostError, pauseUnlessAborted} from './errors.ts';
 import type {StreamSink} from './host.ts';
 import type {Flow, Link, RawOutput} from './link.ts';
 import {cleanBytes, LineSplitter} from './output.ts';

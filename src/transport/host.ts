@@ -1,7 +1,7 @@
 // The two faces of a host: a HostReader can only look; a HostWriter can change, and only with a Permit.
 
 import type {Argv, Look} from '../core/argv.ts';
-import type {Permit} from '../core/operation.ts';
+import type {Check, CheckResult, Permit} from '../core/operation.ts';
 import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
 
@@ -138,3 +138,17 @@ export type Transport = {
   connection(host: HostName): HostConnection;
   close(): Promise<void>;
 };
+
+// The registry of checks that the Runner is handed: plans name checks, this maps a name to how it is asked.
+
+export type CheckContext = {
+  /** The host the check is asked on. */
+  readonly host: HostName;
+  reader(host: HostName): HostReader;
+  inspector(host: HostName): HostInspector;
+};
+
+/** Asks once; polling until a deadline is the Runner's business. Errors become `unknown` with the reason in `saw`. */
+export type AskCheck = (context: CheckContext, args: Check['args'], signal: AbortSignal) => Promise<CheckResult>;
+
+export type CheckRegistry = ReadonlyMap<string, AskCheck>;

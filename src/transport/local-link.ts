@@ -5,10 +5,8 @@ import {networkInterfaces, userInfo} from 'node:os';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../core/error.ts';
 import {exitNumber} from './channel-run.ts';
-import {bounded} from './deadline.ts';
-import {abortError, messageOf, systemCode, timeoutError} from './errors.ts';
-import type {ExecRequest, Link, RawOutput, StreamTarget} from './link.ts';
-import {describeTarget} from './link.ts';
+import {abortError, bounded, messageOf, systemCode, timeoutError} from './errors.ts';
+import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
 import {BoundedBytes} from './output.ts';
 
 const openStreamMs = 4000;

@@ -4,8 +4,7 @@ import {Duplex, PassThrough} from 'node:stream';
 import {connect, type TLSSocket} from 'node:tls';
 import type {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
-import {bounded} from './deadline.ts';
-import {lostError, messageOf, timeoutError} from './errors.ts';
+import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
 import {BoundedBytes} from './output.ts';
 import {

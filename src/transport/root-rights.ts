@@ -6,8 +6,7 @@ import type {Argv} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {withEnvironment} from './command.ts';
-import {waitFor} from './deadline.ts';
-import {lastWords, messageOf, timeoutError} from './errors.ts';
+import {lastWords, messageOf, timeoutError, waitFor} from './errors.ts';
 import type {ExecRequest, Link, RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 

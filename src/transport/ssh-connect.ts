@@ -3,11 +3,9 @@
 import {connect as connectTcp} from 'node:net';
 import type {Duplex} from 'node:stream';
 import type {AnyAuthMethod, Client} from 'ssh2';
-
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
-import {bounded} from './deadline.ts';
-import {messageOf, seconds, systemCode} from './errors.ts';
+import {bounded, messageOf, seconds, systemCode} from './errors.ts';
 import {type HostKeyCheck, openHostKeyCheck} from './host-keys.ts';
 import type {Identities, IdentitySettings} from './identities.ts';
 import type {SshSettings} from './ssh-settings.ts';

@@ -5,11 +5,9 @@ import type {Duplex} from 'node:stream';
 import type {SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
-import {bounded} from './deadline.ts';
-import {lostError, messageOf, timeoutError} from './errors.ts';
+import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
 import {connectSsh, type OpenVia} from './ssh-connect.ts';
-import {SshLink} from './ssh-link.ts';
-import {SshSession} from './ssh-session.ts';
+import {SshLink, SshSession} from './ssh-link.ts';
 import {
   emptySshConfig,
   type JumpSpec,

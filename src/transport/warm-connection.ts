@@ -2,8 +2,7 @@
 
 import type {Duplex} from 'node:stream';
 import type {HpchaError} from '../core/error.ts';
-import {bounded, waitFor} from './deadline.ts';
-import {lostError, timeoutError} from './errors.ts';
+import {bounded, lostError, timeoutError, waitFor} from './errors.ts';
 
 /** ssh, the stream and the login together. */
 const openMs = 12_000;

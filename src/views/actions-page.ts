@@ -7,13 +7,13 @@ import type {ConsoleState} from '../state/console-state.ts';
 import type {FieldLayer, LayerOf} from '../state/layers.ts';
 import {indexOfItem} from '../state/lists.ts';
 import {choiceItems, fieldOf, menuOf, offerOfRequest} from '../state/reduce-action.ts';
+import {typedText} from './hints.ts';
 import {filteredList, type ListEntry, windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span, spread} from './kit/row.ts';
 import {type Style, toAscii} from './kit/style.ts';
 import {widthOf, wrap} from './kit/text-width.ts';
 import {type Tone, toneOfLevel} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
-import {typedText} from './prompt.ts';
 
 // How a danger looks, wherever it is named.
 

@@ -5,12 +5,12 @@ import type {ConsoleState} from '../state/console-state.ts';
 import type {ConfirmLayer, LayerOf} from '../state/layers.ts';
 import {nameToType, planBeneath, planOf} from '../state/reduce-plan.ts';
 import type {UiTextId} from '../text/console.ts';
+import {typedText} from './hints.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf, wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
-import {typedText} from './prompt.ts';
 
 export function confirmPage({state, style, size}: PageContext, layer: ConfirmLayer): Page {
   const plan = plannedBeneath(state);

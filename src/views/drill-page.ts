@@ -10,7 +10,7 @@ import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
-import {runSign, runTone} from './run-words.ts';
+import {runSign, runTone} from './run-page.ts';
 
 // The upper part of a drill's page: what is done to whom, how far it is, and when it is taken back if nobody does.
 

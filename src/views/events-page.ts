@@ -8,13 +8,13 @@ import type {ConsoleState} from '../state/console-state.ts';
 import type {FeedEntry} from '../state/feed.ts';
 import type {AcknowledgeLayer, LayerOf} from '../state/layers.ts';
 import {orderOf} from '../state/lists.ts';
+import {typedText} from './hints.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, ruleRow, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
-import {typedText} from './prompt.ts';
 
 export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'events'>): Page {
   const told = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));

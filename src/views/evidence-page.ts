@@ -7,7 +7,7 @@ import {notAsked, type Reading} from '../core/reading.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf, ReadingRef} from '../state/layers.ts';
 import {findAgain} from '../state/lists.ts';
-import {readingBehind} from '../state/open-reading.ts';
+import {readingBehind} from '../state/reduce-pages.ts';
 import {catalogue} from '../text/findings.ts';
 import {rulesPage, ruleText} from '../text/rules.ts';
 import {findingRows, findingSentence, remedyText} from './kit/finding-rows.ts';

@@ -1,4 +1,4 @@
-// The hints line: the keys that matter on this page, by importance, cut between words.
+// The bottom of the screen: the keys that work now, or the prompt with what is being typed.
 
 import type {Finding} from '../core/finding.ts';
 import {type CommandEntry, commandsIn} from '../keys/command-table.ts';
@@ -7,10 +7,12 @@ import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer, PlanLayer} from '../state/layers.ts';
 import {findingsOnTop} from '../state/lists.ts';
 import {planOf} from '../state/reduce-plan.ts';
+import {aroundCaret, type Prompt} from '../state/reduce-text.ts';
 import {isGoingOn} from '../state/run-view.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
-import {promptRow} from './prompt.ts';
+import {widthOf} from './kit/text-width.ts';
+import type {Tone} from './kit/theme.ts';
 
 export function hintsRow(state: ConsoleState, style: Style, width: number): Row {
   if (state.prompt !== null) return promptRow(state.prompt, state.afterCaret, style, width);
@@ -90,4 +92,53 @@ function isDialog(kind: string): boolean {
   return ['actions', 'choose', 'field', 'phases', 'plan', 'plan-step', 'confirm', 'operate', 'cancel', 'quit'].includes(
     kind,
   );
+}
+
+// The prompt at the bottom: what is being typed, and above it what could follow or what was wrong.
+
+// What is being typed, with the caret where the next character goes.
+
+/** A text that is too long for `room` columns shows the part in which the caret stands. */
+export function typedText(
+  text: string,
+  afterCaret: number,
+  style: Style,
+  {room = Number.POSITIVE_INFINITY, tone}: {readonly room?: number; readonly tone?: Tone} = {},
+): Row {
+  const {left, right} = aroundCaret(text, afterCaret);
+  const shownLeft = [...left];
+  while (widthOf(shownLeft.join('')) > room) shownLeft.shift();
+  const shownRight = [...right];
+  while (shownRight.length > 0 && widthOf(shownLeft.join('')) + widthOf(shownRight.join('')) > room) shownRight.pop();
+  return [
+    span(shownLeft.join(''), tone),
+    span(style.glyphs.caret, 'accent'),
+    ...(shownRight.length === 0 ? [] : [span(shownRight.join(''), tone)]),
+  ];
+}
+
+/** The line itself. A line that is too long shows where it is typed. */
+function promptRow(prompt: Prompt, afterCaret: number, style: Style, width: number): Row {
+  const sign = prompt.kind === 'command' ? ':' : '/';
+  const room = width - 4;
+  const help = prompt.kind === 'command' ? style.say('prompt.command') : style.say('prompt.filter');
+  const line: Row = [span(` ${sign}`, 'accent'), ...typedText(prompt.text, afterCaret, style, {room, tone: 'strong'})];
+  const rest = width - rowWidth(line) - widthOf(help) - 2;
+  return rest > 2 ? [...line, span(' '.repeat(rest)), span(help, 'dim')] : line;
+}
+
+/** What is wrong, or what there is to choose from; null: nothing to say. */
+export function promptNoticeRow(prompt: Prompt, style: Style, width: number): Row | null {
+  if (prompt.kind !== 'command') return null;
+  if (prompt.fault !== null) return [span(` ${style.glyphs.level.critical} ${prompt.fault}`, 'critical')];
+  if (prompt.candidates.length === 0) return null;
+  const shown: string[] = [];
+  let room = width - 6;
+  for (const candidate of prompt.candidates) {
+    room -= widthOf(candidate) + 2;
+    if (room < 0) break;
+    shown.push(candidate);
+  }
+  const more = shown.length < prompt.candidates.length ? ` ${style.glyphs.ellipsis}` : '';
+  return [span(` ${shown.join('  ')}${more}`, 'accent')];
 }

@@ -1,11 +1,13 @@
 // The matrix of the overview: a row a service, a column a controller, and what each service may still lose.
 
+import type {Message} from '../core/message.ts';
+import {formatAge} from '../core/quantity.ts';
+import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import type {Cell, ServiceVerdict} from '../core/verdict.ts';
 import type {ConsoleState} from '../state/console-state.ts';
-import {wordKey} from '../state/last-seen.ts';
-import {cellSpans} from './kit/cell-spans.ts';
-import {cell, type Row, span} from './kit/row.ts';
+import {selectAge, wordKey} from '../state/last-seen.ts';
+import {cell, fitRow, type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';
 import {toneOfLevel} from './kit/theme.ts';
@@ -167,4 +169,51 @@ function bestTolerance(service: ServiceId, verdict: ServiceVerdict | undefined):
   const members = Object.values(verdict?.controllers ?? {}).filter((cell) => cell.level !== 'none').length;
   const takesOver = service === 'slurm' || service === 'keepalived' || service === 'web';
   return Math.max(0, takesOver ? members - 1 : Math.floor((members - 1) / 2));
+}
+
+// One cell of a matrix: sign, word and, where something is not known, for how long and what was last seen.
+
+export type CellOptions = {
+  readonly now: Instant;
+  readonly style: Style;
+  readonly width: number;
+  /** What it said when it was last seen. */
+  readonly lastWord?: Message | undefined;
+  /** Further facts, dim, where the column is wide. */
+  readonly more?: string;
+};
+
+/** Exactly `width` cells, the last one blank. Never empty: what nobody has looked at yet says so. */
+export function cellSpans(seen: Cell | undefined, options: CellOptions): Row {
+  const {style, width} = options;
+  return [...fitRow(contents(seen, options), width - 1, style), span(' ')];
+}
+
+function contents(seen: Cell | undefined, {now, style, more, lastWord, width}: CellOptions): Row {
+  if (seen === undefined || (seen.reading === 'none' && seen.word.en === '')) {
+    return [span(`${style.glyphs.level.unknown} `, 'dim'), span(style.say('cell.asking'), 'dim')];
+  }
+  const sign = `${style.glyphs.level[seen.level]} `;
+  if (seen.reading === 'lost') return lostSpans(seen, sign, {now, style, width, lastWord});
+  if (seen.level === 'none') {
+    const word = style.read(seen.word) || style.say('cell.off');
+    // In a narrow column it is enough to know that there is nothing: the service's own screen says why.
+    return [span(`${sign}${widthOf(word) + 3 <= width ? word : style.say('cell.nothing')}`, 'dim')];
+  }
+  const tone = toneOfLevel(seen.level);
+  // An answer that is not of now any more says how old it is, before anybody believes its word.
+  const stale = selectAge(seen, now);
+  const age: Row = stale === null ? [] : [span(` ${stale}`, 'unknown')];
+  const facts: Row = more === undefined || more === '' ? [] : [span('  '), span(more, 'dim')];
+  return [span(sign, seen.level === 'ok' ? 'ok' : tone), span(style.read(seen.word), tone), ...age, ...facts];
+}
+
+/** `? lost 12s Synced`: how long it has been silent, and dim what it said last, if enough of that can be read. */
+function lostSpans(seen: Cell, sign: string, {now, style, width, lastWord}: CellOptions): Row {
+  const tone = seen.level === 'none' ? 'unknown' : toneOfLevel(seen.level);
+  if (seen.at === null) return [span(sign, tone), span(style.say('cell.lost-never'), tone)];
+  const head: Row = [span(sign, tone), span(style.say('cell.lost', {age: formatAge(now - seen.at)}), tone)];
+  const last = lastWord === undefined ? '' : style.read(lastWord);
+  const left = width - 2 - rowWidth(head);
+  return left >= Math.min(6, widthOf(last)) ? [...head, span(` ${last}`, 'dim')] : head;
 }

@@ -5,7 +5,7 @@ import {formatClock} from '../core/quantity.ts';
 import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {indexOfItem, listedFindings} from '../state/lists.ts';
-import {wideColumns} from '../state/visible-change.ts';
+import {wideColumns} from '../state/store.ts';
 import {storySentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {findingRows, findingSentence} from './kit/finding-rows.ts';

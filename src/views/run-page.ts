@@ -3,16 +3,17 @@
 import type {Step} from '../core/plan.ts';
 import {formatDuration} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
+import type {RunState} from '../state/console-deps.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {keyFindings} from '../state/lists.ts';
-import {countSteps, isGoingOn, type RunView, type StepView} from '../state/run-view.ts';
+import {countSteps, isGoingOn, type RunView, type StepState, type StepView} from '../state/run-view.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, rowWidth, ruleRow, type Size, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
+import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
-import {runSign, runTone, stepSign, stepTone} from './run-words.ts';
 
 // How a run ended that did not come to its end: what failed and what is true now, as the first entries of the run's list.
 
@@ -242,4 +243,60 @@ function stepRow(step: Step, view: StepView | undefined, {style, width, hostWidt
     span(' '),
     cell(outcome, right, style, tone),
   ];
+}
+
+// Words, signs and tones for the states of steps and runs.
+
+const stepTones: Readonly<Record<StepState, Tone>> = {
+  waiting: 'dim',
+  running: 'accent',
+  changed: 'ok',
+  unchanged: 'dim',
+  failed: 'critical',
+  unknown: 'unknown',
+  skipped: 'dim',
+};
+
+export function stepTone(state: StepState): Tone {
+  return stepTones[state];
+}
+
+export function stepSign(state: StepState, style: Style): string {
+  const {level, running, waiting, dash} = style.glyphs;
+  const signs: Readonly<Record<StepState, string>> = {
+    waiting,
+    running,
+    changed: level.ok,
+    unchanged: '=',
+    failed: level.critical,
+    unknown: level.unknown,
+    skipped: dash,
+  };
+  return signs[state];
+}
+
+const runTones: Readonly<Record<RunState, Tone>> = {
+  running: 'accent',
+  orphaned: 'warning',
+  done: 'ok',
+  failed: 'critical',
+  unknown: 'unknown',
+  cancelled: 'warning',
+};
+
+export function runTone(state: RunState): Tone {
+  return runTones[state];
+}
+
+export function runSign(state: RunState, style: Style): string {
+  const {level, running} = style.glyphs;
+  const signs: Readonly<Record<RunState, string>> = {
+    running,
+    orphaned: level.warning,
+    done: level.ok,
+    failed: level.critical,
+    unknown: level.unknown,
+    cancelled: level.warning,
+  };
+  return signs[state];
 }

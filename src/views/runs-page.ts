@@ -10,7 +10,7 @@ import {cell, type Row, ruleRow, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
-import {runSign, runTone} from './run-words.ts';
+import {runSign, runTone} from './run-page.ts';
 
 export function runsPage({state, style, size}: PageContext, layer: LayerOf<'runs'>): Page {
   const runs = [...(state.runs ?? [])].sort(orderRuns(layer));

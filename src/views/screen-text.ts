@@ -3,11 +3,10 @@
 import type {ConsoleState} from '../state/console-state.ts';
 import {bodyPage} from './body-page.ts';
 import {breadcrumbRow, headerRows} from './header.ts';
-import {hintsRow} from './hints.ts';
+import {hintsRow, promptNoticeRow} from './hints.ts';
 import {fitRow, paintRow, type Row} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {screenLayout} from './page.ts';
-import {promptNoticeRow} from './prompt.ts';
 
 export function screenText(state: ConsoleState, style: Style): string {
   const layout = screenLayout(state.size.columns, state.size.rows);

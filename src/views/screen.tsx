@@ -5,12 +5,11 @@ import {Component, createContext, type ReactNode, useContext} from 'react';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {bodyPage} from './body-page.ts';
 import {breadcrumbRow, headerRows, timeLine} from './header.ts';
-import {hintsRow} from './hints.ts';
+import {hintsRow, promptNoticeRow} from './hints.ts';
 import {blankRow, paintRow, type Row, ruleRow, type Size, span} from './kit/row.ts';
 import {makeStyle, type Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import {screenLayout, smallest} from './page.ts';
-import {promptNoticeRow} from './prompt.ts';
 
 // A Block: exactly so many lines of exactly so many cells. Everything on the screen is made of these.
 

@@ -14,7 +14,7 @@ import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
-import {stepSign, stepTone} from './run-words.ts';
+import {stepSign, stepTone} from './run-page.ts';
 
 // What an operation does, in one line and in full. Secrets are references and show as •••.
 

@@ -3,8 +3,7 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import {appsSchema} from '../config/app-schema.ts';
-import {webSchema} from '../config/web-schema.ts';
+import {appsSchema, webSchema} from '../config/web-schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {Secret} from '../core/secret.ts';
 import type {CredentialName} from '../core/web/services.ts';

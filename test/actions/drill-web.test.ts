@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {planDrill, streamsOf} from '../../src/actions/drill.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {DrillSpec} from '../../src/core/drill/drill.ts';
-import type {KeepalivedFacts, WebFacts} from '../../src/core/facts.ts';
+import type {KeepalivedFacts, WebFacts} from '../../src/core/facts/services.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
-import type {GaleraFacts, RedisFacts} from '../../src/core/facts.ts';
+import type {GaleraFacts, RedisFacts} from '../../src/core/facts/services.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {codesOf, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';

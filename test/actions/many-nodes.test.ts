@@ -3,11 +3,11 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
+import {textWithout} from '../../src/config/edit.ts';
 import {reviewConfig} from '../../src/config/load.ts';
-import {textWithout} from '../../src/config/members.ts';
 import {withoutHosts} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
-import {addressAfter, addressBlocks} from '../../src/core/address-blocks.ts';
+import {addressAfter, addressBlocks} from '../../src/core/many.ts';
 import {packPlan, planHash, unpackPlan} from '../../src/core/plan.ts';
 import {expandHosts, foldHosts, parseGpus} from '../../src/core/slurm-conf.ts';
 import {eventOf} from '../../src/runner/record/journal.ts';

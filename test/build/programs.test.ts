@@ -5,7 +5,7 @@ import {globSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {programText} from '../../src/assets.ts';
-import {agentProgram} from '../../src/transport/agent-program.ts';
+import {agentProgram} from '../../src/transport/agent.ts';
 
 it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))('%s', (name) => {
   expect(spawnSync('sh', ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');

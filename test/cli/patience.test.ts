@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ErrorCode} from '../../src/core/error.ts';
-import type {ReachFacts} from '../../src/core/facts.ts';
+import type {ReachFacts} from '../../src/core/facts/host.ts';
 import type {Reading} from '../../src/core/reading.ts';
 import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
 import {patienceFor} from '../../src/operate/plan-action.ts';

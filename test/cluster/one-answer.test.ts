@@ -1,7 +1,7 @@
 // Facts that several parts of the program need: they are decided in `src/cluster`, so that status, actions and drills say the same.
 
 import {describe, expect, it} from 'vitest';
-import {rolesOf} from '../../src/actions/drills/roles.ts';
+import {rolesOf} from '../../src/actions/drills/catalogue.ts';
 import {vipView as candidates} from '../../src/actions/keepalived/candidates.ts';
 import {masterOf, redisNodes} from '../../src/actions/redis/masters.ts';
 import {slurmControl} from '../../src/actions/slurm/control.ts';

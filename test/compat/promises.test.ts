@@ -4,17 +4,20 @@ import {readFileSync} from 'node:fs';
 import {cp, mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join, resolve} from 'node:path';
+import {gunzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
 import {buildProgram} from '../../src/cli/program.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {jsonSchema} from '../../src/config/known-keys.ts';
 import type {RunEvent} from '../../src/core/run-event.ts';
+import {Secret} from '../../src/core/secret.ts';
 import {statusJson} from '../../src/monitor/status-json.ts';
 import {mergeAudit, verifyAudit} from '../../src/runner/audit/chain.ts';
 import {systemClock} from '../../src/runner/clock.ts';
 import {followJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory, readMeta} from '../../src/runner/record/run-directory.ts';
+import {verifyPassword} from '../../src/web/auth/passwords.ts';
 import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';
 import {fakeIo} from '../cli/fake-io.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
@@ -95,6 +98,13 @@ describe('what 7729b70 stored', () => {
     expect(mergeAudit(copies).map(({opId, reason}) => [opId, reason])).toEqual(
       ['run1', 'run2', 'run3'].map((opId) => [opId, '점검 전 이동']),
     );
+  });
+
+  it('lets a web account in with its password, and with no other', async () => {
+    const dump = gunzipSync(readFileSync(sample('backup', 'old_auth.sql.gz'))).toString();
+    const hash = /'(\$argon2[^']+)'/.exec(dump)?.[1] ?? '';
+    expect(await verifyPassword(hash, new Secret('a sample, 견본'))).toBe(true);
+    expect(await verifyPassword(hash, new Secret('a sample'))).toBe(false);
   });
 
   it('plays as a recording', async () => {

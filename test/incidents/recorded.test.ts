@@ -5,10 +5,10 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {incidentLog} from '../../src/cli/console/console-memory.ts';
-import {judgeRecording, verdictsOf} from '../../src/cli/judge-recording.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
+import {judgeRecording, verdictsOf} from '../../src/cli/replay.ts';
 import {isOrdered} from '../../src/core/incident.ts';
-import {majorityAnswers} from '../../src/incidents/levels.ts';
+import {majorityAnswers} from '../../src/incidents/course.ts';
 import {headlines, incidentMarkdown} from '../../src/incidents/story.ts';
 
 const folder = join(import.meta.dirname, 'recorded');

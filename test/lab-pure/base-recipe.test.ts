@@ -1,7 +1,7 @@
 // What machines stand on: each kind of them has its own base and packages, and one kind's never replace another's.
 
 import {describe, expect, it} from 'vitest';
-import {baseName, baseRecipe, sameKind} from '../../src/lab/base-recipe.ts';
+import {baseName, baseRecipe, sameKind} from '../../src/lab/base.ts';
 import {RELEASES} from '../../src/lab/packages.ts';
 import {repoName} from '../../src/lab/repo.ts';
 import {parseTraits, TRAITS} from '../../src/lab/traits.ts';

@@ -2,8 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {clusterYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
-import {legacyYaml} from '../../src/lab/legacy-yaml.ts';
+import {clusterYaml, legacyYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
 import {machineSpecs} from '../../src/lab/naming.ts';
 import {labPaths, labRoot} from '../../src/lab/paths.ts';
 import type {LabState} from '../../src/lab/state.ts';

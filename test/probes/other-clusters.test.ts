@@ -12,7 +12,7 @@ import {hostNamer} from '../../src/probes/glusterfs/parse.ts';
 import {fstabOptions, inFstab} from '../../src/probes/glusterfs/read.ts';
 import {canonical, withAliases} from '../../src/probes/host-names.ts';
 import {galeraOptionsLook, optionRoots} from '../../src/probes/mariadb/commands.ts';
-import {galeraSettings, mariadbInclude} from '../../src/probes/mariadb/options.ts';
+import {galeraSettings, mariadbInclude} from '../../src/probes/mariadb/read.ts';
 import {withIncludes} from '../../src/probes/option-files.ts';
 import {parseInfo} from '../../src/probes/redis/read.ts';
 import {slurmConfLook} from '../../src/probes/slurm/commands.ts';

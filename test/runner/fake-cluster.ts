@@ -7,7 +7,7 @@ import {Secret} from '../../src/core/secret.ts';
 import type {Clock} from '../../src/runner/clock.ts';
 import type {ExecuteDeps} from '../../src/runner/execute-plan.ts';
 import {makePermit} from '../../src/runner/permit.ts';
-import type {AskCheck, CheckRegistry} from '../../src/transport/check-registry.ts';
+import type {AskCheck, CheckRegistry} from '../../src/transport/host.ts';
 import {FakeHost} from './fake-host.ts';
 
 /** Sleeping only moves its hands, and lets everything that waits take its turn. */

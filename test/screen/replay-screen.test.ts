@@ -20,6 +20,16 @@ afterEach(() => {
   screen = undefined;
 });
 
+/** Each key waits for its picture. */
+async function pressUntil(on: ScreenTest, key: string, wanted: RegExp) {
+  const place = (lines: readonly string[]) => lines.find((line) => line.includes('REPLAY'));
+  while (!wanted.test(on.grid().join('\n'))) {
+    const before = on.grid().join('\n');
+    on.press(key);
+    await on.see((lines) => lines.join('\n') !== before && place(lines) !== undefined);
+  }
+}
+
 describe('the recorded failover', () => {
   it('is small enough to be shipped', () => {
     expect(statSync(example).size).toBeLessThan(300 * 1024);
@@ -30,20 +40,12 @@ describe('the recorded failover', () => {
     await screen.see(/✔ ok[\s\S]*REPLAY 1x/, 30_000);
     screen.press(' ');
     await screen.see(/REPLAY paused/);
-    for (let step = 0; step < 40 && !/2 of 3 answer/.test(screen.grid().join('\n')); step += 1) {
-      const before = screen.grid().join('\n');
-      screen.press('>');
-      await screen.see((lines) => lines.join('\n') !== before);
-    }
+    await pressUntil(screen, '>', /2 of 3 answer/);
     await screen.see(/▲ warning[\s\S]*2 of 3 answer[\s\S]*lost/);
-    for (let step = 0; step < 30; step += 1) screen.press('[');
-    await screen.see(/3 controllers[\s\S]*REPLAY paused/);
-    // One by one: so many characters at once are taken for pasted text, which is never a key.
-    for (let step = 0; step < 15; step += 1) {
-      const before = screen.grid().join('\n');
-      screen.press(']');
-      await screen.see((lines) => lines.join('\n') !== before || /✔ ok/.test(lines[0] ?? ''));
-    }
+    // One by one: several characters at once are taken for pasted text, which is never a key.
+    await pressUntil(screen, '[', /✔ ok[\s\S]*3 controllers/);
+    await pressUntil(screen, ']', /2 of 3 answer/);
+    await pressUntil(screen, ']', /✔ ok[\s\S]*3 controllers/);
     const last = await screen.see(/✔ ok[\s\S]*3 controllers[\s\S]*REPLAY paused/);
     expect(last).toHaveLength(34);
   });

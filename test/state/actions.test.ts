@@ -3,8 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionOffer} from '../../src/core/action-offer.ts';
 import type {Finding} from '../../src/core/finding.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {menuOf} from '../../src/state/reduce-action.ts';

@@ -1,7 +1,8 @@
 // The history for the judges: a first bad sample is not confirmed by finding it again.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts, ReachFacts} from '../../src/core/facts.ts';
+import type {ReachFacts} from '../../src/core/facts/host.ts';
+import type {KeepalivedFacts} from '../../src/core/facts/services.ts';
 import type {Reading} from '../../src/core/reading.ts';
 import {emptySnapshot, readingOf, type Snapshot} from '../../src/core/snapshot.ts';
 import {keepHistory, priorHistory} from '../../src/monitor/snapshot-history.ts';

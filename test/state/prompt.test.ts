@@ -1,8 +1,7 @@
 // Typing at the bottom of the screen: commands with their history, filters that show what is left while they are typed.
 
 import {describe, expect, it} from 'vitest';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {topLayer} from '../../src/state/console-state.ts';
+import {type ConsoleEvent, topLayer} from '../../src/state/console-state.ts';
 import {listedFindings, matchesFilter} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {historyLimit, remembered} from '../../src/state/reduce-text.ts';

@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {rowWidth} from '../../src/views/kit/row.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
-import {tableRows} from '../../src/views/plan-rows.ts';
+import {tableRows} from '../../src/views/plan-page.ts';
 
 const style = makeStyle({theme: 'mono', glyphs: 'unicode', language: 'en'});
 const table = {

@@ -3,13 +3,16 @@
 import stringWidth from 'string-width';
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import type {ConsoleState} from '../../src/state/console-state.ts';
-import {readingItem} from '../../src/state/open-reading.ts';
+import type {ConsoleEvent, ConsoleState} from '../../src/state/console-state.ts';
+import {readingItem} from '../../src/state/reduce-pages.ts';
 import type {StyleOptions} from '../../src/views/kit/style.ts';
 import {after, buildState} from '../state/builders/state.ts';
-import type {RecordedCluster, RecordedScenes} from '../support/recorded-cluster.ts';
-import {recordedCluster, withoutAnswer} from '../support/recorded-cluster.ts';
+import {
+  type RecordedCluster,
+  type RecordedScenes,
+  recordedCluster,
+  withoutAnswer,
+} from '../support/recorded-cluster.ts';
 import {emulate} from './emulated.ts';
 import {drawFrame} from './frame.tsx';
 import {command} from './screens.ts';

@@ -9,9 +9,8 @@ import type {Snapshot} from '../../src/core/snapshot.ts';
 import type {Judgement} from '../../src/core/verdict.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import type {ConsoleState} from '../../src/state/console-state.ts';
-import {readingItem} from '../../src/state/open-reading.ts';
+import type {ConsoleEvent, ConsoleState} from '../../src/state/console-state.ts';
+import {readingItem} from '../../src/state/reduce-pages.ts';
 import {bodyPage} from '../../src/views/body-page.ts';
 import {headerRows} from '../../src/views/header.ts';
 import {paintRow} from '../../src/views/kit/row.ts';
@@ -21,8 +20,7 @@ import {startOfTest} from '../state/builders/judgement.ts';
 import {after, buildState} from '../state/builders/state.ts';
 import {snapshotOf, transcriptOf} from '../support/judged-scene.ts';
 import {labConfig} from '../support/lab-config.ts';
-import type {HostTranscript, Transcript} from '../support/transcript.ts';
-import {replay} from '../support/transcript.ts';
+import {type HostTranscript, replay, type Transcript} from '../support/transcript.ts';
 
 type Spoil = (text: string) => string;
 

@@ -4,7 +4,7 @@ import {type AddressInfo, createServer, type Server} from 'node:net';
 import {afterEach, describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
 import {connectRedis, makeDemotionCheck, type RedisState, serviceRedis} from '../../src/web/redis.ts';
-import {trustedStanding} from '../../src/web/session/revocation.ts';
+import {trustedStanding} from '../../src/web/session/verify-token.ts';
 import {testClaims, testNow} from './support/test-service.ts';
 
 describe('a master that was demoted', () => {

@@ -4,7 +4,7 @@ import {createHmac} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
 import {askerOf} from '../../src/web/session/gate.ts';
-import type {Standing} from '../../src/web/session/revocation.ts';
+import type {Standing} from '../../src/web/session/verify-token.ts';
 import {makeTestKey, makeTestService, signToken, type TestService, testNow} from './support/test-service.ts';
 
 const register: RegisterService = async (app, {gate}) => {

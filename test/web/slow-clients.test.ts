@@ -6,7 +6,7 @@ import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import * as z from 'zod';
 import {headersMs} from '../../src/web/app/listen.ts';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
-import type {Standing} from '../../src/web/session/revocation.ts';
+import type {Standing} from '../../src/web/session/verify-token.ts';
 import {makeTestService, type TestService} from './support/test-service.ts';
 
 vi.setConfig({testTimeout: 60_000, hookTimeout: 60_000});

@@ -8,20 +8,17 @@ import {
   isSlurmOption,
   presetSlurmSettings,
 } from '../../config/slurm-options.ts';
-import type {InventoryFacts} from '../../core/facts/inventory.ts';
-import {redisDirective, takeoverFolder} from '../../core/facts/inventory.ts';
+import {type InventoryFacts, redisDirective, takeoverFolder} from '../../core/facts/host.ts';
 import type {Finding} from '../../core/finding.ts';
 import {fewOf} from '../../core/quantity.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
-import type {SlurmLine} from '../../core/slurm-conf.ts';
-import {sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
+import {type SlurmLine, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
 import {processTracking, scriptKeeping, slurmConf} from '../slurm/conf.ts';
-
 import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
 
 /** One finding for all of `items`, none where there is none. A loss can be accepted by --override, an obstacle cannot. */

@@ -1,10 +1,8 @@
 // Adopt: setup's own plan, with what it takes in between to bring a running cluster that others built under it.
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import type {SurveyFacts} from '../../core/facts/host.ts';
-import {takeoverFolder} from '../../core/facts/inventory.ts';
-import type {Finding} from '../../core/finding.ts';
-import {sortFindings, weigh} from '../../core/finding.ts';
+import {type SurveyFacts, takeoverFolder} from '../../core/facts/host.ts';
+import {type Finding, sortFindings, weigh} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';

@@ -2,7 +2,7 @@
 
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
-import {takeoverFolder} from '../../core/facts/inventory.ts';
+import {takeoverFolder} from '../../core/facts/host.ts';
 import {hostsAtOnce} from '../../core/many.ts';
 import type {Operation} from '../../core/operation.ts';
 import {seenValue} from '../../core/reading.ts';

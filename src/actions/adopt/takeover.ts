@@ -3,14 +3,12 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import type {InventoryFacts} from '../../core/facts/inventory.ts';
-import {takeoverFolder} from '../../core/facts/inventory.ts';
+import {type InventoryFacts, takeoverFolder} from '../../core/facts/host.ts';
 import type {ExecOperation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {StepSpec} from '../step.ts';
-import {shellProgram, step} from '../step.ts';
+import {type StepSpec, shellProgram, step} from '../step.ts';
 
 export type Takeover = {
   readonly snapshot: Snapshot;

@@ -7,14 +7,22 @@ import type {ActionInput} from '../../core/action-offer.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ActionContext} from '../action.ts';
-import {wrongInput} from '../action.ts';
-import type {Part} from '../compose.ts';
-import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, part, untried} from '../compose.ts';
+import {type ActionContext, wrongInput} from '../action.ts';
+import {
+  everyTime,
+  inOrder,
+  insertBefore,
+  marksCleared,
+  marksOn,
+  objection,
+  once,
+  type Part,
+  part,
+  untried,
+} from '../compose.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
-import {backupProgram} from '../mariadb/backup.ts';
-import {planRestore} from '../mariadb/restore.ts';
-import {fromBundle} from '../offline.ts';
+import {backupProgram, planRestore} from '../mariadb/backup.ts';
+import {fromBundle} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
 import {stopSlurm} from '../slurm/leave.ts';

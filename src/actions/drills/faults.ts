@@ -8,7 +8,7 @@ import {quote} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {sentinelFile} from '../redis/deploy-files.ts';
-import type {Roles} from './roles.ts';
+import type {Roles} from './catalogue.ts';
 
 export type DrillContext = {
   readonly config: ClusterConfig;

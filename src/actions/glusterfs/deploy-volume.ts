@@ -2,8 +2,8 @@
 
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {addressPatterns} from '../../core/address-blocks.ts';
 import type {Argv} from '../../core/argv.ts';
+import {addressPatterns} from '../../core/many.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';

@@ -16,10 +16,17 @@ import {homeSteps} from '../host/deploy-site.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
-import {mountSteps, nodeMountSteps} from './deploy-mount.ts';
-import type {VolumeStanding} from './deploy-volume.ts';
-import {brickOwners, brickSteps, knownVolume, sameShape, shapeText, volumeSteps, wantedShape} from './deploy-volume.ts';
-import {writeCheckSteps} from './write-check.ts';
+import {mountSteps, nodeMountSteps, writeCheckSteps} from './deploy-mount.ts';
+import {
+  brickOwners,
+  brickSteps,
+  knownVolume,
+  sameShape,
+  shapeText,
+  type VolumeStanding,
+  volumeSteps,
+  wantedShape,
+} from './deploy-volume.ts';
 
 // Steps that form the pool: the first controller probes the others; whoever is in it already is left alone.
 

@@ -12,8 +12,8 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {writeCheckUnit} from './deploy-mount.ts';
 import type {Volume} from './volume.ts';
-import {writeCheckUnit} from './write-check.ts';
 
 const unmount: Stage = {id: 'stop-gluster-mounts', title: 'unmount the volume', mode: 'parallel'};
 const volume: Stage = {id: 'stop-gluster-volume', title: 'stop the bricks', mode: 'parallel'};

@@ -1,6 +1,6 @@
 // The Gluster volume as its operations see it: its bricks as a table, or the reason why nothing can be done.
 
-import type {GlusterVolumeFacts} from '../../core/facts.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingParams} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';

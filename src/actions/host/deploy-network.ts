@@ -2,9 +2,8 @@
 
 import {controllersOf, hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {addressBlocks} from '../../core/address-blocks.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
-import {memoized} from '../../core/many.ts';
+import {addressBlocks, memoized} from '../../core/many.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';

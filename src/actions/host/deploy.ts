@@ -1,7 +1,7 @@
 // Phase 0: what every machine needs before any service: packages, names, time, firewall, limits, places for logs and state.
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts.ts';
+import type {SurveyFacts} from '../../core/facts/host.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';

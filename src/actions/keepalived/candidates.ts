@@ -5,7 +5,7 @@ import {vipOwners} from '../../cluster/keepalived.ts';
 import {serves} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {KeepalivedFacts} from '../../core/facts.ts';
+import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingParams} from '../../core/finding.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';

@@ -1,9 +1,16 @@
 // bootstrap-galera: brings a database cluster back that has no Primary component, without ever choosing the wrong node
 // (docs/services.md#galera-bootstrap).
 
-import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/case.ts';
 import {type BootstrapDecision, decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
-import {claimsLastOut, historyOf, isUp, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {
+  type BootstrapCase,
+  bootstrapCase,
+  claimsLastOut,
+  historyOf,
+  isUp,
+  type SeenNode,
+  shortUuid,
+} from '../../cluster/galera-bootstrap/evidence.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';

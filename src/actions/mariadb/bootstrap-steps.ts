@@ -1,9 +1,8 @@
 // Steps of a bootstrap after a total stop, in the order of docs/services.md#galera-bootstrap-steps: the others are held down before the
 // candidate is touched.
 
-import type {BootstrapCase} from '../../cluster/galera-bootstrap/case.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
-import {historyOf, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {type BootstrapCase, historyOf, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {addressMembers, zeroUuid} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';

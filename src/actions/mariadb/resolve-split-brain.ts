@@ -1,20 +1,22 @@
 // resolve-split-brain: guided, never automatic (docs/services.md#split-brain). A person names the side that lives; the others' data are put
 // aside.
 
-import {type BootstrapCase, bootstrapCase, galeraFinding, overridable} from '../../cluster/galera-bootstrap/case.ts';
 import {
+  type BootstrapCase,
+  bootstrapCase,
   furthest,
+  galeraFinding,
   historyOf,
   isPrimary,
   isUp,
+  overridable,
   positionOf,
   primarySides,
   type SeenNode,
   type Side,
   shortUuid,
 } from '../../cluster/galera-bootstrap/evidence.ts';
-import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {type Finding, weigh} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';

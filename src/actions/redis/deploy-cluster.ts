@@ -3,7 +3,7 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../core/facts.ts';
+import type {RedisClusterNodeFacts} from '../../core/facts/services.ts';
 import type {Check, RedisWord} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';

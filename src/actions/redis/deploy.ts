@@ -2,6 +2,8 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
+import type {SurveyFacts} from '../../core/facts/host.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -9,8 +11,9 @@ import {isUnusableInRedis, isUnusableInSentinel} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {allCan} from '../platform.ts';
-import {check, step} from '../step.ts';
+import {allCan, distributionOn, surveyOf} from '../platform.ts';
+import {render} from '../render.ts';
+import {check, packageStep, step, succeeds, writeStep} from '../step.ts';
 import {planClusterMode} from './deploy-cluster.ts';
 import {
   convergeInstance,
@@ -18,11 +21,11 @@ import {
   firstInstance,
   instanceFiles,
   restartStep,
+  sentinelFile,
   sentinelFiles,
   sentinelMark,
   sentinelUnit,
 } from './deploy-files.ts';
-import {programRefusals, programSteps} from './deploy-program.ts';
 import {chooseMaster, redisRefusals} from './masters.ts';
 
 // Redis in sentinel mode: one master, the other controllers follow it, a sentinel beside each (docs/services.md#redis-sentinels).
@@ -151,4 +154,78 @@ function unquotablePassword(config: ClusterConfig): readonly Finding[] {
   if (isUnusableInRedis(password)) return [{...base, code: 'RedisPasswordUnquotable'}];
   const sentinels = config.redis.mode === 'sentinel';
   return sentinels && isUnusableInSentinel(password) ? [{...base, code: 'SentinelPasswordUnquotable'}] : [];
+}
+
+// Redis or Valkey: which of them a controller gets. Valkey runs under the units, account and paths of Redis (docs/decisions/0029).
+
+type RedisProgram = NonNullable<ClusterConfig['redis']['program']>;
+
+function among(packages: SurveyFacts['offered']): RedisProgram | undefined {
+  return (['redis', 'valkey'] as const).find((name) => packages?.[`${name}-server`] !== undefined);
+}
+
+/** One for all: Valkey cannot read what Redis 7.4 and later write, neither from a file nor as a replica. */
+function redisProgram(snapshot: Snapshot, config: ClusterConfig): RedisProgram {
+  const surveys = controllersOf(config, 'redis').flatMap(({hostname}) => surveyOf(snapshot, hostname) ?? []);
+  const found = [...surveys.map(({packages}) => among(packages)), ...surveys.map(({offered}) => among(offered))];
+  return config.redis.program ?? found.find(Boolean) ?? 'redis';
+}
+
+function programRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const wanted = redisProgram(snapshot, config);
+  return controllersOf(config, 'redis').flatMap(({hostname}): readonly Finding[] => {
+    const survey = surveyOf(snapshot, hostname);
+    const found =
+      among(survey?.packages) ?? (survey?.offered?.[`${wanted}-server`] ? wanted : among(survey?.offered)) ?? wanted;
+    return found === wanted
+      ? []
+      : [{code: 'RedisOtherProgram', level: 'critical', where: hostname, service: 'redis', params: {found, wanted}}];
+  });
+}
+
+/** The packages and, for Valkey, what those of Redis would have brought. */
+function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const program = redisProgram(snapshot, config);
+  const install = packageStep(stage, on, distributionOn(snapshot, on)?.packages[program] ?? []);
+  if (program === 'redis') return [install];
+  const unit = (name: string, data: object): Step =>
+    writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, render('redis/valkey.service', data));
+  return [
+    install,
+    step({
+      stage,
+      on,
+      title: 'make the account redis',
+      operation: {
+        kind: 'user',
+        name: 'redis',
+        group: 'redis',
+        home: firstInstance.dataDir,
+        shell: '/usr/sbin/nologin',
+        system: true,
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: 'make /etc/redis',
+      operation: {kind: 'directory', path: '/etc/redis', mode: '0770', owner: 'redis', group: 'redis'},
+    }),
+    unit(firstInstance.unit, {role: 'server', file: firstInstance.file, runtime: 'redis'}),
+    unit('redis-server@.service', {role: 'server', file: '/etc/redis/redis-%i.conf', runtime: 'redis-%i'}),
+    unit(sentinelUnit, {role: 'sentinel', file: sentinelFile, runtime: 'sentinel'}),
+    step({
+      stage,
+      on,
+      title: 'let the commands of Redis mean Valkey',
+      operation: {
+        kind: 'exec',
+        argv: script(
+          'hpcha-valkey',
+          'for each in server sentinel cli; do ln -sfn valkey-$each /usr/bin/redis-$each || exit; done',
+        ),
+        unless: succeeds(['ls', '-L', '/usr/bin/redis-server', '/usr/bin/redis-sentinel', '/usr/bin/redis-cli']),
+      },
+    }),
+  ];
 }

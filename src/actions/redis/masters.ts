@@ -3,7 +3,7 @@
 import {namedHost, type RedisHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisInstanceFacts} from '../../core/facts.ts';
+import type {RedisInstanceFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingParams} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';

@@ -2,7 +2,7 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../core/facts.ts';
+import type {RedisClusterNodeFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';

@@ -1,21 +1,19 @@
 // What is a site's own in phase 4: its files beside slurm.conf, its settings tried before they are written, its accounts and QOS.
 
-import {controllersOf} from '../../config/order.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
+import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
-import {goneSlurmWords} from '../../core/capabilities.ts';
+import {goneSlurmWords, shownVersion} from '../../core/capabilities.ts';
 import type {Finding} from '../../core/finding.ts';
-import {shownVersion} from '../../core/package-version.ts';
 import type {Step} from '../../core/plan.ts';
-import type {Text} from '../../core/secret.ts';
-import {maskText} from '../../core/secret.ts';
+import {maskText, type Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import type {SlurmLine} from '../../core/slurm-conf.ts';
-import {slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
+import {expandHosts, foldHosts, type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
-import {distributionOn, siteText, unreadableFiles} from '../platform.ts';
+import {distributionOn, siteText, surveyOf, unreadableFiles} from '../platform.ts';
 import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
+import type {Tracking} from './conf.ts';
 import {accountStep, chosenAccounts} from './deploy-accounts.ts';
 import {accountingHosts, slurmPlaces} from './paths.ts';
 
@@ -157,5 +155,83 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
         ),
       ];
     }),
+  ];
+}
+
+// GPUs in phase 4: gres.conf on each node that has some, without which slurmd drops them all.
+
+function ownFile(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
+  return surveyOf(snapshot, hostname)?.edited?.some(({path}) => path.endsWith('/gres.conf')) === true;
+}
+
+/** Undefined where the node has too few device files: slurmd would end on one that is missing. */
+function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string[] | undefined {
+  const named = node.gpu_devices;
+  if (named !== undefined && !named.startsWith('/')) return [`AutoDetect=${named}`];
+  const devices = [
+    ...(named === undefined ? (surveyOf(snapshot, node.hostname)?.gpuDevices ?? []) : expandHosts(named)),
+  ];
+  const gpus = gpusOf(node);
+  if (devices.length < gpus.reduce((sum, {count}) => sum + count, 0)) return undefined;
+  return gpus.flatMap(({type, count}) =>
+    devices.splice(0, count).map((file) => `Name=gpu${type === undefined ? '' : ` Type=${type}`} File=${file}`),
+  );
+}
+
+/** It stays INVAL, and nobody waits for it. */
+export function lacksGpus(snapshot: Snapshot, node: ComputeNodeConfig): boolean {
+  return hasGpus(node) && !ownFile(snapshot, node) && gresLines(snapshot, node) === undefined;
+}
+
+/** A gres.conf that somebody wrote or changed stays as it is. */
+export function gpuSteps(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  nodes: readonly ComputeNodeConfig[],
+): readonly Step[] {
+  const {etc, bin} = slurmPlaces(config);
+  const able = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
+  const on = controllersOf(config, 'slurm')[0]?.hostname;
+  if (able.length === 0 || on === undefined) return [];
+  return [
+    ...able
+      .filter((node) => !ownFile(snapshot, node))
+      .map((node) =>
+        writeStep(
+          'slurm-ground',
+          node.hostname,
+          `${etc}/gres.conf`,
+          [`# Written by hpcha-tui (phase 4).\n${gresLines(snapshot, node)?.join('\n')}\n`],
+          ['slurmd'],
+        ),
+      ),
+    step({
+      stage: 'slurm-nodes-ready',
+      on,
+      title: 'resume nodes that have their GPUs now',
+      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
+    }),
+  ];
+}
+
+export function gpuNotes(
+  snapshot: Snapshot,
+  nodes: readonly ComputeNodeConfig[],
+  tracking: Tracking,
+): readonly Finding[] {
+  const about = (
+    code: string,
+    level: Finding['level'],
+    is: (node: ComputeNodeConfig) => boolean,
+  ): readonly Finding[] => {
+    const names = nodes.filter((node) => hasGpus(node) && is(node)).map(({hostname}) => hostname);
+    return names.length === 0
+      ? []
+      : [{code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}}];
+  };
+  return [
+    ...about('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),
+    ...about('GpuFileKept', 'info', (node) => ownFile(snapshot, node)),
+    ...about('GpusNotConfined', 'warning', () => tracking !== 'cgroup'),
   ];
 }

@@ -36,8 +36,7 @@ import {
   staysAway,
 } from './deploy-daemons.ts';
 import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
-import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
-import {associationSteps, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
+import {associationSteps, gpuNotes, gpuSteps, lacksGpus, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
 import {accountingHosts, slurmPlaces} from './paths.ts';
 
 // What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.

@@ -1,19 +1,27 @@
 // Slurm's nodes and jobs from the console: drain and resume with a reason, hold, release and cancel.
 
+import {programText} from '../../assets.ts';
 import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {ActionInput} from '../../core/action-offer.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Check, Operation} from '../../core/operation.ts';
 import type {Danger, PlanResult} from '../../core/plan.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';
-import {jobToOrder, parseJobId, tasksToQuery} from '../../core/slurm-job.ts';
+import {
+  jobToOrder,
+  memoryWord,
+  parseJobId,
+  plainTasks,
+  type SlurmJobId,
+  tasksToQuery,
+  timeWord,
+} from '../../core/slurm-job.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
-import type {ActionContext} from '../action.ts';
+import {type ActionContext, textOf, wrongInput} from '../action.ts';
 import {check, never, shellProgram, step, succeeds} from '../step.ts';
 import {slurmControl} from './control.ts';
-import type {JobOrder} from './job-orders.ts';
-import {jobOperation} from './job-orders.ts';
 import {slurmPlaces} from './paths.ts';
 
 export const slurmWorkNeeds: readonly ProbeId[] = ['reach', 'slurm'];
@@ -202,4 +210,166 @@ function work({snapshot, config}: ActionContext<object>, wanted: Work): PlanResu
       decidedBy: {inControl},
     },
   };
+}
+
+// What the actions on Slurm's nodes, jobs and reservations take; each throws HpchaError `usage` for anything else.
+
+/** Slurm's own form of node names and lists; nothing else reaches its command line. */
+export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
+  const names = textOf('slurm-node', 'nodes', nodes);
+  if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
+    throw wrongInput('slurm-node', `--nodes ${names}: node001, or node[001-064]`);
+  if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
+    throw wrongInput('slurm-node', `--mode ${String(mode)}: one of drain, resume, reboot`);
+  return {nodes: names, mode, why: mode !== 'resume' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
+}
+
+export function readJob({job, mode, ...rest}: ActionInput): JobInput {
+  const id = textOf('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
+  const parsed = parseJobId(id);
+  if (parsed === null)
+    throw wrongInput('slurm-job', `--job ${id}: an id as squeue prints it: 123, 123_4, 123_[5-9], 123+1`);
+  if (parsed.step !== null && mode !== 'cancel')
+    throw wrongInput('slurm-job', `--job ${id}: a step can only be cancelled`);
+  if (mode === 'limit') return {job: id, mode, limits: readLimits(rest)};
+  if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
+  throw wrongInput('slurm-job', `--mode ${String(mode)}: one of hold, release, cancel, requeue, limit`);
+}
+
+/** `Key=value` for each field that was given. */
+function settingsOf(
+  action: string,
+  input: ActionInput,
+  forms: readonly (readonly [
+    field: string,
+    key: string,
+    form: RegExp,
+    example: string,
+    word?: (text: string) => string,
+  ])[],
+): readonly string[] {
+  return forms.flatMap(([field, key, form, example, word = String]) => {
+    const given = String(input[field] ?? '').trim();
+    if (given === '') return [];
+    if (form.test(word(given))) return `${key}=${word(given)}`;
+    throw wrongInput(action, `--${field} ${given}: such as ${example}`);
+  });
+}
+
+const time = /^(\d[\d:-]{0,15}|UNLIMITED|INFINITE)$/i;
+const names = /^\w[\w.,[\]-]{0,500}$/;
+
+/** scontrol takes megabytes. */
+function megabytes(text: string): string {
+  const [, amount, unit] = /^(\d+)([KMGT])$/.exec(memoryWord(text)) ?? [];
+  return unit === undefined ? text : String(Math.ceil(Number(amount) * 1024 ** ('KMGT'.indexOf(unit) - 1)));
+}
+
+function readLimits(input: ActionInput): readonly string[] {
+  const limits = settingsOf('slurm-job', input, [
+    ['time', 'TimeLimit', time, '2h', timeWord],
+    ['cpus', 'NumCPUs', /^[1-9]\d*$/, '4'],
+    ['memory', 'MinMemoryNode', /^\d+$/, '8G', megabytes],
+    ['partition', 'Partition', names, 'normal'],
+    ['qos', 'QOS', names, 'normal'],
+  ]);
+  if (limits.length > 0) return limits;
+  throw wrongInput('slurm-job', 'which limit?', '--time, --cpus, --memory, --partition, --qos');
+}
+
+export function readReservation(input: ActionInput): ReservationInput {
+  const action = 'slurm-reservation';
+  const name = textOf(action, 'name', input['name']);
+  if (!/^\w[\w.-]{0,63}$/.test(name)) throw wrongInput(action, `--name ${name}: such as course`);
+  if (input['mode'] === 'delete') return {name, settings: []};
+  const whole = {
+    nodes: textOf(action, 'nodes', input['nodes']),
+    time: textOf(action, 'time', input['time']),
+    start: input['start'] || 'now',
+    users: input['users'] || 'root',
+  };
+  const settings = settingsOf(action, whole, [
+    ['nodes', 'Nodes', names, 'node[001-004]'],
+    [
+      'start',
+      'StartTime',
+      /^(now(\+\d+[a-z]*)?|\d{4}-\d\d-\d\d(T\d\d:\d\d)?)$/,
+      '2027-01-09T08:00',
+      (text) => text.replace(' ', 'T'),
+    ],
+    ['time', 'Duration', time, '2h', timeWord],
+    ['users', 'Users', names, 'kim,lee'],
+  ]);
+  return {name, settings: input['users'] ? settings : [...settings, 'Flags=MAINT,IGNORE_JOBS']};
+}
+
+// Holding, releasing and cancelling a job of Slurm in any form that squeue names it, and how to see that it is done.
+
+export type JobOrder = 'hold' | 'release' | 'cancel';
+
+/** States in which slurmctld has done with a job (squeue(1), JOB STATE CODES). */
+const over = 'CANCELLED|COMPLETED|COMPLETING|FAILED|TIMEOUT|NODE_FAIL|PREEMPTED|BOOT_FAIL|DEADLINE|OUT_OF_MEMORY';
+
+/** What the look must print when nothing is left to do: `STATE PRIORITY;` of each task that counts, each of them so. */
+const settled = {
+  hold: '^((PENDING|RUNNING|SUSPENDED) 0;)+$',
+  release: `^(((PENDING|RUNNING|SUSPENDED|CONFIGURING) [1-9][0-9]*|(${over}) [0-9]+);)+$`,
+  // No longer known: it ended long ago. Silence and any other error are not that.
+  cancel: `^(gone|((${over}) [0-9]+;)+)$`,
+} as const;
+
+const jobLook = programText('slurm/read-job.sh');
+
+const stepLook = programText('slurm/read-step.sh');
+
+const orderWaiting = programText('slurm/order-waiting.sh');
+
+const cancelComponent = programText('slurm/cancel-component.sh');
+
+/** `bin` ends in a slash or is empty; `job` is any id that squeue prints. Throws TypeError for what is none. */
+export function jobOperation(bin: string, job: string, mode: JobOrder): Operation {
+  const id = parseJobId(job);
+  if (id === null) throw new TypeError(`${job} is no job id of Slurm`);
+  if (id.step !== null) {
+    const unless = ['sh', '-c', stepLook, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
+    return {
+      kind: 'exec',
+      argv: orderWords(bin, id, mode),
+      unless: {argv: unless, expect: {kind: 'stdout-is', text: 'gone'}},
+    };
+  }
+  return {
+    kind: 'exec',
+    argv: orderWords(bin, id, mode),
+    unless: {
+      argv: ['sh', '-c', jobLook, 'hpcha-job', `${bin}squeue`, tasksToQuery(id), partOf(id), mode],
+      expect: {kind: 'stdout-matches', pattern: settled[mode]},
+    },
+  };
+}
+
+function orderWords(bin: string, id: SlurmJobId, mode: JobOrder): Argv {
+  const {part, job} = id;
+  const exact = jobToOrder(id);
+  const isExact = exact !== null && (part.kind === 'task' || part.kind === 'tasks');
+  if (mode === 'cancel') {
+    if (part.kind === 'component' && id.step === null)
+      return ['sh', '-c', cancelComponent, 'hpcha-job', `${bin}squeue`, `${bin}scancel`, job, `+${part.offset}`];
+    return exact === null ? [`${bin}scancel`, '--state=PENDING', job] : [`${bin}scancel`, exact];
+  }
+  if (isExact) return [`${bin}scontrol`, mode, exact];
+  return ['sh', '-c', orderWaiting, 'hpcha-job', `${bin}squeue`, job, `${bin}scontrol`, mode];
+}
+
+function partOf({part}: SlurmJobId): string {
+  switch (part.kind) {
+    case 'whole':
+      return '';
+    case 'component':
+      return `+${part.offset}`;
+    case 'task':
+      return `${part.task}`;
+    case 'tasks':
+      return part.isCut ? 'waiting' : plainTasks(part.ranges);
+  }
 }

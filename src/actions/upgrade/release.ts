@@ -3,18 +3,15 @@
 import {controllerNamed, controllersOf, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import type {Versions} from '../../core/capabilities.ts';
-import {slurmSeries, slurmSuccessors} from '../../core/capabilities.ts';
+import {shownVersion, slurmSeries, slurmSuccessors, type Versions} from '../../core/capabilities.ts';
 import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
-import {shownVersion} from '../../core/package-version.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {ActionContext} from '../action.ts';
 import {planEverything} from '../archive/backup.ts';
-import type {Part} from '../compose.ts';
 import {
   act,
   everyTime,
@@ -25,6 +22,7 @@ import {
   marksOn,
   objection,
   once,
+  type Part,
   part,
   untried,
 } from '../compose.ts';
@@ -35,8 +33,7 @@ import {distributionOn, plannedHosts, platformNotes, surveyOf} from '../platform
 import {allPhases, planSetup} from '../setup.ts';
 import {goneSettings} from '../slurm/deploy-site.ts';
 import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
-import type {StepSpec} from '../step.ts';
-import {check, converge, shellProgram, timeouts} from '../step.ts';
+import {check, converge, type StepSpec, shellProgram, timeouts} from '../step.ts';
 import {planStop} from '../stop.ts';
 
 type Context = ActionContext<{readonly to: string; readonly emptyQueue: boolean; readonly mark: string}>;

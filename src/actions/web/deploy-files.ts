@@ -1,17 +1,20 @@
 // What lies on a controller before any web service starts: account, places, program, settings, secrets.
 
+import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
+import type {Stage, Step} from '../../core/plan.ts';
 import type {SecretRef, Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
-import type {CredentialName} from '../../core/web/services.ts';
-import {authPassword, redisPassword, sessionSecret, text, tokenSecret} from '../render.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {appFolders, appPackages, type CredentialName, sessionPackages} from '../../core/web/services.ts';
+import {plannedComputeNodes} from '../platform.ts';
+import {authPassword, redisPassword, render, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
-import {check, step, timeouts} from '../step.ts';
-import {account, folder, program, prometheus, secrets, tls} from './paths.ts';
+import {check, converge, packageStep, step, timeouts} from '../step.ts';
+import {account, folder, program, prometheus, scripts, secrets, system, tls} from './paths.ts';
 
 // The settings file of the web services on one controller: what they may know, and no secret (src/web/settings.ts has its shape).
 
@@ -196,4 +199,57 @@ export function fileStep(
 export function filesStep(stage: string, on: HostName, title: string, files: readonly RootFile[]): Step {
   const operation = {kind: 'files', files: files.map((file) => ({...file, owner: 'root', group: 'root'}))} as const;
   return step({stage, on, title, operation});
+}
+
+// What apps in the browser need outside of the web services: their folders on the volume, packages, and each node's inventory.
+
+const [folders, nodes] = ['web-app-folders', 'web-app-nodes'];
+const timer = 'hpcha-inventory.timer';
+
+export function appStages({web}: ClusterConfig): readonly Stage[] {
+  if (web.apps === undefined) return [];
+  return [
+    {id: folders, title: 'Web: folders of apps and templates', mode: 'parallel'},
+    {id: nodes, title: 'Web: apps on the nodes', mode: 'parallel'},
+  ];
+}
+
+export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const {apps} = config.web;
+  const first = controllersOf(config, 'web')[0]?.hostname;
+  if (apps === undefined || first === undefined) return [];
+  const paths = appFolders(config.storage.gluster.mount_point);
+  const script = `${scripts}/inventory`;
+  const file = (path: string, content: Text): RootFile => ({path, content, mode: '0644', marks: []});
+  return [
+    ...Object.values(paths).map((path) => directory(folders, first, path, path === paths.templates ? '1777' : '0755')),
+    ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
+      const words = [paths.nodes, on, apps.images];
+      const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
+      return [
+        packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
+        directory(nodes, on, scripts, '0755'),
+        filesStep(nodes, on, 'write the units of the inventory', [
+          file(script, [programText('apps/inventory.sh'), '\n']),
+          file(
+            `${system}/hpcha-inventory.service`,
+            render('web/inventory.service', {words: [script, 'write', ...words]}),
+          ),
+          file(`${system}/${timer}`, render('web/inventory.timer', {})),
+        ]),
+        step({
+          stage: nodes,
+          on,
+          title: 'list programs and images',
+          operation: converge('apps/inventory', 'write', ...words),
+        }),
+        step({
+          stage: nodes,
+          on,
+          title: 'keep that list current',
+          operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
+        }),
+      ];
+    }),
+  ];
 }

@@ -6,17 +6,16 @@ import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {sessionPackages} from '../../core/web/apps.ts';
-import type {CredentialName} from '../../core/web/services.ts';
-import {type WebServiceName, webServices} from '../../core/web/services.ts';
+import {type CredentialName, sessionPackages, type WebServiceName, webServices} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, unreadableFiles} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
-import {appStages, appSteps} from './deploy-apps.ts';
 import {
   alertSecrets,
+  appStages,
+  appSteps,
   fileStep,
   filesStep,
   groundFiles,
@@ -24,8 +23,7 @@ import {
   type RootFile,
   servicesMark,
 } from './deploy-files.ts';
-import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
-import {historyFiles, historySteps} from './deploy-prometheus.ts';
+import {deploysGrafana, grafanaNotes, grafanaSteps, historyFiles, historySteps} from './deploy-monitoring.ts';
 import {
   authoritySteps,
   certificateFiles,

@@ -9,15 +9,13 @@ import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type PageWord, pageWords} from '../../state/reduce-pages.ts';
 import {offerOf} from '../../text/offers.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
-import {refuseRepeatedValues, refuseSpareWords} from '../argument-checks.ts';
 import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
 import {addLookCommands} from '../look-commands.ts';
-import {type Bind, type CommandOptions, readOptions} from '../options.ts';
+import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareWords} from '../options.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
-import {setupRange, startRange} from '../setup.ts';
-import {stopInput} from '../stop.ts';
+import {setupRange, startRange, stopInput} from '../setup.ts';
 
 // Words of a typed line: separated by spaces, kept together by quotes. Nothing is expanded; this is no shell.
 

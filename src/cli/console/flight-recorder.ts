@@ -1,12 +1,11 @@
 // The flight recorder: everything that the reducer sees, compressed, in files of bounded size and number that only their owner reads.
 
-import type {FileHandle} from 'node:fs/promises';
-import {chmod, mkdir, open, readdir, rm} from 'node:fs/promises';
+import {chmod, type FileHandle, mkdir, open, readdir, rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import {constants, createGzip} from 'node:zlib';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {ConsoleSummary} from '../../state/console-deps.ts';
-import type {ConsoleEvent} from '../../state/console-event.ts';
+import type {ConsoleEvent} from '../../state/console-state.ts';
 import {RecordLines} from '../../state/recording.ts';
 import {version} from '../../version.ts';
 

@@ -6,8 +6,7 @@ import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {type ConsoleState, initialState, type SiteSummary, topLayer} from '../../state/console-state.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type EffectPerformer, type EffectTargets, performEffects, readError} from '../../state/perform-effects.ts';
-import {createStore, type Store} from '../../state/store.ts';
-import {sameValue} from '../../state/visible-change.ts';
+import {createStore, type Store, sameValue} from '../../state/store.ts';
 import type {ConsoleSite, RunConsoleOptions} from './run-console.ts';
 
 export type OpenSite = {readonly deps: ConsoleDeps; readonly store: Store; readonly effects: EffectPerformer};

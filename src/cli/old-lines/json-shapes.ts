@@ -1,7 +1,7 @@
 // The JSON that `status_multihead.sh --format json` printed: one machine, its services as `running` or `stopped`.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {UnitFacts} from '../../core/facts.ts';
+import type {UnitFacts} from '../../core/facts/host.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';

@@ -13,7 +13,7 @@ import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
-import {pauseUnlessAborted} from '../../transport/deadline.ts';
+import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
 import {freshProgram} from '../own-program.ts';

@@ -1,22 +1,24 @@
 // Rows B5 to B13 of docs/services.md#galera-bootstrap: every server that was seen is at rest, and one of them may lead. All objections at once.
 
-import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {type Finding, weigh} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {addressMembers} from '../mariadb.ts';
-import {type BootstrapCase, galeraFinding, overridable, unseenFindings} from './case.ts';
 import type {BootstrapDecision} from './decide.ts';
 import {
+  type BootstrapCase,
   claimsLastOut,
+  galeraFinding,
   historyOf,
   holdsForeignData,
   isDamaged,
   isStandalone,
   lacksState,
+  overridable,
   type Position,
   positionOf,
   type SeenNode,
   shortUuid,
+  unseenFindings,
 } from './evidence.ts';
 
 type Placed = {readonly node: SeenNode; readonly host: HostName; readonly position: Position};

@@ -1,23 +1,26 @@
 // Decides how a Galera that does not serve comes back: rows B1 to B14 of docs/services.md#galera-bootstrap. Pure.
 
-import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {type Finding, weigh} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {decideAtRest, settingsAgainst} from './at-rest.ts';
-import {type BootstrapCase, caseOf, galeraFinding, overridable, unseenFindings} from './case.ts';
-import type {GaleraEvidence} from './evidence.ts';
 import {
   againstJoin,
+  type BootstrapCase,
+  caseOf,
+  type GaleraEvidence,
+  galeraFinding,
   historyOf,
   isFresh,
   isPrimary,
   isUp,
   lacksState,
+  overridable,
   positionOf,
   primarySides,
   type SeenNode,
   shortUuid,
   stateOf,
+  unseenFindings,
 } from './evidence.ts';
 
 // Row B1 of docs/services.md#galera-bootstrap: a Primary component serves, so nothing is bootstrapped; what is missing is started into it.

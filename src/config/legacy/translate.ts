@@ -5,8 +5,16 @@ import {type ConfigMessage, type KeyPath, keyName} from '../message.ts';
 import {nearestWord} from '../nearest.ts';
 import type {Variables} from '../substitute.ts';
 import {messageAt, type YamlSource} from '../yaml-source.ts';
-import {matchPath, patternName, targetPath} from './key-pattern.ts';
-import {missingValues, OldFile, type UsualNames, usualNames, valueAt} from './old-file.ts';
+import {
+  matchPath,
+  missingValues,
+  OldFile,
+  patternName,
+  targetPath,
+  type UsualNames,
+  usualNames,
+  valueAt,
+} from './old-file.ts';
 import {type Fate, type Rule, rules} from './rules.ts';
 import type {Context} from './values.ts';
 

@@ -5,7 +5,7 @@ import type {Argv} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
+import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {lookAt} from '../host/checks.ts';
 import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type VolumeInfo} from './parse.ts';

@@ -4,7 +4,7 @@ import {brickSets, hasQuorum} from '../../cluster/glusterfs.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterVolumeFacts} from '../../core/facts.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
 import type {Evidence, Finding, FindingLevel} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';

@@ -13,7 +13,7 @@ import {
   poolSlack,
 } from '../../cluster/glusterfs.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {GlusterFacts} from '../../core/facts.ts';
+import type {GlusterFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';

@@ -4,7 +4,7 @@ import {XMLParser} from 'fast-xml-parser';
 import {controllerNamed} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
 import type {HostName} from '../../core/service.ts';
 import {linesByFile} from '../read-kit.ts';
 

@@ -3,7 +3,7 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
 import type {Instant, Reading} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';

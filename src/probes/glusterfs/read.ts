@@ -4,7 +4,7 @@ import {posix} from 'node:path';
 import {controllerNamed} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts.ts';
+import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts/services.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';

@@ -2,8 +2,7 @@
 
 import type {Argv} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
-import type {Output} from '../../transport/host.ts';
+import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 
 const lookTimeoutMs = 10_000;

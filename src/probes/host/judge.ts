@@ -1,7 +1,7 @@
 // Judges the controllers themselves: disks, memory, clock, units, what is pending or left over (docs/services.md#hosts).
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {DiskFacts, HostFacts} from '../../core/facts.ts';
+import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';

@@ -1,9 +1,8 @@
 // Asks a controller about itself: load, memory, disks, clock, units, marks that something is pending or left over.
 
 import {HpchaError} from '../../core/error.ts';
-import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts.ts';
-import type {Order} from '../../core/order.ts';
-import {ordersFolder, parseOrder} from '../../core/order.ts';
+import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts/host.ts';
+import {type Order, ordersFolder, parseOrder} from '../../core/order.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesLook} from '../keepalived/read.ts';
 import {wholeText} from '../option-files.ts';

@@ -2,7 +2,7 @@
 
 import type {Check, CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
+import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
 import {pause} from '../probe.ts';
 import {

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts} from '../../core/facts.ts';
+import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';

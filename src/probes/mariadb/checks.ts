@@ -2,7 +2,7 @@
 
 import {incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/operation.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
+import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {lookAt} from '../host/checks.ts';
 import {

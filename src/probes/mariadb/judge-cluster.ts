@@ -16,7 +16,7 @@ import {
   zeroUuid,
 } from '../../cluster/mariadb.ts';
 import {witnessOf} from '../../cluster/presence.ts';
-import type {GaleraFacts} from '../../core/facts.ts';
+import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';

@@ -2,7 +2,7 @@
 
 import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
 import {mayReplicate} from '../../core/capabilities.ts';
-import type {GaleraFacts} from '../../core/facts.ts';
+import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {option, periodSeconds} from '../../core/galera.ts';
 import type {HostName} from '../../core/service.ts';

@@ -1,7 +1,8 @@
 // Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
 
 import {type GaleraView, galeraView, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
-import type {GaleraFacts} from '../../core/facts.ts';
+import {isArbitrator} from '../../config/order.ts';
+import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
@@ -19,7 +20,6 @@ import {
   partOf,
   quietLine,
 } from '../judge-kit.ts';
-import {isArbitrator} from '../services.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
 import {flowControlShare, nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';

@@ -1,7 +1,7 @@
 // Asks one controller what a recovery of Galera rests on: recorded positions, the saved view, whose server answers from here.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../core/facts.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostReader, LookResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';

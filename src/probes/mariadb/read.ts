@@ -1,20 +1,21 @@
 // Asks one controller about MariaDB and Galera: by SQL where it answers, by its files and processes always.
 
+import {posix} from 'node:path';
 import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
-import type {GaleraFacts, GrastateFacts, UnitFacts} from '../../core/facts.ts';
+import type {UnitFacts} from '../../core/facts/host.ts';
+import type {GaleraFacts, GrastateFacts} from '../../core/facts/services.ts';
+import {unquoted, withoutComment} from '../../core/quoting.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
-import type {OptionFiles} from '../option-files.ts';
-import {wholeText, withIncludes} from '../option-files.ts';
+import {inReadingOrder, type OptionFiles, type OptionLine, wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {type Answers, answersOf, linesByFile, managerLook, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
-import {galeraSettings, mariadbInclude, parseGaleraConfig} from './options.ts';
 
 export type DatadirListing = {
   readonly present: boolean;
@@ -236,4 +237,67 @@ function fileFacts(
 function datadirOf(listing: DatadirListing, joined: boolean): GaleraFacts['datadir'] {
   if (!listing.present || listing.files.size === 0) return 'absent';
   return joined || listing.databases.length > 0 ? 'data' : 'fresh';
+}
+
+// Reads MariaDB's option files as the server does (mysys/my_default.c): includes, groups, comments, quotes; the last line wins.
+
+export type GaleraFileSettings = {
+  readonly on: boolean | null;
+  readonly address: string | null;
+  readonly name: string | null;
+  /** `file: line` of every wsrep_new_cluster that would make a start a bootstrap. */
+  readonly newCluster: readonly string[];
+  readonly addressFile?: string;
+  readonly datadir?: string;
+};
+
+const entries = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
+
+export function mariadbInclude({text}: OptionLine): string | undefined {
+  const [, folder, path] = /^!include(dir)?\s(.*)/.exec(text.trim()) ?? [];
+  return path === undefined ? undefined : posix.resolve('/', path.trim(), folder === undefined ? '' : '*.cnf');
+}
+
+/** `version`: of the server, for groups such as `[mariadb-10.11]`; where it is not known, every such group counts. */
+export function galeraSettings(files: OptionFiles, version?: string): GaleraFileSettings {
+  let settings: GaleraFileSettings = {on: null, address: null, name: null, newCluster: []};
+  const groups = new Map<string, string>();
+  for (const {file, text} of entries.flatMap((entry) => inReadingOrder(files, entry, mariadbInclude))) {
+    const line = withoutComment(text, '#').trim();
+    if (line.startsWith('[')) groups.set(file, line.slice(1, line.indexOf(']')).trim().toLowerCase());
+    else if (isServerGroup(groups.get(file) ?? '', version)) settings = withOption(settings, file, line);
+  }
+  return settings;
+}
+
+function isServerGroup(group: string, version: string | undefined): boolean {
+  const series = /^(?:mysqld|mariadbd?)-(\d+\.\d+)$/.exec(group)?.[1];
+  if (series !== undefined) return version?.startsWith(`${series}.`) ?? true;
+  return ['mysqld', 'server', 'mariadb', 'mariadbd', 'client-server', 'galera'].includes(group);
+}
+
+function withOption(settings: GaleraFileSettings, file: string, line: string): GaleraFileSettings {
+  const [key = '', ...rest] = line.split('=');
+  const value = unquoted(rest.join('=').trim());
+  const name = key
+    .trim()
+    .toLowerCase()
+    .replaceAll('-', '_')
+    .replace(/^(loose_)?(enable_)?/, '');
+  const isOn = !/^(0|off|false)$/i.test(value);
+  if (name === 'datadir') return {...settings, datadir: value.replace(/\/$/, '')};
+  if (name === 'wsrep_on') return {...settings, on: isOn};
+  if (name === 'skip_wsrep_on' || name === 'disable_wsrep_on') return {...settings, on: false};
+  if (name === 'wsrep_cluster_address') return {...settings, address: value, addressFile: file};
+  if (name === 'wsrep_cluster_name') return {...settings, name: value};
+  return name === 'wsrep_new_cluster' && isOn
+    ? {...settings, newCluster: [...settings.newCluster, `${file}: ${line}`]}
+    : settings;
+}
+
+/** For an account whose sudoers file allows `galera-lines` only, which has no groups and includes: Debian's layout is assumed. */
+export function parseGaleraConfig(text: string): GaleraFileSettings {
+  const files = new Map([...linesByFile(text)].map(([file, lines]) => [file, ['[mysqld]', ...lines]]));
+  const includes = ['!includedir /etc/mysql/conf.d', '!includedir /etc/mysql/mariadb.conf.d'];
+  return galeraSettings(files.set('/etc/mysql/my.cnf', [...(files.get('/etc/mysql/my.cnf') ?? []), ...includes]));
 }

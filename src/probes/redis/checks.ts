@@ -1,7 +1,7 @@
 // Checks of Redis and its sentinels that plans may name.
 
 import type {Check, CheckResult} from '../../core/operation.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
+import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, yes} from '../check-group.ts';
 import {
   parseClusterNodes,

@@ -13,7 +13,7 @@ import {
   roleOf,
   type SentinelView,
 } from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../core/facts.ts';
+import type {RedisInstanceFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-kit.ts';

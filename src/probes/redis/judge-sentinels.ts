@@ -19,7 +19,7 @@ import {
   sentinelOf,
   sentinelView,
 } from '../../cluster/redis.ts';
-import type {SentinelFacts} from '../../core/facts.ts';
+import type {SentinelFacts} from '../../core/facts/services.ts';
 import type {Evidence, Finding} from '../../core/finding.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';

@@ -17,7 +17,7 @@ import {
   versionIn,
 } from '../../cluster/redis.ts';
 import {type ClusterView, clusterTolerance, clusterView} from '../../cluster/redis-cluster.ts';
-import type {RedisFacts, RedisInstanceFacts} from '../../core/facts.ts';
+import type {RedisFacts, RedisInstanceFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';

@@ -4,14 +4,14 @@ import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {UnitFacts} from '../../core/facts/host.ts';
 import type {
   RedisClusterNodeFacts,
   RedisFacts,
   RedisInstanceFacts,
   SentinelFacts,
   SentinelPeerFacts,
-  UnitFacts,
-} from '../../core/facts.ts';
+} from '../../core/facts/services.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';

@@ -1,11 +1,9 @@
 // Checks of Slurm and munge that plans may name.
 
-import type {Argv} from '../../core/argv.ts';
-import {script} from '../../core/argv.ts';
+import {type Argv, script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
 import {expandHosts, pingConfPath} from '../../core/slurm-conf.ts';
-import type {CheckContext} from '../../transport/check-registry.ts';
-import type {Output} from '../../transport/host.ts';
+import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowLook} from '../units.ts';
 import {parsePing} from './read.ts';

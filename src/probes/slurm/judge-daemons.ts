@@ -8,11 +8,10 @@ import {
   type SlurmHost,
   type SlurmView,
 } from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeDaemons(view: SlurmView): readonly Finding[] {

@@ -8,7 +8,7 @@ import {
   type SlurmView,
   slurmView,
 } from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';

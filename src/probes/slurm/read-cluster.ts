@@ -1,18 +1,27 @@
 // Asks one controller about the whole Slurm cluster: summaries only, so that 10,000 nodes and 100,000 jobs cost the same few lines.
 
 import {slurmView} from '../../cluster/slurm.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Look} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {SlurmClusterFacts} from '../../core/facts.ts';
+import type {SlurmClusterFacts} from '../../core/facts/services.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {parseGpus} from '../../core/slurm-conf.ts';
+import {usageOf} from '../../core/slurm-job.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {LookResult} from '../../transport/host.ts';
+import type {HostReader, LookResult} from '../../transport/host.ts';
+import {wholeText} from '../option-files.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
-import {slurmAccountingLook, slurmLoadLook, slurmNodesLook, slurmPartitionsLook} from './commands.ts';
-import {readUsage} from './read-usage.ts';
+import {
+  slurmAccountingLook,
+  slurmGpusLook,
+  slurmLoadLook,
+  slurmNodesLook,
+  slurmPartitionsLook,
+  slurmQueueLook,
+} from './commands.ts';
 
 // Reads Slurm's summaries: nodes by state and reason, partitions, slurmctld's own counters.
 
@@ -220,4 +229,49 @@ function accountingOf(config: ClusterConfig, result: LookResult | undefined, now
     return {dbdAnswers: false, dbdControlHost: null};
   const name = (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
   return {dbdAnswers: true, dbdControlHost: parseControlHost(result.output.stdout, name), dbdAnsweredAt: now};
+}
+
+// Who uses what and why jobs wait: shown beside Slurm's summaries, and never judged.
+
+/** squeue makes slurmctld pack every job; and so many rows are shown. */
+const mostJobs = 2000;
+const shown = 15;
+
+/** What was not answered is left out. */
+async function readUsage(
+  reader: HostReader,
+  {slurm, nodes}: ClusterConfig,
+  before: SlurmClusterFacts | null,
+  signal: AbortSignal,
+): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
+  const rows = async (look: Look) =>
+    wholeText((await reader.lookAll([look], signal))[0])
+      ?.split('\n')
+      .map((line) => line.split('|').map((word) => word.trim()));
+  const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
+  const [groups, queue] = await Promise.all([
+    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusLook(slurm)) : undefined,
+    before !== null && jobs <= mostJobs ? rows(slurmQueueLook(slurm)) : undefined,
+  ]);
+  const gpus = (column: number): number =>
+    (groups ?? [])
+      .flatMap((row) => parseGpus(row[column] ?? '').map(({count}) => count * Number(row[0])))
+      .reduce((sum, count) => sum + count, 0);
+  const inState = (state: string) => (queue ?? []).filter((row) => row[2] === state);
+  return {
+    ...(groups && {gpus: {total: gpus(1), used: gpus(2)}}),
+    ...(queue && {
+      queue: {
+        waiting: inState('PENDING')
+          .slice(0, shown)
+          .map(([id = '', user = '', , start = '', , reason = '']) => ({
+            id,
+            user,
+            start: start.slice(5, 16).replace('T', ' '),
+            reason,
+          })),
+        users: usageOf(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(0, shown),
+      },
+    }),
+  };
 }

@@ -1,7 +1,7 @@
 // Reads what a survey's commands say: packages, addresses, volumes in glusterd's files, what lies at the brick path.
 
 import {HpchaError} from '../../core/error.ts';
-import type {AccountNumbers, GrafanaStanding, SurveyFacts} from '../../core/facts.ts';
+import type {AccountNumbers, GrafanaStanding, SurveyFacts} from '../../core/facts/host.ts';
 import type {Output} from '../../transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 

@@ -3,7 +3,7 @@
 import {vipView} from '../../cluster/keepalived.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts.ts';
+import type {WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {notAsked, type Reading} from '../../core/reading.ts';

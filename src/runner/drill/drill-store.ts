@@ -7,7 +7,7 @@ import {type DrillReport, type LastDrill, standingFindings} from '../../core/dri
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import {services} from '../../core/service.ts';
-import {reportMarkdown} from '../../text/drill-report.ts';
+import {reportMarkdown} from '../../text/drills.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
 // The newest drill of each kind, a small file each, so that every look can read them: reports are long, and there are many.

@@ -6,18 +6,67 @@ import {mkdir, open} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {dirname, join} from 'node:path';
 import type {Duplex} from 'node:stream';
+import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
-import {bounded} from '../../transport/deadline.ts';
-import {messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
+import {bounded, messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
 import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {insertSql, jobArgv, wireName} from './canary-data.ts';
-import {orderSchema, type VantageLine, type VantageOrder} from './observer-protocol.ts';
-import {runKnocks, runVisits} from './overlapping-streams.ts';
 import {redisCanary} from './redis-canary.ts';
-import {type Canary, type Recorded, runStream} from './stream.ts';
+import {type Canary, type Recorded, runKnocks, runStream, runVisits} from './stream.ts';
+
+/** Both sides come from one build; a watcher of another build is not used. */
+export const vantageVersion = 1;
+
+const wayKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
+
+const orderSchema = z.object({
+  version: z.literal(vantageVersion),
+  run: z.string(),
+  vip: z.string(),
+  streams: z.array(z.object({index: z.number(), kind: z.enum(wayKinds), periodMs: z.number(), timeoutMs: z.number()})),
+  account: z.object({user: z.string(), password: z.string()}),
+  redis: z.object({
+    mode: z.enum(['sentinel', 'cluster']),
+    masterName: z.string(),
+    password: z.string().nullable(),
+    hosts: z.array(z.object({name: z.string(), address: z.string()})),
+    asked: z.array(z.string()),
+  }),
+  directory: z.string(),
+  bin: z.string(),
+  /** Its own journal, for the time after a lost connection. */
+  journal: z.string(),
+  /** It ends by itself after so long. */
+  mostMs: z.number(),
+});
+
+export type VantageOrder = z.output<typeof orderSchema>;
+
+/** One line: an attempt of stream `i`; times on the watcher's monotonic clock. */
+const lineSchema = z.object({
+  i: z.number(),
+  n: z.number(),
+  a: z.number(),
+  b: z.number(),
+  r: z.enum(['ok', 'fail', 'info']),
+  w: z.string().optional(),
+});
+
+export type VantageLine = z.output<typeof lineSchema>;
+
+/** null: not a line of ours. */
+export function parseLine(text: string): VantageLine | null {
+  try {
+    const parsed = lineSchema.safeParse(JSON.parse(text));
+    return parsed.success ? parsed.data : null;
+  } catch {
+    // Something else was printed there; an attempt that cannot be read counts as not made.
+    return null;
+  }
+}
 
 // TCP straight to an address on the network, for a watcher that stands beside the services it watches and has no ssh.
 

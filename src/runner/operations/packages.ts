@@ -1,15 +1,17 @@
 // The `package` operation: what is missing gets installed, and nothing that a package ships is started by that.
 
 import {randomBytes} from 'node:crypto';
+import {existsSync} from 'node:fs';
+import {join} from 'node:path';
 import {programText} from '../../assets.ts';
+import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
 import {aptFailure} from '../../core/apt-failure.ts';
 import {script} from '../../core/argv.ts';
 import {isPackageName} from '../../core/distribution.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {digestOf, sendProgram} from '../send-file.ts';
-import {bringPackages, bundlePlace} from './bundle.ts';
+import {copyProgress, digestOf, sendFile, sendProgram} from '../send-file.ts';
 import {
   type ApplyContext,
   commandFailed,
@@ -19,6 +21,57 @@ import {
   mustRun,
   type OperationKind,
 } from './contract.ts';
+
+const bundlePlace = '/var/cache/hpcha/bundle';
+
+/** Its own apt says which. Rejects with HpchaError; files that are missing or damaged here are named before any is sent. */
+async function bringPackages(
+  folder: string,
+  names: readonly string[],
+  context: ApplyContext,
+  signal: AbortSignal,
+): Promise<void> {
+  const where = context.writer.host;
+  const manifest = await readManifest(folder);
+  const send = async (files: readonly BundleFile[]): Promise<void> => {
+    const bad: string[] = [];
+    for (const {file, sha256} of files)
+      if (!existsSync(join(folder, file)) || (await digestOf(join(folder, file))) !== sha256) bad.push(file);
+    if (bad.length > 0)
+      throw new HpchaError({
+        code: 'missing',
+        where,
+        what: `missing or damaged in the bundle: ${bad.join(', ')}`,
+        hint: `hpcha-tui bundle --release ${manifest.system} --output ${folder}`,
+      });
+    const tell = copyProgress(
+      files.reduce((sum, {bytes}) => sum + bytes, 0),
+      context,
+    );
+    let done = 0;
+    for (const {file, bytes} of files) {
+      await sendFile(
+        join(folder, file),
+        {path: `${bundlePlace}/${file}`, mode: '0644'},
+        context,
+        (sent) => tell(done + sent),
+        signal,
+      );
+      done += bytes;
+    }
+  };
+  await send([manifest.index]);
+  const argv = script('hpcha-bundle-needs', programText('host/bundle-needs.sh'), bundlePlace, ...names);
+  const {exitCode, stdout, stderr} = await context.writer.run(
+    argv,
+    context.permit,
+    {timeoutMs: context.timeoutMs},
+    signal,
+  );
+  if (exitCode !== 0) throw new HpchaError({code: 'command', where, ...aptFailure(`${stdout}\n${stderr}`)});
+  const needed = [...stdout.matchAll(/^Inst (\S+)/gm)].flatMap(([, name = '']) => manifest.packages[name] ?? []);
+  await send(needed.filter(({sha256}) => !stdout.includes(sha256)));
+}
 
 // The shell script that installs Debian packages without letting any of them start a service.
 

@@ -1,6 +1,7 @@
 // Finds the kind of an operation: the one place where data becomes behaviour.
 
 import type {Operation} from '../../core/operation.ts';
+import {uploadKind} from '../send-file.ts';
 import type {Applied, ApplyContext, InspectContext, Inspection} from './contract.ts';
 import {redisKind, sqlKind} from './database.ts';
 import {directoryKind, mountKind} from './directories.ts';
@@ -8,7 +9,6 @@ import {drillKind, execKind, verifyKind} from './exec.ts';
 import {blockKind, fileKind, filesKind, lineKind} from './files.ts';
 import {packageKind, programKind} from './packages.ts';
 import {restartKind, unitKind} from './units.ts';
-import {uploadKind} from './upload.ts';
 import {userKind} from './user.ts';
 
 /** Looks whether the operation is needed on this host and what it would change. Changes nothing. */

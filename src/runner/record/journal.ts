@@ -8,8 +8,8 @@ import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
+import {revealText, type SecretValues} from '../../core/secret.ts';
 import type {Clock} from '../clock.ts';
-import type {Redact} from '../redact.ts';
 import {readMeta, runDirectory, runState} from './run-directory.ts';
 
 export type Journal = {
@@ -157,4 +157,25 @@ export function eventOf(line: string, number: number, before: RunEvent | undefin
     return event.data.type === 'run-started' ? {...event.data, plan: unpackPlan({...event.data.plan})} : event.data;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
   return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
+}
+
+// Takes secret values out of everything that may be read later: journals, logs, screens. The last line of defence.
+
+export type Redact = (text: string) => string;
+
+/** Shorter values would turn ordinary words into dots; the configuration refuses such passwords where it matters. */
+const shortestValue = 4;
+
+/** A function that replaces every known secret, plain or in one of its hashed forms, by •••. */
+export function redactor(values: SecretValues): Redact {
+  const needles = new Set<string>();
+  for (const name of values.keys()) {
+    for (const form of ['plain', 'mysql-native', 'sha256'] as const) {
+      const needle = revealText([{secret: name, form}], values).trim();
+      if (needle.length >= shortestValue) needles.add(needle);
+    }
+  }
+  // Longest first: a value that contains another must not leave its rest behind.
+  const ordered = [...needles].sort((a, b) => b.length - a.length);
+  return (text) => ordered.reduce((masked, needle) => masked.replaceAll(needle, '•••'), text);
 }

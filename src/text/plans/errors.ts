@@ -1,4 +1,4 @@
-// Korean for errors: wrong input, answers that cannot be read, steps that fail.
+// Korean for errors: wrong input, machines that let nobody in, answers that cannot be read, steps that fail.
 
 import type {PlanTexts} from '../../core/message.ts';
 
@@ -181,4 +181,201 @@ export const errorTexts: PlanTexts = {
   '{program} is not installed': '{program}이(가) 설치되어 있지 않습니다',
   '{*path} is damaged, or of a later format': '{path}이(가) 손상되었거나 더 새로운 형식입니다',
   'hpcha-tui start --phase 6 writes it anew': 'hpcha-tui start --phase 6을 실행하면 다시 생성됩니다',
+};
+
+// Korean for getting into a machine: why it cannot be reached, why it lets nobody in, what sudo says, and the first login of all.
+
+const firstContact: PlanTexts = {
+  'bring the ssh key {key} to {*hosts}': 'ssh 키 {key} 등록: {hosts}',
+  'let the key log in': 'ssh 키 등록',
+  'add the key to authorized_keys': 'authorized_keys에 키 추가',
+  'Nothing: a line is added, and keys that stand there stay.': '없음(한 줄만 추가하며 기존 키는 그대로 둡니다)',
+  'no public key, or no hosts': '공개 키 또는 대상 서버가 없습니다',
+  'the host keys were not believed; nothing was changed': '호스트 키를 신뢰하지 않아 아무것도 변경하지 않았습니다',
+  'the key was added, but sshd still does not take it': '키를 등록했지만 sshd가 여전히 키 로그인을 거부합니다',
+  'look there at AuthorizedKeysFile and PubkeyAuthentication (sshd -T), and at journalctl -u ssh':
+    '해당 서버에서 AuthorizedKeysFile과 PubkeyAuthentication(sshd -T), journalctl -u ssh를 확인하십시오',
+  '{address} does not accept the password of {user}': '{address}이(가) {user}의 비밀번호를 거부했습니다',
+  'is {user} the right account (ssh.user), and may it log in there? Try: {*command}':
+    '{user}이(가) 맞는 계정(ssh.user)인지, 로그인이 허용된 계정인지 확인하십시오: {command}',
+  '{address} lets nobody in by password (PasswordAuthentication no)':
+    '{address}은(는) 비밀번호 로그인을 허용하지 않습니다(PasswordAuthentication no)',
+  'bring the key there from a machine that can log in: {*command}, or on its console into ~/.ssh/authorized_keys':
+    '로그인할 수 있는 서버에서 키를 등록하거나({command}) 해당 서버 콘솔에서 ~/.ssh/authorized_keys에 추가하십시오',
+  'load it into an agent (ssh-add), or name another one: ssh.identity_file':
+    'ssh-add로 에이전트에 등록하거나 ssh.identity_file에 다른 키를 지정하십시오',
+};
+
+const unreachable: PlanTexts = {
+  'the machine answers but no sshd listens there: systemctl status ssh on its console':
+    '서버는 응답하지만 sshd가 실행 중이 아닙니다. 서버 콘솔에서 systemctl status ssh를 확인하십시오',
+  'is it powered on and on this network? ping it from its neighbour':
+    '전원과 네트워크 연결을 확인하고, 같은 네트워크의 다른 서버에서 ping을 보내 보십시오',
+  'check the routes of this machine: ip route get': '이 서버의 라우팅을 확인하십시오: ip route get',
+  'it is powered off, cut off, or a firewall drops the packets':
+    '전원이 꺼졌거나, 네트워크가 단절되었거나, 방화벽이 패킷을 차단하고 있습니다',
+  'sshd is overloaded (MaxStartups), or a firewall cuts in':
+    'sshd가 과부하 상태이거나(MaxStartups) 방화벽이 연결을 끊고 있습니다',
+  'write its address, or give it a HostName in ~/.ssh/config':
+    'IP 주소를 적거나 ~/.ssh/config에 HostName을 지정하십시오',
+  'write its address, or check the name servers': 'IP 주소를 적거나 DNS 서버를 확인하십시오',
+  '{place} ended the connection ({*why})': '{place}이(가) 연결을 종료했습니다({why})',
+  'look at its sshd: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)':
+    '해당 서버의 sshd 로그를 확인하십시오: journalctl -u ssh(MaxStartups, DenyUsers, 알고리즘)',
+  '{place} did not answer within {seconds} s': '{place}이(가) {seconds}초 안에 응답하지 않았습니다',
+  '{place} accepts connections but sshd says nothing (no banner within {seconds} s)':
+    '{place}: 연결은 되지만 sshd가 {seconds}초 동안 응답하지 않습니다(배너 없음)',
+  'sshd is stopped or the machine is overloaded: look at its console; sessions that are open may still work':
+    'sshd가 멈췄거나 서버가 과부하 상태입니다. 서버 콘솔을 확인하십시오. 이미 열린 세션은 동작할 수 있습니다',
+  '{place} did not finish the key exchange within {seconds} s':
+    '{place}이(가) {seconds}초 안에 키 교환을 마치지 못했습니다',
+  'the machine or the network is overloaded': '서버 또는 네트워크가 과부하 상태입니다',
+  '{place} did not finish the login of {user} within {seconds} s':
+    '{place}이(가) {seconds}초 안에 {user}의 로그인을 마치지 못했습니다',
+  'sshd may wait for PAM, DNS (UseDNS) or a full disk':
+    'sshd가 PAM이나 DNS(UseDNS)를 기다리고 있거나 디스크가 가득 찼을 수 있습니다',
+  'the connection was lost: {*why}': '연결이 끊겼습니다: {why}',
+  'it is made again by itself; what was under way may or may not have happened':
+    '자동으로 다시 연결합니다. 진행 중이던 작업은 완료되었는지 알 수 없습니다',
+  '{*hint} (tried again in {seconds} s)': '{hint} ({seconds}초 뒤에 다시 시도)',
+  'tried again in {seconds} s': '{seconds}초 뒤에 다시 시도합니다',
+};
+
+const refusedLogin: PlanTexts = {
+  '{address} does not let {user} in: {*tried}': '{address}이(가) {user}의 로그인을 거부했습니다: {tried}',
+  'nothing to try': '사용할 키 없음',
+  'tried {*keys}': '시도한 키: {keys}',
+  '{path} does not exist': '{path} 파일 없음',
+  'give it the key: {*command}, or set ssh.identity_file; in a terminal, hpcha-tui setup does it for all machines':
+    '키를 등록하거나({command}) ssh.identity_file을 지정하십시오. 터미널에서 hpcha-tui setup을 실행하면 모든 서버에 등록됩니다',
+  'its host key is not known yet; it offers {*key}': '아직 등록되지 않은 호스트 키입니다: {key}',
+  'log in once and compare the fingerprint: {*command}; or: {*scan}; or set host_key: accept-new':
+    '한 번 로그인해 지문을 비교하거나({command}), {scan} 명령으로 등록하거나, host_key: accept-new를 지정하십시오',
+};
+
+const sudo: PlanTexts = {
+  'sudo does not let {user} run {*command}: {*said}': 'sudo가 {user}의 명령 실행을 거부했습니다: {command}: {said}',
+  'add it to the sudoers file of the account': '해당 계정의 sudoers 파일에 이 명령을 추가하십시오',
+  'sudo did not accept the password of {user} that is right on another host':
+    '다른 서버에서는 맞는 {user}의 비밀번호를 이 서버의 sudo가 거부했습니다',
+  'give the account the same password everywhere, or allow sudo without one':
+    '모든 서버에서 계정의 비밀번호를 같게 하거나, 비밀번호 없는 sudo를 허용하십시오',
+  '{user} may not become root: sudo has no rule for that account':
+    '{user} 계정은 root 권한을 얻을 수 없습니다(sudo 규칙 없음)',
+  'as root there: usermod -aG sudo {user} (RHEL: wheel), or set ssh.user to an account that may':
+    '해당 서버에서 root로 usermod -aG sudo {user}을(를) 실행하거나(RHEL은 wheel), ssh.user에 sudo가 가능한 계정을 지정하십시오',
+  'sudo did not accept the password of {user} {count} times': 'sudo가 {user}의 비밀번호를 {count}번 거부했습니다',
+  'start again and type it anew': '다시 실행해 비밀번호를 새로 입력하십시오',
+  'sudo wants the password of {user}, and there is nobody to ask':
+    'sudo에 {user}의 비밀번호가 필요하지만 입력받을 수 없습니다',
+  'no sudo password of {user} was given: {*why}': '{user}의 sudo 비밀번호가 입력되지 않았습니다: {why}',
+  'start this in a terminal, or allow it without one: {*rule} in /etc/sudoers.d/hpcha':
+    '터미널에서 실행하거나, 비밀번호 없는 sudo를 허용하십시오: /etc/sudoers.d/hpcha에 {rule}',
+  'cancelled; nothing was changed': '취소했습니다. 아무것도 변경하지 않았습니다',
+};
+
+export const loginTexts: PlanTexts = {...firstContact, ...unreachable, ...refusedLogin, ...sudo};
+
+// Korean for the answers to command lines of the replaced scripts (src/cli/old-lines/aliases.ts).
+
+const accepted: PlanTexts = {
+  '--force has no effect: each run compares everything and changes only what differs':
+    '--force는 효과가 없습니다. 실행할 때마다 전체를 비교해 다른 부분만 바꿉니다',
+  '--force has no effect: each service gets the time that it needs to stop':
+    '--force는 효과가 없습니다. 서비스마다 정상 종료될 때까지 기다립니다',
+  '--keep-data has no effect: no data is deleted, and start mounts the volume again':
+    '--keep-data는 효과가 없습니다. 데이터는 삭제되지 않으며, start를 실행하면 볼륨이 다시 마운트됩니다',
+  '--skip-ssl has no effect: browsers always get https, with a certificate of its own':
+    '--skip-ssl은 효과가 없습니다. 브라우저 접속은 항상 https이며 인증서는 자동으로 만들어집니다',
+};
+
+const deleting: PlanTexts = {
+  '--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs':
+    '--reset-all은 데이터를 삭제하는 옵션이라 지원하지 않습니다. setup을 다시 실행하면 설정과 다른 부분이 복구됩니다',
+  'hpcha-tui setup; a saved copy comes back with: hpcha-tui restore':
+    'hpcha-tui setup, 백업 복원은 hpcha-tui restore를 실행하십시오',
+  '--reset-db would delete the databases, which hpcha-tui never does':
+    '--reset-db는 데이터베이스를 삭제하는 옵션이라 지원하지 않습니다',
+  'hpcha-tui restore puts a saved copy back': '백업을 복원하려면 hpcha-tui restore를 실행하십시오',
+  '--reset-redis would delete the keys of Redis, which hpcha-tui never does':
+    '--reset-redis는 Redis의 키를 삭제하는 옵션이라 지원하지 않습니다',
+  'hpcha-tui start --phase 3 repairs Redis and keeps its keys':
+    'hpcha-tui start --phase 3을 실행하면 키를 유지한 채 Redis가 복구됩니다',
+  '--reset-gluster would delete the files of the volume, which hpcha-tui never does':
+    '--reset-gluster는 볼륨의 파일을 삭제하는 옵션이라 지원하지 않습니다',
+  'hpcha-tui replace-brick --host HOST fills one lost brick from the others':
+    '손실된 브릭 하나를 다른 브릭에서 다시 채우려면 hpcha-tui replace-brick --host HOST를 실행하십시오',
+};
+
+const phases: PlanTexts = {
+  'the phase backup only looked whether the scripts of the backup are there':
+    'backup 단계는 백업 스크립트가 있는지만 확인하던 단계입니다',
+  '--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui copies no container images':
+    '--phase {phase}: 단계는 0부터 7까지이며, hpcha-tui는 컨테이너 이미지를 배포하지 않습니다',
+  '--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui installs neither MPI nor apptainer':
+    '--phase {phase}: 단계는 0부터 7까지이며, hpcha-tui는 MPI와 apptainer를 설치하지 않습니다',
+  'apt-get install openmpi-bin apptainer, on each node':
+    '노드마다 apt-get install openmpi-bin apptainer를 실행하십시오',
+  '{flag} {phase}: a phase is a number from 0 to 7': '{flag} {phase}: 단계는 0부터 7까지의 숫자입니다',
+  '--skip-phase leaves nothing to do': '--skip-phase로 모든 단계가 제외되어 실행할 것이 없습니다',
+};
+
+const tests: PlanTexts = {
+  '--skip-test leaves nothing to do': '--skip-test로 모든 테스트가 제외되어 실행할 것이 없습니다',
+  '--test and --skip-test exclude each other': '--test와 --skip-test는 함께 쓸 수 없습니다',
+  '--all and --test exclude each other': '--all과 --test는 함께 쓸 수 없습니다',
+  '{*path} cannot be written': '{path}에 쓸 수 없습니다',
+};
+
+const file: PlanTexts = {
+  'which controllers run a service stands beside each controller in the file':
+    '서비스별 컨트롤러는 설정 파일의 각 컨트롤러 항목에 있습니다',
+  'it makes no difference on which controller hpcha-tui runs': 'hpcha-tui는 어느 컨트롤러에서 실행해도 결과가 같습니다',
+
+  'the certificate is a setting: web.domain, and web.tls with mode acme':
+    '인증서는 설정 파일의 web.domain과 web.tls(mode acme)로 지정합니다',
+  'the settings of the web services stand in the file, under web': '웹 서비스 설정은 설정 파일의 web에 있습니다',
+};
+
+const copies: PlanTexts = {
+  'where copies lie is a setting: write {*path} under backup.path in the file':
+    '백업 위치는 설정 파일에서 지정합니다. backup.path에 {path}을(를) 적으십시오',
+  'how many copies are kept is a setting: write {count} under backup.keep in the file':
+    '보관할 백업 개수는 설정 파일에서 지정합니다. backup.keep에 {count}을(를) 적으십시오',
+  'hpcha-tui start --phase 2, then hpcha-tui backup':
+    'hpcha-tui start --phase 2를 실행한 다음 hpcha-tui backup을 실행하십시오',
+  'a copy always holds the databases, the settings and the state of Slurm, and neither Redis nor Gluster':
+    '백업에는 항상 데이터베이스, 설정, Slurm 상태가 모두 들어가며 Redis와 Gluster 데이터는 들어가지 않습니다',
+  'a copy is named by its time and its controller, and copies of the old scripts cannot be read':
+    '백업은 시각과 컨트롤러로 지정하며, 이전 스크립트로 만든 백업은 읽을 수 없습니다',
+  'hpcha-tui restore --dry-run lists them, hpcha-tui restore --from NAME --host HOST takes one':
+    '목록은 hpcha-tui restore --dry-run, 복원은 hpcha-tui restore --from NAME --host HOST를 실행하십시오',
+  'only databases are put back, all or one': '데이터베이스만 복원할 수 있습니다(전체 또는 하나)',
+  'every copy is a full one': '모든 백업은 전체 백업입니다',
+};
+
+const others: PlanTexts = {
+  'there are no mock services: a lab on this machine runs the real ones':
+    'mock 서비스는 없습니다. 이 서버에 시험 환경(lab)을 만들면 실제 서비스가 실행됩니다',
+  'status says by its exit code whether Slurm is ready': 'Slurm이 준비되었는지는 status의 종료 코드로 알 수 있습니다',
+  'setup brings the key to machines that know none yet, and asks for the password of sudo where it is needed':
+    '키가 없는 서버에는 setup이 키를 등록하며, sudo 비밀번호도 필요할 때 물어봅니다',
+  'packages are collected in a folder, which the file names as packages.offline':
+    '패키지를 폴더에 모은 뒤 설정 파일의 packages.offline에 적습니다',
+  'hpcha-tui copies no container images to the nodes': 'hpcha-tui는 컨테이너 이미지를 노드에 배포하지 않습니다',
+  'hpcha-tui copies no licence files to the nodes': 'hpcha-tui는 라이선스 파일을 노드에 배포하지 않습니다',
+  'scp LICENCE node001:, or a path on the shared volume':
+    'scp LICENCE node001: 명령으로 복사하거나 공유 볼륨에 두십시오',
+  'root of the database has no password and logs in on the controller itself':
+    '데이터베이스의 root는 비밀번호 없이 컨트롤러에서 직접 로그인합니다',
+};
+
+export const oldLineTexts: PlanTexts = {
+  ...accepted,
+  ...deleting,
+  ...phases,
+  ...tests,
+  ...file,
+  ...copies,
+  ...others,
 };

@@ -2,9 +2,8 @@
 
 import type {ThemeName} from '../../core/command.ts';
 import type {CellLevel, Finding, FindingLevel} from '../../core/finding.ts';
-import type {Language, Message} from '../../core/message.ts';
+import type {Language, Message, ParamsOf} from '../../core/message.ts';
 import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
-import type {ParamsOf} from '../../text/define.ts';
 import {findingText} from '../../text/findings.ts';
 import {planWords} from '../../text/plans.ts';
 import {type Theme, themes} from './theme.ts';

@@ -1,6 +1,6 @@
 // Small makers of figures for the service screens: every one says what is not known, and none is ever empty.
 
-import type {UnitFacts} from '../../core/facts.ts';
+import type {UnitFacts} from '../../core/facts/host.ts';
 import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName, ServiceId} from '../../core/service.ts';

@@ -1,11 +1,11 @@
 // The screen of GlusterFS: who sees whom, the bricks, how healing goes, what quorum asks for, and every mount.
 
-import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../core/facts.ts';
+import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
 import {entryOf} from '../../core/gluster-peer.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/open-reading.ts';
+import {readingItem} from '../../state/reduce-pages.ts';
 import {trendOf} from '../../state/series.ts';
 import {cell, span} from '../kit/row.ts';
 import {type Line, type Section, type TableCell, tableLines} from '../kit/sections.ts';

@@ -1,6 +1,6 @@
 // The screen of the machines themselves: load, memory, clock, disks, units, and what is pending or left over.
 
-import type {DiskFacts, HostFacts} from '../../core/facts.ts';
+import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
 import {formatBytes, formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';

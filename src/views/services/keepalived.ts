@@ -1,10 +1,10 @@
 // The screen of the virtual address: who holds it, what every daemon and every neighbour table says, and the last changes.
 
-import type {KeepalivedFacts} from '../../core/facts.ts';
+import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import {formatAge, formatClock} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/open-reading.ts';
+import {readingItem} from '../../state/reduce-pages.ts';
 import {type Line, type Section, tableLines} from '../kit/sections.ts';
 import {type FactText, factTitle} from './facts.ts';
 import {count, orDash, type SectionContext, text, unit} from './figures.ts';

@@ -1,6 +1,6 @@
 // The screen of MariaDB Galera: what every server says of the group, how far each one is, and how each would come back.
 
-import type {GaleraFacts} from '../../core/facts.ts';
+import type {GaleraFacts} from '../../core/facts/services.ts';
 import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../core/galera.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';

@@ -1,10 +1,10 @@
 // The screen of Redis: every instance, then what every sentinel thinks, or in cluster mode the slot map and every node's opinion.
 
-import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts.ts';
+import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/services.ts';
 import {formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/open-reading.ts';
+import {readingItem} from '../../state/reduce-pages.ts';
 import {type Line, type Section, type TableCell, tableLines} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';

@@ -4,7 +4,7 @@ import type {ServiceId} from '../../core/service.ts';
 import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
 import {topLayer} from '../../state/console-state.ts';
 import {indexOfItem, listedFindings, matchesFilter} from '../../state/lists.ts';
-import {anyHost, readingItem} from '../../state/open-reading.ts';
+import {anyHost, readingItem} from '../../state/reduce-pages.ts';
 import {findingRows} from '../kit/finding-rows.ts';
 import {windowRows} from '../kit/list.ts';
 import {cell, type Row, ruleRow, span, spread} from '../kit/row.ts';

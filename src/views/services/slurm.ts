@@ -1,9 +1,9 @@
 // The screen of Slurm: controllers, who is in control, accounting with its queue, nodes, jobs and partitions.
 
-import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
-import {readingItem} from '../../state/open-reading.ts';
+import {readingItem} from '../../state/reduce-pages.ts';
 import {trendOf} from '../../state/series.ts';
 import {waitingReason} from '../../text/job-reasons.ts';
 import {cell, span} from '../kit/row.ts';

@@ -1,18 +1,27 @@
 // Tells each incident once and its end once, whichever controller is left to do it. Needs neither Redis nor the volume: they may be the news.
 // Controllers pass on what was told with their readings. The first sends at once; each further one waits a turn, and sends what is still untold.
 
+import {statSync} from 'node:fs';
+import {join} from 'node:path';
+import {secrets} from '../../actions/web/paths.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {HpchaError} from '../../core/error.ts';
 import {remedyCommand} from '../../core/finding.ts';
 import {currentStage, type Incident, isAlarming, isOrdered} from '../../core/incident.ts';
 import {formatClock, formatDuration} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Judgement} from '../../core/verdict.ts';
+import {silencesFolder} from '../../core/web/services.ts';
 import {consequencesOf, incidentJson, storyLine, type Voice} from '../../incidents/story.ts';
 import {uiText} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
 import {alertText} from '../../text/incidents.ts';
-import type {Alert} from './channels.ts';
+import type {WebContext} from '../app/web-app.ts';
+import {errorFields} from '../app/web-log.ts';
+import {localController, publicConfig} from '../helpers/this-controller.ts';
+import {ifGiven, readCredentialsFrom} from '../settings.ts';
+import {type Alert, sendAlert} from './channels.ts';
 
 /** `at`: when somebody last saw the incident, or told its end. */
 export type Notice = {
@@ -204,4 +213,59 @@ export class Notifier {
     const clock = formatClock(this.#deps.now(), this.#deps.zoneOffsetMinutes());
     return from <= to ? clock >= from && clock < to : clock >= from || clock < to;
   }
+}
+
+// Alerts on a controller: the notifier with the real channels, clock and silences, and the test message.
+
+function sender(config: ClusterConfig, credential: WebContext['credential']): NotifierDeps['send'] {
+  return async (index, alert) => {
+    const channel = config.alerts?.channels[index];
+    if (channel !== undefined) await sendAlert(channel, await ifGiven(credential(`alert_${index}`)), alert);
+  };
+}
+
+export function openNotifier(config: ClusterConfig, {settings, now, log, credential}: WebContext): Notifier {
+  return new Notifier({
+    config,
+    node: settings.node,
+    now,
+    send: sender(config, credential),
+    zoneOffsetMinutes: () => -new Date().getTimezoneOffset(),
+    isSilenced: (about) =>
+      ['all', about].some(
+        (name) => (statSync(join(silencesFolder, name), {throwIfNoEntry: false})?.mtimeMs ?? 0) > now(),
+      ),
+    failed: (channel, thrown) => log('error', 'alert-not-sent', {channel, ...errorFields(thrown)}),
+  });
+}
+
+/** As root. A line for each channel; resolves to 1 where one did not take it. */
+export async function sendTestAlerts(say: (line: string) => void): Promise<number> {
+  const config = await publicConfig();
+  const {hostname: host} = localController(config);
+  const {channels = [], language = 'en'} = config.alerts ?? {};
+  if (channels.length === 0)
+    throw new HpchaError({
+      code: 'config',
+      where: host,
+      what: 'it has no channel of alerts yet',
+      hint: 'hpcha-tui start --phase 6',
+    });
+  const text = alertText(language, 'test', {host});
+  const alert: Alert = {
+    cluster: config.cluster.name,
+    sender: host,
+    state: 'test',
+    key: 'test',
+    subject: `[${config.cluster.name}] ${text}`,
+    text,
+  };
+  const results = await Promise.allSettled(
+    channels.map((_, index) => sender(config, readCredentialsFrom(secrets))(index, alert)),
+  );
+  for (const [index, result] of results.entries())
+    say(
+      `alerts.channels[${index}] ${channels[index]?.type}: ${result.status === 'fulfilled' ? 'ok' : String(result.reason)}\n`,
+    );
+  return results.every(({status}) => status === 'fulfilled') ? 0 : 1;
 }

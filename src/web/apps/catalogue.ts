@@ -7,18 +7,16 @@ import {chmod, chown, lstat, open, readdir, rename, rm, writeFile} from 'node:fs
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {programText} from '../../assets.ts';
-import type {App} from '../../config/app-schema.ts';
-import {appNameSchema, parseApp} from '../../config/app-schema.ts';
+import {type App, appNameSchema, parseApp} from '../../config/web-schema.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {includesRole} from '../../core/web/accounts.ts';
-import {appFolders} from '../../core/web/apps.ts';
+import {appFolders} from '../../core/web/services.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {errnoOf} from '../helpers/as/files/walk.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import {askOwnJob} from '../jobs/ask-jobs.ts';
-import type {SlurmCommand} from '../jobs/run-slurm.ts';
-import {runSlurm} from '../jobs/run-slurm.ts';
+import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import type {AppUser} from './requests.ts';
 

@@ -1,11 +1,10 @@
 // From an app and what was typed into its form: the values within their limits, the options of sbatch, the script. Pure.
 
 import * as z from 'zod';
-import type {App, AppField} from '../../config/app-schema.ts';
+import type {App, AppField} from '../../config/web-schema.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
-import type {SubmitOptions} from '../jobs/job.ts';
-import {submitOptionsSchema} from '../jobs/job.ts';
+import {type SubmitOptions, submitOptionsSchema} from '../jobs/job.ts';
 
 export type Values = Readonly<Record<string, string>>;
 

@@ -1,8 +1,7 @@
 // Carries a browser's traffic to its user's session: terminals and desktops over a WebSocket, an app's own pages over HTTP.
 
 import type {EventEmitter} from 'node:events';
-import type {IncomingMessage} from 'node:http';
-import {Agent} from 'node:http';
+import {Agent, type IncomingMessage} from 'node:http';
 import type {Socket} from 'node:net';
 import {setTimeout as pause} from 'node:timers/promises';
 import type {WebSocket} from '@fastify/websocket';
@@ -10,7 +9,7 @@ import websocket from '@fastify/websocket';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import {createProxyServer} from 'http-proxy-3';
 import * as z from 'zod';
-import {heartbeatMs} from '../../core/web/apps.ts';
+import {heartbeatMs} from '../../core/web/services.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AskAs} from '../helpers/as/as-client.ts';
@@ -18,8 +17,7 @@ import {cookieNames} from '../session/cookies.ts';
 import {askerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
 import {randomIdSchema} from './requests.ts';
-import type {SessionRoute} from './tunnel.ts';
-import {openTunnel, routeSchema} from './tunnel.ts';
+import {openTunnel, routeSchema, type SessionRoute} from './tunnel.ts';
 
 /** A page of an app is many requests, and a route costs a helper. A route that is out of date opens nothing. */
 const routeKeptMs = 600_000;

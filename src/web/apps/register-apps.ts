@@ -2,14 +2,13 @@
 
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import {appNameSchema} from '../../config/app-schema.ts';
+import {appNameSchema} from '../../config/web-schema.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AskAs} from '../helpers/as/as-client.ts';
 import {longestRequestLine} from '../helpers/as/protocol.ts';
 import {jobIdSchema} from '../jobs/job.ts';
-import type {AppRequest} from './requests.ts';
-import {extensionSchema, launchSchema, randomIdSchema, templateSchema} from './requests.ts';
+import {type AppRequest, extensionSchema, launchSchema, randomIdSchema, templateSchema} from './requests.ts';
 
 export async function addAppRoutes(app: WebApp, context: WebContext, ask: AskAs): Promise<void> {
   const about = <Schema extends object>(summary: string, schema: Schema) => ({

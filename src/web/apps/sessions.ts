@@ -7,11 +7,11 @@ import {lstat, mkdir, open, readdir, readFile, rm, writeFile} from 'node:fs/prom
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
-import {appSchema} from '../../config/app-schema.ts';
+import {appSchema} from '../../config/web-schema.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
-import {isOver, type SessionState, sessionEnds} from '../../core/web/apps.ts';
+import {isOver, type SessionState, sessionEnds} from '../../core/web/services.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {orderJob, sbatch} from '../helpers/as/jobs.ts';
 import {askActive} from '../jobs/ask-jobs.ts';
@@ -19,10 +19,8 @@ import type {Job, SubmitOptions} from '../jobs/job.ts';
 import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {ifAbsent} from './catalogue.ts';
 import {scriptOf} from './form.ts';
-import type {AppUser} from './requests.ts';
-import {randomIdSchema} from './requests.ts';
-import type {SessionRoute} from './tunnel.ts';
-import {openTunnel} from './tunnel.ts';
+import {type AppUser, randomIdSchema} from './requests.ts';
+import {openTunnel, type SessionRoute} from './tunnel.ts';
 
 const recordSchema = z.object({
   format: z.literal(1),

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
 import type {WebRedis} from '../redis.ts';
-import {epochKey, revokedKey} from '../session/revocation.ts';
+import {epochKey, revokedKey} from '../session/verify-token.ts';
 import {accessSeconds, type RefreshToken} from './tokens.ts';
 
 export type Session = {

@@ -1,7 +1,8 @@
 // Asks squeue for the jobs that slurmctld knows: the columns, and how a row becomes a job. Pure.
 
+import * as z from 'zod';
 import {cleanText} from '../../transport/output.ts';
-import type {Job} from './job.ts';
+import type {Job, JobPhase} from './job.ts';
 import {outputsNamed} from './output-path.ts';
 import {exitOf, instantOf, phaseOf, readMarkedRows, secondsOf, textOrNull} from './run-slurm.ts';
 
@@ -102,4 +103,60 @@ function jobOf(row: readonly string[]): Job {
 
 function numberOf(word: string): number | null {
   return /^\d{1,9}$/.test(word) ? Number(word) : null;
+}
+
+// How many jobs are in which state: of one user, and of the cluster. Pure.
+
+const countsSchema = z.object({waiting: z.number(), running: z.number(), ended: z.number()});
+
+export const statisticsSchema = z.object({
+  /** The jobs of the one who asks; `ended` are those that slurmctld still knows (MinJobAge). */
+  mine: countsSchema,
+  cluster: countsSchema,
+  /** CPUs of jobs that run, of the one who asks and of all. */
+  cpus: z.object({mine: z.number(), cluster: z.number()}),
+  byState: z.record(z.string(), z.number()),
+});
+export type JobStatistics = z.output<typeof statisticsSchema>;
+
+const countedColumns = ['UserName', 'State', 'NumCPUs'] as const;
+
+/** Words after `squeue`. Arrays that wait are one row a task, so that a job counts what it is. */
+export function statisticsWords(mark: string): readonly string[] {
+  const format = countedColumns.map((column) => `${column}:${mark}`).join(',');
+  return ['--noheader', '--states=all', '--array', `--Format=${format}`];
+}
+
+type Counts = Record<JobPhase, number> & {cpus: number};
+
+/** Of everybody, and of each user: one answer of squeue serves all who ask. */
+export type JobCounts = {
+  readonly cluster: Readonly<Counts>;
+  readonly users: ReadonlyMap<string, Readonly<Counts>>;
+  readonly byState: Readonly<Record<string, number>>;
+};
+
+const nothing = (): Counts => ({waiting: 0, running: 0, ended: 0, cpus: 0});
+
+export function countJobs(output: string, mark: string): JobCounts {
+  const cluster = nothing();
+  const users = new Map<string, Counts>();
+  const byState: Record<string, number> = {};
+  for (const row of readMarkedRows(output, {mark, columns: countedColumns.length, command: 'squeue'})) {
+    const [owner = '', state = '', count = ''] = row.map((word) => word.trim());
+    const own = users.get(owner) ?? nothing();
+    users.set(owner, own);
+    byState[state] = (byState[state] ?? 0) + 1;
+    for (const counts of [cluster, own]) {
+      counts[phaseOf(state)] += 1;
+      if (state === 'RUNNING') counts.cpus += Number(count) || 0;
+    }
+  }
+  return {cluster, users, byState};
+}
+
+export function statisticsOf({cluster, users, byState}: JobCounts, user: string | null): JobStatistics {
+  const {cpus: allCpus, ...all} = cluster;
+  const {cpus, ...mine} = (user === null ? undefined : users.get(user)) ?? nothing();
+  return {mine, cluster: all, cpus: {mine: cpus, cluster: allCpus}, byState: {...byState}};
 }

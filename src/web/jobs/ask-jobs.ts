@@ -1,15 +1,13 @@
 // Asks Slurm for jobs, as whoever this process is: those that slurmctld knows and those that only the accounting knows, together.
 
-import type {Usage} from '../../core/slurm-job.ts';
-import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, usageOf} from '../../core/slurm-job.ts';
+import * as z from 'zod';
+import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf} from '../../core/slurm-job.ts';
+import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {activeJobsWords, readActiveJobs} from './active-jobs.ts';
-import {endedJobsWords, readEndedJobs} from './ended-jobs.ts';
+import {activeJobsWords, countJobs, type JobCounts, readActiveJobs, statisticsWords} from './active-jobs.ts';
+import {type ActiveAndEnded, type EndedJobs, endedJobsWords, type KeptEnded, readEndedJobs} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
-import {countJobs, type JobCounts, statisticsWords} from './job-statistics.ts';
-import type {ActiveAndEnded, EndedJobs, KeptEnded} from './kept-ended.ts';
-import {type Partition, partitionWords, readPartitions} from './partitions.ts';
-import {makeMark, readMarkedRows, runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+import {makeMark, readMarkedRows, runSlurm, type SlurmRun, secondsOf, slurmRefusal} from './run-slurm.ts';
 
 /** Days that the accounting is searched for one job: it knows the id, so this only bounds nothing that matters. */
 const anyDays = 90;
@@ -163,9 +161,8 @@ function fits(job: Job, filter: JobFilter): boolean {
   return filter.name === null || job.name.toLowerCase().includes(filter.name.toLowerCase());
 }
 
-function compareIds(a: string, b: string): number {
-  return a.localeCompare(b, 'en', {numeric: true});
-}
+/** Made once: `localeCompare` with options makes one for every pair, and thousands of jobs come in the same second. */
+const compareIds = new Intl.Collator('en', {numeric: true}).compare;
 
 /**
  * One job by any form of its id; throws `job-unknown` where neither knows it. Of an array or a heterogeneous job as a whole that part which
@@ -208,4 +205,46 @@ export function jobsOf(jobs: readonly Job[], asked: SlurmJobId): readonly Job[] 
 
 function isSame(row: SlurmJobId | null, asked: SlurmJobId): boolean {
   return row !== null && JSON.stringify(row.part) === JSON.stringify(asked.part);
+}
+
+// Partitions as sinfo knows them: what a submit form offers. Pure.
+
+export const partitionSchema = z.object({
+  name: z.string(),
+  isDefault: z.boolean(),
+  up: z.boolean(),
+  timeLimitSeconds: z.number().nullable(),
+  nodes: z.object({allocated: z.number(), idle: z.number(), other: z.number(), total: z.number()}),
+  cpus: z.object({allocated: z.number(), idle: z.number(), other: z.number(), total: z.number()}),
+});
+export type Partition = z.output<typeof partitionSchema>;
+
+const columns = ['PartitionName', 'Partition', 'Available', 'Time', 'NodeAIOT', 'CPUsState'] as const;
+
+/** Words after `sinfo`: one row a partition, however many nodes it has. */
+function partitionWords(mark: string): readonly string[] {
+  return ['--noheader', '--summarize', `--Format=${columns.map((column) => `${column}:${mark}`).join(',')}`];
+}
+
+export function readPartitions(output: string, mark: string): readonly Partition[] {
+  return readMarkedRows(output, {mark, columns: columns.length, command: 'sinfo'}).map((row) => {
+    const [name = '', shown = '', available = '', time = '', nodes = '', cpus = ''] = row.map((word) =>
+      cleanText(word.trim()),
+    );
+    return {
+      name,
+      // sinfo marks the default partition with a star (sinfo(1)).
+      isDefault: shown.endsWith('*'),
+      up: available === 'up',
+      timeLimitSeconds: secondsOf(time),
+      nodes: countsOf(nodes),
+      cpus: countsOf(cpus),
+    };
+  });
+}
+
+/** `allocated/idle/other/total` */
+function countsOf(word: string): Partition['nodes'] {
+  const [allocated = 0, idle = 0, other = 0, total = 0] = word.split('/').map(Number);
+  return {allocated, idle, other, total};
 }

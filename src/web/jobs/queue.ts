@@ -1,10 +1,10 @@
 // Slurm's queue as the service Jobs shows it: looked at once for all who ask, with nobody's rights, and given to each as far as it is theirs.
 
 import {userInfo} from 'node:os';
-import type {Usage} from '../../core/slurm-job.ts';
-import {parseJobId} from '../../core/slurm-job.ts';
+import {parseJobId, type Usage} from '../../core/slurm-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
+import {type JobCounts, type JobStatistics, statisticsOf} from './active-jobs.ts';
 import {
   type ActiveJobs,
   askActive,
@@ -14,12 +14,11 @@ import {
   askUsage,
   type JobPage,
   listJobs,
+  type Partition,
   pickJob,
 } from './ask-jobs.ts';
+import {KeptEnded} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
-import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
-import {KeptEnded} from './kept-ended.ts';
-import type {Partition} from './partitions.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
 // One look for everybody who asks: its answer is used again for a moment, renewed beside it, and never older than who asks can bear.

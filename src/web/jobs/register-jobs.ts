@@ -10,6 +10,8 @@ import {addAppRoutes} from '../apps/register-apps.ts';
 import {type AskAs, askAs, asSocketPath} from '../helpers/as/as-client.ts';
 import {isSafeMethod} from '../session/cookies.ts';
 import {askerOf} from '../session/gate.ts';
+import {statisticsSchema} from './active-jobs.ts';
+import {partitionSchema} from './ask-jobs.ts';
 import {
   jobIdSchema,
   jobPhases,
@@ -20,8 +22,6 @@ import {
   type SubmitOptions,
   submitOptionsSchema,
 } from './job.ts';
-import {statisticsSchema} from './job-statistics.ts';
-import {partitionSchema} from './partitions.ts';
 import {Queue} from './queue.ts';
 
 // Submitting a job: a script in JSON, or a script file that is uploaded as a form.

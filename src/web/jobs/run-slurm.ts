@@ -30,8 +30,8 @@ export type SlurmOptions = {
   readonly allTasks?: boolean;
 };
 
-/** 60,000 jobs. */
-const outputLimit = 32 * 1024 * 1024;
+/** 120,000 jobs. */
+const outputLimit = 64 * 1024 * 1024;
 /** A takeover of slurmctld takes 12 s with this product's settings; commands wait for it by themselves. */
 const deadlineMs = 30_000;
 

@@ -1,8 +1,8 @@
 // The connected clients of this controller: what each has and wants, and what is done when one reads too slowly. No I/O of its own.
 
 import type {Judgement} from '../../core/verdict.ts';
+import {type EventKind, mayHear} from './derive-events.ts';
 import {compareIds, type StoredEvent} from './event-store.ts';
-import {type EventKind, mayHear} from './live-event.ts';
 import {StatusChannel, type StatusFrames, type StatusView} from './status-channel.ts';
 
 export type ClientSink = {

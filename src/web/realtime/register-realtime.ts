@@ -9,14 +9,12 @@ import type {Judgement} from '../../core/verdict.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
-import {lookClient} from '../helpers/look/look-client.ts';
-import {lookSocketPath} from '../helpers/look/look-protocol.ts';
+import {lookClient, lookSocketPath} from '../helpers/look/look-client.ts';
 import {publicConfig} from '../helpers/this-controller.ts';
 import {AskPeer, QuestionCheck} from './ask-peer.ts';
 import {lookAtRuns, watchJobs} from './derive-events.ts';
-import {startEventFollower} from './event-follower.ts';
 import {startEventKeeper} from './event-keeper.ts';
-import {type EventStore, redisEventStore} from './event-store.ts';
+import {type EventStore, redisEventStore, startEventFollower} from './event-store.ts';
 import {LiveHub} from './live-client.ts';
 import {type LiveCluster, type LiveClusterDeps, startLiveCluster} from './live-cluster.ts';
 import {serveReadings, serveSnapshot} from './serve-internal.ts';
@@ -47,7 +45,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
     throw new HpchaError({code: 'config', where: 'realtime', what});
   }
   const key = await context.credential('cluster_key');
-  const notifier = config.alerts && (await import('../alerts/open-alerts.ts')).openNotifier(config, context);
+  const notifier = config.alerts && (await import('../alerts/notifier.ts')).openNotifier(config, context);
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   const watch: RealtimeSources['watch'] = (listener) =>
     startLiveCluster({

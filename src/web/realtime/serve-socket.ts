@@ -2,12 +2,13 @@
 
 import type {WebSocket} from '@fastify/websocket';
 import websocket from '@fastify/websocket';
+import * as z from 'zod';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {askerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
-import {type ClientMessage, parseClientMessage} from './client-message.ts';
+import {eventTopics} from './derive-events.ts';
+import {isEventId} from './event-store.ts';
 import type {LiveClient, LiveHub} from './live-client.ts';
-import {eventTopics} from './live-event.ts';
 
 /** Close codes from 4000 are ours (RFC 6455 §7.4.2); 4401: sign in again and come back, 1013: come back later. */
 const signInAgain = 4401;
@@ -136,4 +137,32 @@ function keepHearing(socket: WebSocket): NodeJS.Timeout {
       socket.ping();
     }
   }, pingMs);
+}
+
+// What a page may say over the WebSocket `/ws`: the one schema that the service, the pages and their tests share.
+
+const eventId = z.string().refine(isEventId, 'an id of the stream');
+
+const messageSchema = z.discriminatedUnion('type', [
+  z.strictObject({
+    type: z.literal('subscribe'),
+    events: z.array(z.enum(['jobs', 'runs', 'alerts'])).max(8),
+    after: eventId.optional(),
+  }),
+  z.strictObject({type: z.literal('resume'), after: eventId}),
+  /** Nothing was heard for a while: whoever holds the address now answers, or ends a connection that it does not know. */
+  z.strictObject({type: z.literal('ping')}),
+]);
+
+export type ClientMessage = z.output<typeof messageSchema>;
+
+/** undefined: this is no message. */
+function parseClientMessage(text: string): ClientMessage | undefined {
+  try {
+    const read = messageSchema.safeParse(JSON.parse(text));
+    return read.success ? read.data : undefined;
+  } catch {
+    // No JSON: not understood either.
+    return undefined;
+  }
 }

@@ -4,8 +4,7 @@ import type {FastifyInstance, FastifyRequest} from 'fastify';
 import {includesRole, type Role} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader, isSafeMethod} from './cookies.ts';
-import type {AskStanding} from './revocation.ts';
-import {type Claims, requireSettled, type VerifyToken} from './verify-token.ts';
+import {type AskStanding, type Claims, requireSettled, type VerifyToken} from './verify-token.ts';
 
 /** Who asked, once a gate let them in. `token` is for the helpers, which verify it again; it goes nowhere else. */
 export type Asker = {

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {AccountNumbers} from '../../../src/core/facts.ts';
+import type {AccountNumbers} from '../../../src/core/facts/host.ts';
 import {bareSnapshot, codesOf, configOf, planOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {expectWords, findingOf} from '../support/words.ts';
 

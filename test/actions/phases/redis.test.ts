@@ -3,7 +3,7 @@
 import {expect, test} from 'vitest';
 import {redisPhase} from '../../../src/actions/redis/deploy.ts';
 import {slotRange} from '../../../src/actions/redis/deploy-cluster.ts';
-import type {RedisClusterNodeFacts} from '../../../src/core/facts.ts';
+import type {RedisClusterNodeFacts} from '../../../src/core/facts/services.ts';
 import {bareSnapshot, configOf, seen, survey, unit, withReadings} from '../support/cluster.ts';
 import {fileOn, instance, partOf, redis, refusedCodes} from '../support/parts.ts';
 

@@ -7,7 +7,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
-import {makeAuthority} from '../../../src/runner/certificate-authority.ts';
+import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
 
 const names = 'DNS:hpc.example.org,DNS:server1,IP:10.0.0.100';
 let directory = '';

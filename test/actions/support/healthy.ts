@@ -1,6 +1,6 @@
 // A healthy cluster of three with everything on it, and its readings, for tests of actions that move something.
 
-import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, running, seen, unit, withReadings} from './cluster.ts';
 import {instance, slurm} from './parts.ts';

@@ -1,6 +1,6 @@
 // The replicated volume of three as one controller tells it, for tests that change a brick of it.
 
-import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../../src/core/facts.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {seen} from './cluster.ts';
 

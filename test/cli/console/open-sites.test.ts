@@ -3,9 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {type OpenSite, siteFront} from '../../../src/cli/console/sites.ts';
 import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {topLayer} from '../../../src/state/console-state.ts';
-import type {Effect} from '../../../src/state/reduction.ts';
+import {type ConsoleEvent, type Effect, topLayer} from '../../../src/state/console-state.ts';
 import {createStore} from '../../../src/state/store.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../../state/builders/judgement.ts';
 import {buildState, buildSummary} from '../../state/builders/state.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {type Attempt, compareReads, isStable, measureStream} from '../../../src/core/drill/measure.ts';
 import {timelineOf} from '../../../src/core/drill/timeline.ts';
-import {drawTimeline} from '../../../src/text/drill-report.ts';
+import {drawTimeline} from '../../../src/text/drills.ts';
 
 type Piece = {readonly until: number; readonly result?: Attempt['result']; readonly why?: string};
 

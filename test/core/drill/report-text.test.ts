@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
-import {reportMarkdown} from '../../../src/text/drill-report.ts';
+import {reportMarkdown} from '../../../src/text/drills.ts';
 import {planWords} from '../../../src/text/plans.ts';
 
 const moments = {injectAt: 5_000, restoreAt: 12_000, greenAt: 15_000, endAt: 20_000};

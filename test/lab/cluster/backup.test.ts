@@ -1,5 +1,7 @@
 // A table that somebody spoilt comes back as it was, on every controller, and the proof of copies leaves nothing behind.
 
+import {execFileSync} from 'node:child_process';
+import {join} from 'node:path';
 import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {acted} from '../support/acts.ts';
@@ -41,6 +43,24 @@ describe('copies of the databases', () => {
     await done('restore', '--database', 'keepsake', '--from', [...copies].sort().at(-1) ?? '');
     expect(await sql('server3', 'SELECT what FROM keepsake.one')).toBe('spoilt');
     await untilGreen(lab.config, 60_000);
+  });
+
+  it('that 7729b70 made come back, and its web accounts lie in the table of today', async () => {
+    const name = '20200101T000000Z';
+    const places = `/var/backups/hpcha/server1/${name} /var/lib/hpcha/backups/${name}`;
+    onTestFinished(async () => {
+      await lab.ssh('server1', `rm -r ${places}; mariadb -e 'DROP DATABASE old_auth'`);
+    });
+    const input = execFileSync('tar', [
+      '-c',
+      '-C',
+      join(import.meta.dirname, '../../compat/7729b70/backup'),
+      '.',
+    ]).toString('base64');
+    await lab.ssh('server1', `set -- ${places}; mkdir $1; base64 -d | tar -xC $1; touch $2`, {input});
+    await done('restore', '--database', 'old_auth', '--from', name);
+    expect(await sql('server1', 'SELECT display_name, role FROM old_auth.users')).toBe('김민수\toperator');
+    expect(await sql('server1', 'DESCRIBE old_auth.users')).toBe(await sql('server1', 'DESCRIBE auth_db.users'));
   });
 
   it('are proven to come back, beside the cluster and without a trace', async () => {

@@ -84,6 +84,7 @@ export async function startLoad({lab, on, config}: OwnLab, hosts: readonly strin
     `mariadb -e 'CREATE DATABASE IF NOT EXISTS shop; CREATE TABLE IF NOT EXISTS shop.sold (id BIGINT PRIMARY KEY)'; mkdir -p /mnt/glusterfs/work`,
   );
   const acknowledged: string[] = [];
+  const stores = ['row', 'key', 'file'].map((name) => ({name, at: Date.now(), gapMs: 0}));
   let next = Date.now();
   let goesOn = true;
   const write = (id: number) => `timeout 5 mariadb -e 'INSERT INTO shop.sold VALUES (${id})' && echo row${id}
@@ -96,6 +97,10 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
         () => '',
       );
       acknowledged.push(...(said.match(/^(row|key|file)\d+$/gm) ?? []));
+      for (const store of stores) {
+        store.gapMs = Math.max(store.gapMs, Date.now() - store.at);
+        if (said.includes(store.name)) store.at = Date.now();
+      }
       await pause(1500);
     }
   });
@@ -117,7 +122,11 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
         ).split('\n'),
       );
       expect(acknowledged.filter((each) => !there.has(each))).toEqual([]);
-      process.stdout.write(`0 of ${acknowledged.length} acknowledged writes lost\n`);
+      process.stdout.write(
+        `0 of ${acknowledged.length} acknowledged writes lost; longest without a ${stores.map(({name, gapMs}) => `${name}: ${gapMs} ms`).join(', ')}\n`,
+      );
+      // Plans promise no spare controller meanwhile, but a quorum: no store is away for longer than a failover.
+      expect(stores.filter(({gapMs}) => gapMs > 45_000)).toEqual([]);
     },
   };
 }

@@ -4,8 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {Check, CheckResult} from '../../../src/core/operation.ts';
 import {checks} from '../../../src/probes/checks.ts';
-import type {CheckContext} from '../../../src/transport/check-registry.ts';
-import type {HostInspector, SqlRow} from '../../../src/transport/host.ts';
+import type {CheckContext, HostInspector, SqlRow} from '../../../src/transport/host.ts';
 
 type Said = {readonly exitCode?: number; readonly stdout?: string; readonly stderr?: string};
 

@@ -3,8 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {Check} from '../../../src/core/operation.ts';
 import {checks} from '../../../src/probes/checks.ts';
-import type {CheckContext} from '../../../src/transport/check-registry.ts';
-import type {HostInspector} from '../../../src/transport/host.ts';
+import type {CheckContext, HostInspector} from '../../../src/transport/host.ts';
 
 const services = ['auth:/api/auth', 'dashboard:'];
 const urls = ['https://10.0.0.100/api/auth/healthz', 'https://10.0.0.100/healthz'] as const;

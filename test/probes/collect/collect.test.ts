@@ -8,7 +8,7 @@ import {glusterLooks} from '../../../src/probes/glusterfs/commands.ts';
 import {hostLooks} from '../../../src/probes/host/commands.ts';
 import {galeraLooks} from '../../../src/probes/mariadb/commands.ts';
 import {surveyLooks} from '../../../src/probes/survey/commands.ts';
-import {siteFilesLook} from '../../../src/probes/survey/site.ts';
+import {siteFilesLook} from '../../../src/probes/survey/read.ts';
 import type {HostConnection, HostReader, LookResult, Output, Transport} from '../../../src/transport/host.ts';
 import {configOf} from '../support/readings.ts';
 

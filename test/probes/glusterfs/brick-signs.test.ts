@@ -1,7 +1,7 @@
 // Bricks that say themselves that nothing is pending: believed only where nothing at all speaks against it.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {VolumeInfo} from '../../../src/probes/glusterfs/parse.ts';
 import {brickIndex, brickLinks} from '../../../src/probes/glusterfs/read.ts';

@@ -2,7 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import type {HostFacts} from '../../../src/core/facts.ts';
+import type {HostFacts} from '../../../src/core/facts/host.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {backupFindings} from '../../../src/probes/host/judge.ts';

@@ -1,7 +1,7 @@
 // X5: the controller in control of Slurm cannot write its state, so a standby is about to take over.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {GlusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';

@@ -1,7 +1,7 @@
 // What keepalived's daemon says of itself on one controller, and what is made of it.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import {saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

@@ -1,11 +1,10 @@
 // What the product says of the VIP in scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
-import type {Said} from '../../support/judged-scene.ts';
-import {saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
+import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();

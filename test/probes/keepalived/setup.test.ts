@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {VipHost, VipView} from '../../../src/cluster/keepalived.ts';
 import {keepalivedConfPath, keepalivedInclude, parseSetup} from '../../../src/probes/keepalived/conf.ts';
-import {judgeSetup} from '../../../src/probes/keepalived/judge-settings.ts';
+import {judgeSetup} from '../../../src/probes/keepalived/judge.ts';
 import {
   eventsOfJournal,
   keepalivedConfLook,

@@ -1,7 +1,7 @@
 // The second, quick look adds what it saw, and takes away nothing that it had no time for.
 
 import {describe, expect, it} from 'vitest';
-import type {ReachFacts} from '../../../src/core/facts.ts';
+import type {ReachFacts} from '../../../src/core/facts/host.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
 import {mergeLooks} from '../../../src/monitor/read-twice.ts';

@@ -3,8 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {addressMembers} from '../../../src/cluster/mariadb.ts';
 import {option} from '../../../src/core/galera.ts';
-import {parseGaleraConfig} from '../../../src/probes/mariadb/options.ts';
-import {gvwstateOf, parseDatadir, parseGrastate} from '../../../src/probes/mariadb/read.ts';
+import {gvwstateOf, parseDatadir, parseGaleraConfig, parseGrastate} from '../../../src/probes/mariadb/read.ts';
 import {uuidA} from '../support/readings.ts';
 
 const text = (seqno: string, safe = 'safe_to_bootstrap: 0') => [

@@ -1,7 +1,7 @@
 // What is said of slots and nodes of a Redis cluster that fail, are suspected, or should be forgotten (L10).
 
 import {describe, expect, it} from 'vitest';
-import type {RedisClusterNodeFacts} from '../../../src/core/facts.ts';
+import type {RedisClusterNodeFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {cluster, found, hosts, judgeClustered, withCluster} from '../support/redis-scenes.ts';
 

@@ -1,12 +1,11 @@
 // Scenes that cannot be recorded at will, made from recorded ones by changing what one host said.
 
 import {describe, expect, it} from 'vitest';
-import type {RedisFacts} from '../../../src/core/facts.ts';
+import type {RedisFacts} from '../../../src/core/facts/services.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
-import type {Said} from '../../support/judged-scene.ts';
-import {saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
+import {type Said, saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();

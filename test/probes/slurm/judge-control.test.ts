@@ -1,7 +1,7 @@
 // What is said where nobody can tell who is in control of Slurm, or what there is to take over (L06, L18).
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import type {JudgePart} from '../../../src/probes/judge-kit.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';

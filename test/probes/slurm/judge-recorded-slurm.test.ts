@@ -1,12 +1,11 @@
 // What the product says of Slurm in scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {findingText} from '../../../src/text/findings.ts';
-import type {Said} from '../../support/judged-scene.ts';
-import {saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
+import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();

@@ -1,7 +1,7 @@
 // Three servers of one cluster, changed one by one, and what is found then: for the tests of Galera's judges.
 
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/core/facts.ts';
+import type {GaleraFacts} from '../../../src/core/facts/services.ts';
 import type {HostName} from '../../../src/core/service.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';

@@ -1,6 +1,11 @@
 // The two recorded healthy scenes of Redis, and ways to change what one host said in them.
 
-import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../../src/core/facts.ts';
+import type {
+  RedisClusterNodeFacts,
+  RedisFacts,
+  RedisInstanceFacts,
+  SentinelFacts,
+} from '../../../src/core/facts/services.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import type {JudgePart} from '../../../src/probes/judge-kit.ts';

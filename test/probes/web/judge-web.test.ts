@@ -1,7 +1,7 @@
 // What the picture of the web services promises: certificates that end are named in time, one controller's fault is no outage.
 
 import {describe, expect, test} from 'vitest';
-import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts.ts';
+import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts/services.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
 import {judgeWeb} from '../../../src/probes/web/judge.ts';

@@ -2,7 +2,7 @@
 
 import {expect, test} from 'vitest';
 import {parseAnswers, parseCertificate, parseHealthWords} from '../../../src/probes/web/read.ts';
-import {makeAuthority} from '../../../src/runner/certificate-authority.ts';
+import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
 const word = (service: string, over: object = {}) =>

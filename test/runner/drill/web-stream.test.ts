@@ -2,8 +2,7 @@
 
 import {createServer, type Server} from 'node:https';
 import {afterEach, describe, expect, it} from 'vitest';
-import {runVisits} from '../../../src/runner/drill/overlapping-streams.ts';
-import type {Recorded} from '../../../src/runner/drill/stream.ts';
+import {type Recorded, runVisits} from '../../../src/runner/drill/stream.ts';
 import {makeCertificate} from '../../support/test-certificate.ts';
 
 const {key, cert} = makeCertificate('DNS:cluster.example');

@@ -3,8 +3,7 @@
 import type {Operation} from '../../../src/core/operation.ts';
 import type {Danger, Plan, Step} from '../../../src/core/plan.ts';
 import type {ActionPlan, ConsoleSummary} from '../../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {type ConsoleState, initialState} from '../../../src/state/console-state.ts';
+import {type ConsoleEvent, type ConsoleState, initialState} from '../../../src/state/console-state.ts';
 import {reduce} from '../../../src/state/reduce.ts';
 import {offers} from '../../../src/text/offers.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';

@@ -4,10 +4,10 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {programText} from '../../../src/assets.ts';
-import {appSchema, parseApp} from '../../../src/config/app-schema.ts';
-import {builtInApps} from '../../../src/core/web/apps.ts';
+import {appSchema, parseApp} from '../../../src/config/web-schema.ts';
+import {builtInApps} from '../../../src/core/web/services.ts';
 import {scriptOf, slurmOptionsOf, valuesOf} from '../../../src/web/apps/form.ts';
-import {imagesOf, placementsOf} from '../../../src/web/apps/placement.ts';
+import {imagesOf, placementsOf} from '../../../src/web/apps/launch.ts';
 
 const seeded = {seed: 26, numRuns: 60};
 const app = appSchema.parse({

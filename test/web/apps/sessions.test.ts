@@ -9,14 +9,13 @@ import {json} from 'node:stream/consumers';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {WebSocket} from 'ws';
 import {programText} from '../../../src/assets.ts';
-import {appsSchema} from '../../../src/config/app-schema.ts';
-import {appFolders} from '../../../src/core/web/apps.ts';
+import {appsSchema} from '../../../src/config/web-schema.ts';
+import {appFolders} from '../../../src/core/web/services.ts';
 import {openTunnel} from '../../../src/web/apps/tunnel.ts';
 import {makeRegisterJobs} from '../../../src/web/jobs/register-jobs.ts';
 import type {Claims} from '../../../src/web/session/verify-token.ts';
 import {debianProgram} from '../../web-ui/browser/open-browser.ts';
-import type {HelpedService, Who} from '../support/helped-service.ts';
-import {asRoot, makeHelpedService, uids} from '../support/helped-service.ts';
+import {asRoot, type HelpedService, makeHelpedService, uids, type Who} from '../support/helped-service.ts';
 import {makeTestKey, newSid, signToken, testOrigin} from '../support/test-service.ts';
 
 const echo = `exec python3 -c '

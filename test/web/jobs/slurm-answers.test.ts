@@ -4,12 +4,11 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {activeJobsWords, readActiveJobs} from '../../../src/web/jobs/active-jobs.ts';
+import {activeJobsWords, countJobs, readActiveJobs, statisticsOf} from '../../../src/web/jobs/active-jobs.ts';
+import {readPartitions} from '../../../src/web/jobs/ask-jobs.ts';
 import {endedJobsWords, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
 import {jobIdSchema, submitOptionsSchema} from '../../../src/web/jobs/job.ts';
-import {countJobs, statisticsOf} from '../../../src/web/jobs/job-statistics.ts';
 import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/web/jobs/output-path.ts';
-import {readPartitions} from '../../../src/web/jobs/partitions.ts';
 import {makeMark, readMarkedRows, secondsOf} from '../../../src/web/jobs/run-slurm.ts';
 import {checkScript, submittedId, submitWords} from '../../../src/web/jobs/sbatch-options.ts';
 

@@ -1,8 +1,7 @@
 // A client that reconnects, that reads slowly, or that was away: it gets everything, or is told that it did not.
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
-import {startEventFollower} from '../../../src/web/realtime/event-follower.ts';
-import type {EventStore} from '../../../src/web/realtime/event-store.ts';
+import {type EventStore, startEventFollower} from '../../../src/web/realtime/event-store.ts';
 import {highWater, LiveClient, patienceMs, stalledMs} from '../../../src/web/realtime/live-client.ts';
 import type {StatusFrames} from '../../../src/web/realtime/status-channel.ts';
 import {jobTold, MemoryEventStore} from './memory-event-store.ts';

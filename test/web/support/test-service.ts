@@ -4,13 +4,11 @@ import {generateKeyPairSync, type KeyObject, randomBytes} from 'node:crypto';
 import {SignJWT} from 'jose';
 import {HpchaError} from '../../../src/core/error.ts';
 import {Secret} from '../../../src/core/secret.ts';
-import type {CredentialName} from '../../../src/core/web/services.ts';
-import {type WebServiceName, webServices} from '../../../src/core/web/services.ts';
+import {type CredentialName, type WebServiceName, webServices} from '../../../src/core/web/services.ts';
 import {buildApp} from '../../../src/web/app/build-app.ts';
 import type {AppDeps, RegisterService, WebApp} from '../../../src/web/app/web-app.ts';
 import {csrfTokenOf} from '../../../src/web/session/cookies.ts';
-import type {Standing} from '../../../src/web/session/revocation.ts';
-import type {Claims} from '../../../src/web/session/verify-token.ts';
+import type {Claims, Standing} from '../../../src/web/session/verify-token.ts';
 import {type WebSettings, webSettingsSchema} from '../../../src/web/settings.ts';
 
 export const testNow = Date.UTC(2026, 0, 1);

@@ -1,6 +1,6 @@
 // The socket to a session, made anew until it is given up: whichever controller has the address then carries it on.
 
-import {heartbeatMs} from '../../../src/core/web/apps.ts';
+import {heartbeatMs} from '../../../src/core/web/services.ts';
 import {renewSession} from '../../shared/api/ask.ts';
 import {withAccount} from '../../shared/api/session-account.ts';
 

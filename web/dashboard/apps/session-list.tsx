@@ -1,15 +1,12 @@
 // My sessions: why one waits, how long it has left, and what can be done with it.
 
 import {Button, Group} from '@mantine/core';
-import type {ReactNode} from 'react';
-import {useEffect, useState} from 'react';
+import {type ReactNode, useEffect, useState} from 'react';
 import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
-import {isOver} from '../../../src/core/web/apps.ts';
+import {isOver} from '../../../src/core/web/services.ts';
 import {waitingReason} from '../../../src/text/job-reasons.ts';
-import type {App, AppSession} from '../../shared/api/apps.ts';
-import {askSessions, endSession, extendSession, launchApp} from '../../shared/api/apps.ts';
-import type {Question} from '../../shared/api/ask.ts';
-import {renewSession} from '../../shared/api/ask.ts';
+import {type App, type AppSession, askSessions, endSession, extendSession, launchApp} from '../../shared/api/apps.ts';
+import {type Question, renewSession} from '../../shared/api/ask.ts';
 import {contentHref} from '../../shared/api/files.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
 import {Asked} from '../../shared/kit/asked.tsx';

@@ -1,11 +1,17 @@
 // Writes a job template: a new one, one's own, a copy of another's, or one from a job.
 
 import {Button, Group, NativeSelect, SimpleGrid, Stack, TextInput} from '@mantine/core';
-import type {FormEvent, ReactNode} from 'react';
-import {useState} from 'react';
-import {fieldTypes} from '../../../src/core/web/apps.ts';
-import type {App, Catalogue, Field, Template} from '../../shared/api/apps.ts';
-import {askJobTemplate, removeTemplate, saveTemplate} from '../../shared/api/apps.ts';
+import {type FormEvent, type ReactNode, useState} from 'react';
+import {fieldTypes} from '../../../src/core/web/services.ts';
+import {
+  type App,
+  askJobTemplate,
+  type Catalogue,
+  type Field,
+  removeTemplate,
+  saveTemplate,
+  type Template,
+} from '../../shared/api/apps.ts';
 import {Asked} from '../../shared/kit/asked.tsx';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';

@@ -1,9 +1,8 @@
 // A session over the whole window: its name, the time left, whether it is connected, and its screen.
 
 import {Button, Group} from '@mantine/core';
-import type {ReactNode} from 'react';
-import {lazy, Suspense, useEffect, useState} from 'react';
-import {isOver} from '../../../src/core/web/apps.ts';
+import {lazy, type ReactNode, Suspense, useEffect, useState} from 'react';
+import {isOver} from '../../../src/core/web/services.ts';
 import {askSessions} from '../../shared/api/apps.ts';
 import {Asked} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';

@@ -1,11 +1,23 @@
 // Apps, templates and sessions as the Job API shows them, and the questions about them.
 
 import type {Message} from '../../../src/core/message.ts';
-import {fieldTypes, sessionStates} from '../../../src/core/web/apps.ts';
+import {fieldTypes, sessionStates} from '../../../src/core/web/services.ts';
 import type {Question} from './ask.ts';
 import {job} from './jobs.ts';
-import type {Of, Shape} from './shape.ts';
-import {boolean, fact, list, maybe, number, object, oneOf, orElse, record, string} from './shape.ts';
+import {
+  boolean,
+  fact,
+  list,
+  maybe,
+  number,
+  type Of,
+  object,
+  oneOf,
+  orElse,
+  record,
+  type Shape,
+  string,
+} from './shape.ts';
 
 const message: Shape<Message> = (value, where) =>
   typeof value === 'string' ? {en: value, ko: value} : object({en: string, ko: string})(value, where);

@@ -55,7 +55,7 @@ export type JobEvent = Of<typeof jobEvent>;
 export type AlertEvent = Of<typeof alertEvent>;
 export type RunEvent = Of<typeof runEvent>;
 
-/** What is told beside the snapshots (src/web/realtime/live-event.ts). */
+/** What is told beside the snapshots (src/web/realtime/derive-events.ts). */
 export type EventBody = JobEvent | AlertEvent | RunEvent;
 
 const eventBody: Shape<EventBody> = (value, where) => {

@@ -1,11 +1,10 @@
 // Keeps one WebSocket to the cluster: opens it, hears it, asks a quiet one, gives a silent one up, and tries again with patience.
 
-import type {ClientMessage} from '../../../src/web/realtime/client-message.ts';
+import type {ClientMessage} from '../../../src/web/realtime/serve-socket.ts';
 import {ask, renewSession} from '../api/ask.ts';
 import {withAccount} from '../api/session-account.ts';
 import {anything} from '../api/shape.ts';
-import type {LiveView} from './live-view.ts';
-import {noView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
+import {type LiveView, noView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
 
 export type LiveConnection = {
   readonly view: () => LiveView;

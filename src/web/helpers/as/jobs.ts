@@ -5,10 +5,10 @@ import {begunLength, splitMotions, terminalText} from '../../../core/terminal-te
 import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../files/path-rules.ts';
+import {statisticsOf} from '../../jobs/active-jobs.ts';
 import {askActive, askJob, askOwnJob, askStatistics, jobsOf, listJobs, pickJob} from '../../jobs/ask-jobs.ts';
+import {KeptEnded} from '../../jobs/ended-jobs.ts';
 import {type Job, longestScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
-import {statisticsOf} from '../../jobs/job-statistics.ts';
-import {KeptEnded} from '../../jobs/kept-ended.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submittedId, submitWords} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';

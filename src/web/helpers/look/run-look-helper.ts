@@ -33,7 +33,7 @@ import {
   type LookQuestion,
   longestQuestion,
   lookQuestionSchema,
-} from './look-protocol.ts';
+} from './look-client.ts';
 
 // The answering side of the look helper: questions from one connection, each checked against the catalogue, answers as they come.
 

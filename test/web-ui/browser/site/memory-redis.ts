@@ -1,7 +1,7 @@
 // The few commands of Redis that the services themselves ask (sessions that were ended, acknowledged alerts), over stores in memory.
 
 import type {WebRedis} from '../../../../src/web/redis.ts';
-import {epochKey, revokedKey} from '../../../../src/web/session/revocation.ts';
+import {epochKey, revokedKey} from '../../../../src/web/session/verify-token.ts';
 import type {MemorySessions} from '../../../web/support/memory-stores.ts';
 
 /** Rejects everything while `sessions.away`. A command that is missing here is a TypeError that names it. */

@@ -1,0 +1,140 @@
+// Prometheus on a controller, for the history of its own metrics; and Grafana, where the package sources offer it.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {webServices} from '../../core/web/services.ts';
+import {surveyOf} from '../platform.ts';
+import {render, text} from '../render.ts';
+import {check, step} from '../step.ts';
+import {directory, fileStep, filesStep, type RootFile, siteNames} from './deploy-files.ts';
+import {folder, grafana, prometheus, scripts, secrets, system} from './paths.ts';
+
+const mark = 'hpcha-prometheus';
+
+export function historyFiles(on: HostName, config: ClusterConfig): readonly RootFile[] {
+  if (!config.web.metrics.prometheus) return [];
+  const metrics = webServices.find(({name}) => name === 'metrics');
+  const {retention_days, retention_gb} = config.web.metrics;
+  const data = {
+    cluster: config.cluster.name,
+    host: on,
+    target: `127.0.0.1:${metrics?.port ?? 0}`,
+    path: `${metrics?.path ?? ''}/metrics`,
+    config: `${folder}/prometheus`,
+    ...prometheus,
+    days: retention_days,
+    gigabytes: retention_gb,
+  };
+  const file = (path: string, template: string): RootFile => ({
+    ...{path, content: render(template, data), mode: '0644', marks: [mark]},
+  });
+  return [
+    file(`${folder}/prometheus/prometheus.yml`, 'web/prometheus.yml'),
+    file(`${folder}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
+    file(`${system}/${prometheus.unit}`, 'web/prometheus.service'),
+  ];
+}
+
+export function historySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  if (!config.web.metrics.prometheus) return [];
+  const {unit} = prometheus;
+  return [
+    directory(stage, on, `${folder}/prometheus`, '0755'),
+    directory(stage, on, prometheus.data, '0750', 'prometheus'),
+    step({
+      stage,
+      on,
+      title: 'start Prometheus',
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+      after: [check('unit-active', {unit})],
+    }),
+    step({
+      stage,
+      on,
+      title: 'restart Prometheus if it has changed',
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+      after: [check('unit-active', {unit})],
+    }),
+  ];
+}
+
+// Grafana on a controller whose package sources offer it: draws what its Prometheus keeps, on the dashboard that the table of metrics makes.
+
+const grafanaMark = 'hpcha-grafana';
+const password = `${secrets}/grafana_password`;
+const script = `${scripts}/grafana-password`;
+
+/** Not one that somebody else has made: its address and its password would change under those who use it. */
+export function deploysGrafana(snapshot: Snapshot, config: ClusterConfig, on: HostName): boolean {
+  const standing = surveyOf(snapshot, on)?.grafana ?? null;
+  return config.web.grafana_password !== undefined && (standing === 'ours' || standing === 'offered');
+}
+
+/** Info, one a controller: a password for Grafana was given, and there is no Grafana of ours. */
+export function grafanaNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  if (config.web.grafana_password === undefined) return [];
+  const codes = {
+    foreign: 'GrafanaForeign',
+    'not-offered': 'GrafanaNotOffered',
+    unread: 'GrafanaSourcesUnread',
+  } as const;
+  return controllersOf(config, 'web').flatMap(({hostname: where}): readonly Finding[] => {
+    const standing = surveyOf(snapshot, where)?.grafana ?? null;
+    if (standing === null || standing === 'ours' || standing === 'offered') return [];
+    return [{code: codes[standing], level: 'info', where, service: 'web', params: {}}];
+  });
+}
+
+export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const {files, unit, group, provisioning} = grafana;
+  const data = {
+    ...grafana,
+    ...{cluster: config.cluster.name, source: `http://${prometheus.address}`, password},
+    root: `https://${siteNames(config)[0] ?? config.network.vip}${grafana.path}/`,
+  };
+  const file = (path: string, template: string): RootFile => ({
+    ...{path, content: render(template, data), mode: '0644', marks: [grafanaMark]},
+  });
+  return [
+    directory(stage, on, folder, '0755'),
+    directory(stage, on, files, '0755'),
+    filesStep(stage, on, 'write the settings of Grafana', [
+      {path: password, content: text`${{secret: 'web.grafana_password'}}`, mode: '0600', marks: [grafanaMark]},
+      file(`${files}/hpcha-overview.json`, 'web/grafana-dashboard.json'),
+      file(`${provisioning}/datasources/hpcha.yaml`, 'web/grafana-datasource.yml'),
+      file(`${provisioning}/dashboards/hpcha.yaml`, 'web/grafana-dashboards.yml'),
+      file(`${system}/${unit}.d/hpcha.conf`, 'web/grafana-unit.conf'),
+    ]),
+    fileStep(stage, on, script, render('web/grafana-password.sh', {...data, group}), '0755', []),
+    step({
+      stage,
+      on,
+      title: 'start Grafana',
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [grafanaMark]},
+      after: [check('unit-active', {unit})],
+    }),
+    step({
+      stage,
+      on,
+      title: 'restart Grafana if it has changed',
+      operation: {kind: 'restart', unit, mark: grafanaMark, how: 'restart'},
+      after: [check('unit-active', {unit})],
+    }),
+    // The unit gives the password to a Grafana that starts for the first time; one that has its database keeps the one there.
+    step({
+      stage,
+      on,
+      title: 'give the administrator of Grafana the configured password',
+      operation: {
+        kind: 'exec',
+        argv: [script, 'set'],
+        unless: {argv: [script, 'check'], expect: {kind: 'exit', codes: [0]}},
+      },
+      timeoutMs: 120_000,
+    }),
+  ];
+}

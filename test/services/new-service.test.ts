@@ -1,0 +1,48 @@
+// A copy of the source gets a made-up service, as docs/architecture.md#adding-something says, and shows it everywhere.
+
+import {cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join, resolve} from 'node:path';
+import {execa} from 'execa';
+import {expect, it, onTestFinished} from 'vitest';
+
+const root = resolve(import.meta.dirname, '../..');
+
+/** File, what the line stands before, the line. */
+const lines = [
+  ['core/service.ts', '  host: {', "licences: {units: ['lmgrd'], countsForTolerance: false},"],
+  ['core/snapshot.ts', '  readonly web:', 'readonly licences: {readonly free: number};'],
+  ['config/schema.ts', '  web: z.boolean()', 'licences: z.boolean().default(true),'],
+  ['probes/services.ts', '  web: {', "licences: (await import('../licences.ts')).watched,"],
+  ['actions/services.ts', '  web: {', "licences: (await import('../licences.ts')).operated,"],
+] as const;
+
+it('takes five lines beside its own file', {timeout: 300_000}, async () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'hpcha-service-'));
+  onTestFinished(() => rmSync(cwd, {recursive: true}));
+  for (const name of ['src', 'package.json', 'test/services', 'test/actions/support', 'test/state/builders'])
+    cpSync(join(root, name), join(cwd, name), {recursive: true});
+  for (const name of ['node_modules', 'templates', 'programs']) symlinkSync(join(root, name), join(cwd, name));
+  cpSync(join(import.meta.dirname, 'licences.ts.txt'), join(cwd, 'src/licences.ts'));
+  writeFileSync(
+    join(cwd, 'tsconfig.json'),
+    JSON.stringify({
+      extends: join(root, 'tsconfig.json'),
+      include: ['src'],
+      compilerOptions: {tsBuildInfoFile: 'built.json'},
+    }),
+  );
+  for (const [name, before, line] of lines) {
+    const path = join(cwd, 'src', name);
+    writeFileSync(path, readFileSync(path, 'utf8').replace(before, `${line}\n${before}`));
+  }
+
+  expect(await execa('tsc', {cwd, preferLocal: true, reject: false})).toMatchObject({exitCode: 0, stdout: ''});
+  const shown = JSON.parse((await execa(process.execPath, ['test/services/faces.ts'], {cwd})).stdout);
+  expect(shown.status).toMatch(/licences(.*42 seats){3}/);
+  expect(shown.console).toMatch(/licences(.*42 seats){3}/);
+  expect(shown.json.services.licences.controllers.server2.facts).toEqual({free: 42});
+  expect(shown.setup).toMatch(/phase 6 +licence server started/);
+  expect(shown.stop).toMatch(/licence server stopped.*stop the Slurm controllers/s);
+  expect(shown.sudoers).toContain('/usr/bin/lmstat --free');
+});
