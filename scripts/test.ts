@@ -1,6 +1,7 @@
 // `npm test`: the checks and all test projects, one after another; ends with one line: `N passed, N failed`.
 
 import {existsSync} from 'node:fs';
+import {cpus} from 'node:os';
 import {check, run, say, type Tally} from './test/step.ts';
 import {type Timed, vitest} from './test/vitest.ts';
 
@@ -10,6 +11,11 @@ const only = process.argv.filter((word) => word.startsWith('--only=')).map((word
 const tally: Tally = {passed: 0, failed: 0};
 const unsteady: string[] = [];
 const times: Timed[] = [];
+
+/** Of the whole machine, because labs are nobody's children. Shared among the processors it is the least that a run can take. */
+const busySeconds = (): number =>
+  cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
+const busyBefore = busySeconds();
 
 const wanted = (name: string): boolean => only.length === 0 || only.includes(name);
 
@@ -81,7 +87,7 @@ if (installs && made) await project('package');
 if (labs.length > 0 && made && (await labIsPossible())) for (const name of labs) await project(name);
 if ((only.includes('browser') || (long && only.length === 0)) && built) await browserProject();
 
-say('done');
+say(`done; ${cpus().length} processors worked for ${Math.round(busySeconds() - busyBefore)} s together`);
 process.stdout.write('\nThe slowest twenty:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);

@@ -82,7 +82,7 @@ function compose(
     config,
   );
   const used = new Set(steps.map(({stage}) => stage));
-  const sideBySide = builtSideBySide(planned);
+  const stages = planned.flatMap(stagesOf).filter(({id}) => used.has(id));
   const whole = planned.length === phases.length;
   return {
     action: whole ? 'setup' : 'start',
@@ -90,7 +90,7 @@ function compose(
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
-    stages: planned.flatMap((each) => stagesOf(each, sideBySide)).filter(({id}) => used.has(id)),
+    stages: builtSideBySide(planned) ? inLanes(stages) : stages,
     steps,
     mayLose: 'Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.',
     notes: sortFindings([...platform, ...planned.flatMap(({part}) => notesOf(part))]),
@@ -107,9 +107,6 @@ function rangeTitle(planned: readonly Planned[]): string {
   return `phase${planned.length === 1 ? '' : 's'} ${planned.map(({phase}) => phase.name).join(', ')}`;
 }
 
-/** Gluster, MariaDB and Redis need nothing of each other. */
-const independentPhases = new Set([1, 2, 3]);
-
 /**
  * Side by side only where phase 0 has installed all packages and nobody uses the cluster yet (B7, the first bootstrap): on a
  * cluster that serves, restarts of two services must not take two controllers at once.
@@ -120,10 +117,24 @@ function builtSideBySide(planned: readonly Planned[]): boolean {
   );
 }
 
-function stagesOf({phase, part}: Planned, sideBySide: boolean): readonly Stage[] {
-  if (part.kind !== 'part') return [];
-  const lane = sideBySide && independentPhases.has(phase.number) ? {lane: phase.name} : {};
-  return part.stages.map((stage) => ({...stage, phase: phase.number, ...lane}));
+function stagesOf({phase, part}: Planned): readonly Stage[] {
+  return part.kind === 'part' ? part.stages.map((stage) => ({...stage, phase: phase.number})) : [];
+}
+
+/**
+ * Gluster, MariaDB, Redis and the files of the web services need nothing of each other; after them, neither do Slurm's daemons and
+ * keepalived. Slurm's first stages stand between the two groups, and keep them apart.
+ */
+function inLanes(stages: readonly Stage[]): readonly Stage[] {
+  const ground = stages.findIndex(({id}) => id === 'slurm-ground');
+  const isFirst = ({id, phase = 0}: Stage) => (phase >= 1 && phase <= 3) || id === 'web-files';
+  const isSecond = (stage: Stage) => ground >= 0 && stages.indexOf(stage) > ground && (stage.phase ?? 0) <= 5;
+  const rank = (stage: Stage) => (stage.phase === 0 ? 0 : isFirst(stage) ? 1 : 2);
+  return stages
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((stage) =>
+      isFirst(stage) || isSecond(stage) ? {...stage, lane: phases[stage.phase ?? 0]?.name ?? ''} : stage,
+    );
 }
 
 function notesOf(part: PhasePart): readonly Finding[] {

@@ -151,3 +151,8 @@ export function addressMembers(address: string): readonly string[] | null {
     .map((entry) => entry.trim().replace(/:\d+$/, ''))
     .filter((entry) => entry !== '');
 }
+
+/** The controller whose arbitrator makes an even number of database nodes odd: the first without a server. */
+export function isArbitrator(controller: ControllerConfig, config: ClusterConfig): boolean {
+  return arbitratorOf(config)?.hostname === controller.hostname;
+}

@@ -1,7 +1,9 @@
 // Values as people write them, made what the schema wants: `yes`, numbers in quotation marks, an address with its prefix.
 
-import {alternatives, property, schemaAt} from './known-keys.ts';
+import type * as z from 'zod';
+import {property} from './known-keys.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
+import {clusterSchema} from './schema.ts';
 import {messageAt, type YamlSource} from './yaml-source.ts';
 
 // Hangul in Latin letters, for names that a service has to have in ASCII.
@@ -69,7 +71,7 @@ function accepted(value: unknown, path: KeyPath, source: YamlSource): unknown {
     );
   }
   if (value === null || value === undefined) return value;
-  const kinds = kindsOf(schemaAt(path));
+  const kinds = new Set(kindsAt(clusterSchema, path));
   if (typeof value === 'string') return fromText(value, kinds);
   if (kinds.has(typeof value) || !kinds.has('string')) return value;
   // The password 0123 is no number: it keeps its zero.
@@ -86,16 +88,23 @@ function fromText(text: string, kinds: ReadonlySet<unknown>): unknown {
   return Number(plain);
 }
 
-/** `string`, `number`, `boolean`, and `true` or `false` where only that one is allowed. */
-function kindsOf(schema: unknown): ReadonlySet<unknown> {
-  return new Set(
-    alternatives(schema).map((each) => {
-      const constant = property(each, 'const');
-      if (typeof constant === 'boolean') return constant;
-      const kind = property(each, 'type');
-      return kind === 'integer' ? 'number' : (kind ?? typeof constant);
-    }),
-  );
+/**
+ * `string`, `number`, `boolean`, and `true` or `false` where only that one is allowed. Asked of zod's own tree: making the JSON schema
+ * takes longer than checking a file.
+ */
+function kindsAt(schema: z.core.$ZodType | undefined, path: KeyPath): readonly unknown[] {
+  if (schema === undefined) return [];
+  const {def} = (schema as z.core.$ZodTypes)._zod;
+  if ('innerType' in def) return kindsAt(def.innerType, path);
+  if (def.type === 'pipe') return kindsAt(def.in._zod.def.type === 'transform' ? def.out : def.in, path);
+  if (def.type === 'union') return def.options.flatMap((each) => kindsAt(each, path));
+  const [key, ...rest] = path;
+  if (key === undefined)
+    return def.type === 'literal'
+      ? def.values.map((each) => (typeof each === 'boolean' ? each : typeof each))
+      : [def.type === 'enum' ? 'string' : def.type];
+  if (def.type === 'object') return kindsAt(Object.hasOwn(def.shape, key) ? def.shape[key] : def.catchall, rest);
+  return kindsAt(def.type === 'array' ? def.element : def.type === 'record' ? def.valueType : undefined, rest);
 }
 
 /** `24`, `/24` or `255.255.255.0`; undefined where nothing is written, and as it stands where it is no prefix. */

@@ -1,6 +1,5 @@
 // Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
 
-import {arbitratorOf} from '../cluster/mariadb.ts';
 import {memoized} from '../core/many.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {expandHosts, foldHosts, type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
@@ -120,9 +119,4 @@ export function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostN
 /** As slurmctld keeps it beside its state and slurmdbd in its tables: in small letters, however slurm.conf writes it. */
 export function slurmClusterName(config: ClusterConfig): string {
   return (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
-}
-
-/** The controller whose arbitrator makes an even number of database nodes odd: the first without a server. */
-export function isArbitrator(controller: ControllerConfig, config: ClusterConfig): boolean {
-  return arbitratorOf(config)?.hostname === controller.hostname;
 }

@@ -1,12 +1,10 @@
 // How each service is watched: its probe, its judge, its checks and its commands; and what is asked on which controller.
 
-import {isArbitrator} from '../config/order.ts';
+import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Look} from '../core/argv.ts';
-import type {ServiceId} from '../core/service.ts';
-import {mapServices} from '../core/service.ts';
-import type {PerClusterProbe, PerHostProbe, ProbeId} from '../core/snapshot.ts';
-import {clusterProbes, polledProbes} from '../core/snapshot.ts';
+import {mapServices, type ServiceId} from '../core/service.ts';
+import {clusterProbes, type PerClusterProbe, type PerHostProbe, type ProbeId, polledProbes} from '../core/snapshot.ts';
 import type {CheckGroup} from './check-group.ts';
 import {glusterChecks} from './glusterfs/checks.ts';
 import {glusterLooks} from './glusterfs/commands.ts';

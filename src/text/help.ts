@@ -193,4 +193,5 @@ export const helpTexts: Readonly<Record<string, string>> = {
     '실행:  0 완료, 1 실패, 3 결과 확인 불가, 130 중단됨',
   'of errors: 64 usage, 65 bad data, 69 unreachable, 70 bug, 75 lock held, 77 refused, 78 configuration':
     '오류: 64 사용법, 65 데이터, 69 접속 불가, 70 결함, 75 잠김, 77 거부, 78 설정',
+  'whose script': '셸 이름',
 };

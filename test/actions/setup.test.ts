@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../src/config/schema.ts';
 import {planHash} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
+import {laneGroups} from '../../src/runner/execute-plan.ts';
 import {secretNames} from '../../src/runner/generated-secrets.ts';
 import {
   bareSnapshot,
@@ -69,8 +70,11 @@ describe('a setup from bare machines', () => {
   });
 
   it('builds what needs nothing of each other side by side, but only while nobody uses the cluster yet', () => {
-    const lanes = new Set(whole.stages.flatMap(({lane}) => lane ?? []));
-    expect([...lanes]).toEqual(['glusterfs', 'mariadb', 'redis']);
+    const groups = laneGroups(whole.stages).filter((lanes) => lanes.length > 1);
+    expect(groups.map((lanes) => lanes.map(([first]) => first?.lane))).toEqual([
+      ['glusterfs', 'mariadb', 'redis', 'web'],
+      ['slurm', 'keepalived'],
+    ]);
     const serving = planOf(
       plan(
         withReadings(bare, 'mariadb', {server1: seen(running()), server2: seen(running()), server3: seen(running())}),

@@ -92,6 +92,6 @@ describe('journal verify', () => {
 it('runs cancel says in Korean that it only asked', () => {
   const asked = 'asked run 0123abcd to stop after the steps that run now: hpcha-tui runs attach 0123abcd';
   expect(planWords(asked, 'ko')).toBe(
-    '실행 0123abcd에 지금 도는 단계까지만 하고 멈추라고 요청함: hpcha-tui runs attach 0123abcd',
+    '실행 0123abcd에 지금 도는 스텝까지만 하고 멈추라고 요청함: hpcha-tui runs attach 0123abcd',
   );
 });

@@ -28,8 +28,8 @@ it.each([
   ['status --timeout x', /3600 이하/],
   ['--theme pink', /선택 가능: /],
   ['can-stop', /host 인수가 필요합니다/],
-  ['statsu', /비슷한 명령: status/],
-  ['start --phase 9', /0~7/],
+  ['statsu', /혹시 status/],
+  ['start --phase x', /단계는 0/],
   ['maintenance sideways server1', /입력하십시오/],
 ])('answers %s', async (line, wanted) => {
   const io = fakeIo({env: {LANG: 'ko_KR.UTF-8'}});

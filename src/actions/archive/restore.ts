@@ -149,7 +149,10 @@ export function planClusterRestore(context: Context): PlanResult {
     ]);
     return {
       kind: 'plan',
-      plan: {...head, ...inOrder(insertBefore(setup.plan, /^(slurm-state|vip-|web-)/, data), marksCleared(hosts))},
+      plan: {
+        ...head,
+        ...inOrder(insertBefore(setup.plan, /^(slurm-state|vip-|web-administrator)/, data), marksCleared(hosts)),
+      },
     };
   }
   if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)

@@ -195,7 +195,7 @@ export function writeCheckSteps(
   const data = {
     mount: config.storage.gluster.mount_point,
     mark: writeCheckMark,
-    writeCheckScript,
+    script: writeCheckScript,
     seconds: 10,
     volume: config.storage.gluster.volume_name,
     wrongPort: !allCan(snapshot, [on], 'brickPortRecord'),

@@ -98,7 +98,7 @@ async function notForeign(context: CheckContext, args: Args, signal: AbortSignal
   );
 }
 
-/** keepalived has taken its place: MASTER or BACKUP, as its notify script wrote it; FAULT only while in maintenance. */
+/** keepalived has taken its place: MASTER or BACKUP, as its notify script wrote it; FAULT only in maintenance, or until phase 6 starts its nginx. */
 async function takesPart(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', 'keepalived.service'] as const;
@@ -107,9 +107,15 @@ async function takesPart(context: CheckContext, _args: Args, signal: AbortSignal
   // EPOCH INSTANCE STATE PRIORITY
   const state = line.split(' ')[2] ?? 'no state yet';
   const flag = (await inspector.readFile(vrrpMaintenancePath, signal))?.content.trim() ?? '0';
-  const excused = state === 'FAULT' && flag !== '0';
+  const nginx = ['systemctl', 'show', '-p', 'ActiveState,UnitFileState', 'nginx.service'] as const;
+  const awaitsNginx = async () =>
+    /=(inactive|failed)\n.*=enabled/.test((await inspector.inspect(nginx, {timeoutMs: 5000}, signal)).stdout);
+  const excused = state === 'FAULT' && (flag !== '0' || (await awaitsNginx()));
   const takes = state === 'MASTER' || state === 'BACKUP' || excused;
-  return holds(active === 'active' && takes, `keepalived is ${active}, ${state}${excused ? ' (maintenance)' : ''}`);
+  return holds(
+    active === 'active' && takes,
+    `keepalived is ${active}, ${state}${excused ? ` (${flag === '0' ? 'nginx' : 'maintenance'})` : ''}`,
+  );
 }
 
 /** The address answers from here, over the network unless this controller holds it itself. */

@@ -1,7 +1,6 @@
 // Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
 
-import {type GaleraView, galeraView, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
-import {isArbitrator} from '../../config/order.ts';
+import {type GaleraView, galeraView, isArbitrator, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';

@@ -92,7 +92,8 @@ export const mountKind: OperationKind<MountOperation> = {
       inspector.readFile('/etc/fstab', signal),
       mountedSource(mount.path, inspector, signal),
     ]);
-    refuseOtherSource(mount, mounted, inspector.host);
+    if (mounted !== null && !(await isSame(mount, mounted, inspector, signal)))
+      throw otherSource(mount, mounted, inspector.host);
     if (mounted === null) await refuseLink(mount.path, inspector, signal);
     const before = table?.content ?? '';
     const after = withEntry(before, mount);
@@ -148,17 +149,34 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
   });
 }
 
-function refuseOtherSource(mount: MountOperation, mounted: string | null, host: string): void {
-  if (mounted === null || isSame(mount, mounted)) return;
+function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
   const what = `${mounted} is mounted on ${mount.path}, where ${mount.source} belongs`;
   const hint = `unmount it on ${host} if it may go: umount ${mount.path}`;
   throw new HpchaError({code: 'refused', where: host, what, hint});
 }
 
 /** Any server of the pool gives the same volume. One of another cluster may have a volume of the same name. */
-function isSame({source, servers}: MountOperation, mounted: string): boolean {
+async function isSame(
+  {source, servers, path}: MountOperation,
+  mounted: string,
+  inspector: HostInspector,
+  signal: AbortSignal,
+): Promise<boolean> {
   const [wanted, found] = [partsOf(source), partsOf(mounted)];
-  return found.name === wanted.name && [wanted.server, ...servers].includes(found.server);
+  if (found.name !== wanted.name) return false;
+  if ([wanted.server, ...servers].includes(found.server)) return true;
+  // The kernel goes on naming a controller that has left since; the client knows its spare servers too.
+  const {stdout} = await inspector.inspect(
+    ['ps', '-ww', '-C', 'glusterfs', '-o', 'args='],
+    {timeoutMs: inspectTimeoutMs},
+    signal,
+  );
+  const client =
+    stdout
+      .split('\n')
+      .find((line) => line.endsWith(` ${path}`))
+      ?.split(' ') ?? [];
+  return servers.some((each) => client.includes(`--volfile-server=${each}`));
 }
 
 function partsOf(source: string): {readonly server: string; readonly name: string} {

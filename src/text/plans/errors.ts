@@ -18,7 +18,6 @@ export const errorTexts: PlanTexts = {
   '--{flag} is needed: {*title}': '--{flag} 옵션이 필요합니다: {title}',
   '--{flag} is needed': '--{flag} 옵션이 필요합니다',
   '{flag} {*value}: expected a number': '{flag} {value}: 숫자를 입력하십시오',
-  '{*given}: one of {names}; did you mean {near}?': '{given}: 선택 가능: {names}. 비슷한 이름: {near}',
   '{*given}: one of {names}': '{given}: 선택 가능: {names}',
   'one of {names}': '선택 가능: {names}',
   'one of {names}: hpcha-tui drill list': '선택 가능: {names}(hpcha-tui drill list)',
@@ -65,7 +64,6 @@ export const errorTexts: PlanTexts = {
   '{given} is no severity': '알 수 없는 심각도입니다: {given}',
   '{*given} is no time to look back': '조회 기간으로 쓸 수 없습니다: {given}',
   'for example 90s, 10min, 2h, at most 1d': '예: 90s, 10min, 2h, 최대 1d',
-  "unknown command '{name}'; did you mean {near}?": '알 수 없는 명령입니다: {name}. 비슷한 명령: {near}',
   "unknown command '{name}'": '알 수 없는 명령입니다: {name}',
   'hpcha-tui --help lists the commands': '명령 목록: hpcha-tui --help',
   'expected: maintenance on HOST, or maintenance off HOST':

@@ -57,7 +57,7 @@ const conditions: readonly Condition[] = [
     says: {level: 'critical', where: 'cluster', params: {}},
     words: {
       en: [/does not start/, /nodes\.compute_nodes/],
-      ko: [/시작되지 않습니다/, /nodes\.compute_nodes에.*하세요/],
+      ko: [/시작되지 않습니다/, /nodes\.compute_nodes에.*하십시오/],
     },
   },
   {

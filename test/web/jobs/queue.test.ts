@@ -56,10 +56,10 @@ it('is searched for one user where there are too many jobs for everybody to be t
 });
 
 it('says that the oldest are missing where there are more than one answer holds, and has all of each user', async () => {
-  writeFileSync(`${folder}/many`, '100000');
+  writeFileSync(`${folder}/many`, '200000');
   const all = await queue.list({...filter, phase: null, user: null}, false);
   expect(all).toMatchObject({missing: 'queue', jobs: {length: 50}});
-  expect(all.total).toBeGreaterThan(30_000);
+  expect(all.total).toBeGreaterThan(100_000);
   expect(await queue.list(filter, false)).toMatchObject({missing: null, total: 5});
   expect((await queue.job('5', false)).id).toBe('5');
 }, 60_000);
