@@ -116,7 +116,9 @@ it('takes a newer package one controller after the other', async () => {
 });
 
 it('goes from 13 to the next', async () => {
-  await offer('trixie', 'forky');
+  // A lab has the control groups of its host, and systemd 258 does not run on those of version 1.
+for (const host of hosts) await site.on(host, '[ -e /sys/fs/cgroup/cgroup.controllers ] || apt-mark hold systemd systemd-sysv libsystemd0 libsystemd-shared');
+await offer('trixie', 'forky');
   const before = await work();
   await site.run('upgrade --to forky');
   expect([await jobs(), await accounts()]).toEqual(before);

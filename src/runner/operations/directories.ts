@@ -152,7 +152,7 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
 function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
   const what = `${mounted} is mounted on ${mount.path}, where ${mount.source} belongs`;
   const hint = `unmount it on ${host} if it may go: umount ${mount.path}`;
-  throw new HpchaError({code: 'refused', where: host, what, hint});
+  return new HpchaError({code: 'refused', where: host, what, hint});
 }
 
 /** Any server of the pool gives the same volume. One of another cluster may have a volume of the same name. */
