@@ -11,7 +11,7 @@ import {shownVersion} from '../src/core/capabilities.ts';
 import {type DrillReport, worstRto} from '../src/core/drill/report.ts';
 import {type Lab, openLab} from '../src/lab/handle.ts';
 import {collect} from '../src/monitor/collect.ts';
-import {lookProbes} from '../src/probes/services.ts';
+import {statusProbes} from '../src/probes/services.ts';
 import {redactor} from '../src/runner/record/journal.ts';
 import {openTransport} from '../src/transport/open-transport.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../test/lab/support/cli.ts';
@@ -83,7 +83,7 @@ async function record(release: string, file: string): Promise<string> {
     assert(survey !== undefined);
     const recorder = new Recorder(transport);
     const at = Date.now();
-    await collect(lookProbes, {config, transport: recorder.transport, now: Date.now}, signal);
+    await collect(statusProbes, {config, transport: recorder.transport, now: Date.now}, signal);
     const {cluster, network, storage, redis, nodes} = config;
     const withoutSsh = (key: string, value: unknown): unknown => (key === 'ssh' ? undefined : value);
     const kept = JSON.stringify(

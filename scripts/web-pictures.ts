@@ -7,7 +7,7 @@ import path from 'node:path';
 import {parseArgs} from 'node:util';
 import type {Browser, Page} from 'playwright-core';
 import {everyPage} from '../test/web-ui/browser/every-page.ts';
-import {chromiumPath, type Looks, openBrowser, openPage, signIn} from '../test/web-ui/browser/open-browser.ts';
+import {chromiumPath, openBrowser, openPage, type Reads, signIn} from '../test/web-ui/browser/open-browser.ts';
 import type {Moment} from '../test/web-ui/browser/site/cluster.ts';
 import {openSite} from '../test/web-ui/browser/site/open-site.ts';
 import {buildWeb} from './build/web.ts';
@@ -25,7 +25,7 @@ type Shot = {
   readonly who: string;
   readonly path: string;
   readonly moment: Moment;
-  readonly looks: Looks;
+  readonly looks: Reads;
   /** Pressed once the page is there; taken when the plan is shown. */
   readonly press?: string;
 };
@@ -46,7 +46,7 @@ const forReadme: readonly Shot[] = [
   },
 ];
 
-const looks: Readonly<Record<string, Looks>> = {
+const looks: Readonly<Record<string, Reads>> = {
   'wide-dark-en': {...wide, scheme: 'dark', language: 'en'},
   'wide-light-ko': {...wide, scheme: 'light', language: 'ko'},
   'phone-light-en': {...phone, scheme: 'light', language: 'en'},

@@ -337,6 +337,8 @@ describe('the layout', () => {
   it.each([
     // The others read Korean: units of time, and the sound before a particle.
     ['what is said in Korean', /[가-힣]/, ['text/', 'config/spellings.ts', 'core/slurm-job.ts', 'core/message.ts']],
+    // A keepalived that reloads runs, and is no target for the address.
+    ['whether a unit runs', /\.active [=!]== 'active'/, ['core/service.ts', 'actions/keepalived/candidates.ts']],
     ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['core/service.ts']],
     ['who holds the address', /\.vipOn !==? null/, ['cluster/keepalived.ts', 'probes/keepalived/']],
     ['who writes the heartbeat of Slurm', /heartbeat\??\.index\]/, ['cluster/slurm.ts', 'probes/slurm/', 'views/']],
@@ -351,6 +353,12 @@ describe('the layout', () => {
 
   it('has at most 600 files', () => {
     expect(sources(src).length).toBeLessThanOrEqual(600);
+  });
+
+  it('names its types with the words of the field', () => {
+    const own =
+      /\b(?:type|class) (Look|\w+Looks?|\w*(?:Vantage|Errand|Parting|Harm|Knock)\w*|(?:Action)?Offer|Standing)\b/g;
+    expect(sources(src).flatMap((path) => readFileSync(path, 'utf8').match(own) ?? [])).toEqual([]);
   });
 
   it('has no circle of imports', () => {

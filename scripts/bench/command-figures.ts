@@ -8,11 +8,11 @@ import {join} from 'node:path';
 import {setTimeout as pause} from 'node:timers/promises';
 import {execa} from 'execa';
 import {loadConfig} from '../../src/config/load.ts';
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import {quote} from '../../src/core/quoting.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 import {collect} from '../../src/monitor/collect.ts';
-import {lookProbes} from '../../src/probes/services.ts';
+import {statusProbes} from '../../src/probes/services.ts';
 import type {HostReader} from '../../src/transport/host.ts';
 import {openTransport} from '../../src/transport/open-transport.ts';
 import {Recorder} from '../../test/support/transcript.ts';
@@ -54,22 +54,22 @@ async function sameReads(file: string): Promise<readonly (readonly [string, stri
   const {config, secrets} = await loadConfig(file, {});
   const transport = openTransport(config, {secrets});
   const recorder = new Recorder(transport);
-  const looks: (readonly [string, Look])[] = [];
+  const looks: (readonly [string, ReadCommand])[] = [];
   const connection = (host: string) => {
     const faces = recorder.transport.connection(host);
-    const note = (look: Look): Look => {
+    const note = (look: ReadCommand): ReadCommand => {
       looks.push([host, look]);
       return look;
     };
     const reader: HostReader = {
       ...faces.reader,
       look: (look, signal) => faces.reader.look(note(look), signal),
-      lookAll: (all, signal) => faces.reader.lookAll(all.map(note), signal),
+      readAll: (all, signal) => faces.reader.readAll(all.map(note), signal),
     };
     return {...faces, reader};
   };
-  await collect(lookProbes, {config, transport: {connection}, now: Date.now}, AbortSignal.timeout(60_000)).finally(() =>
-    transport.close(),
+  await collect(statusProbes, {config, transport: {connection}, now: Date.now}, AbortSignal.timeout(60_000)).finally(
+    () => transport.close(),
   );
   const quoted = (words: readonly string[]) => words.map((word) => quote.shellQuoted(word)).join(' ');
   return config.nodes.controllers.map(({hostname, ip_address}) => {

@@ -65,7 +65,7 @@ async function run(plan: Plan): Promise<void> {
     clock: systemClock,
     connection: () => host,
     stopRequested: () => null,
-    lock: {untilSure: async () => undefined, isTaken: async () => false},
+    lock: {untilConfirmed: async () => undefined, isTaken: async () => false},
   };
   await executePlan(
     {...plan, steps: plan.steps.map((step) => ({...step, ...look}))},

@@ -14,8 +14,8 @@ const palette = [
   ...['#5c6370', '#ff7b85', '#98d895', '#ffcf69', '#8ac0ff', '#d89aee', '#6fd6dc', '#ffffff'],
 ];
 
-type Look = {readonly colour: string; readonly bold: boolean; readonly dim: boolean};
-type Run = Look & {readonly column: number; readonly text: string; readonly cells: number};
+type ReadCommand = {readonly colour: string; readonly bold: boolean; readonly dim: boolean};
+type Run = ReadCommand & {readonly column: number; readonly text: string; readonly cells: number};
 
 /** The first `rows` lines of the buffer as one SVG document. `title` is read out by screen readers. */
 export function gridSvg(buffer: IBuffer, columns: number, rows: number, title: string): string {
@@ -60,12 +60,12 @@ function withoutGaps(run: Run): readonly Run[] {
   });
 }
 
-function lookOf(cell: IBufferCell): Look {
+function lookOf(cell: IBufferCell): ReadCommand {
   const colour = cell.isFgPalette() ? (palette[cell.getFgColor()] ?? foreground) : foreground;
   return {colour, bold: cell.isBold() !== 0, dim: cell.isDim() !== 0};
 }
 
-function sameLook(a: Look, b: Look): boolean {
+function sameLook(a: ReadCommand, b: ReadCommand): boolean {
   return a.colour === b.colour && a.bold === b.bold && a.dim === b.dim;
 }
 

@@ -86,12 +86,18 @@ export function knownHosts(config: ClusterConfig, list: string, action: string):
 export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: FindingParams) => Finding;
 
 /** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
-export type Parting = 'abrupt' | 'orderly';
+export type DrainKind = 'abrupt' | 'orderly';
 
 /** How one controller leaves a service for a while, and comes back. */
 export type Drain = {
   /** What its parting would do to the service. */
-  effects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make, parting: Parting): readonly Finding[];
+  effects(
+    snapshot: Snapshot,
+    config: ClusterConfig,
+    host: HostName,
+    make: Make,
+    parting: DrainKind,
+  ): readonly Finding[];
   readonly out?: DrainWay;
   readonly back?: DrainWay;
 };

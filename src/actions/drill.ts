@@ -81,7 +81,7 @@ export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, targe
 }
 
 /** The last in the columns' order: the address goes to the first, and a watcher should not watch itself. */
-export function vantageFor(config: ClusterConfig, target: HostName): HostName | null {
+export function observerFor(config: ClusterConfig, target: HostName): HostName | null {
   const others = config.nodes.controllers.map(({hostname}) => hostname).filter((host) => host !== target);
   return others.at(-1) ?? null;
 }
@@ -140,7 +140,7 @@ function drillStep(spec: DrillSpec): Step {
 
 function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
   const {config, target} = context;
-  const vantage = vantageFor(config, target);
+  const vantage = observerFor(config, target);
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
   const told = definition.predict(context);
   const predicted = webUnwatched === null ? withWeb(told) : told;

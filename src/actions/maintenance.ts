@@ -6,9 +6,9 @@ import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
-import {managedServices} from '../core/service.ts';
+import {isRunning, managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
-import type {ActionContext, Drain, Make, Parting} from './action.ts';
+import type {ActionContext, Drain, DrainKind, Make} from './action.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
 import {clearFlag, setFlag} from './keepalived/leave.ts';
@@ -42,14 +42,14 @@ const flagStage: Stage = {id: 'leave-vip', title: 'keep the address away from it
 export function planMaintenance(context: ActionContext<MaintenanceInput>): PlanResult {
   const controller = context.config.nodes.controllers.find(({hostname}) => hostname === context.input.host);
   if (controller === undefined) {
-    return {kind: 'refusal', findings: partingEffects(context.snapshot, context.config, context.input.host)};
+    return {kind: 'refusal', findings: drainEffects(context.snapshot, context.config, context.input.host)};
   }
   return context.input.mode === 'on' ? planOn(context, controller) : planOff(context, controller);
 }
 
 function planOn(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
   const {snapshot, config, input} = context;
-  const effects = partingEffects(snapshot, config, input.host, 'orderly');
+  const effects = drainEffects(snapshot, config, input.host, 'orderly');
   const against = effects.filter(({level}) => level === 'critical');
   if (against.length > 0) return {kind: 'refusal', findings: against};
   const moves = [...addressMoves(context, controller), ...slurmMoves(context), ...redisMoves(context)];
@@ -192,17 +192,17 @@ function redisReturns(
  */
 function failback({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);
-  const stopped = seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld.active !== 'active';
+  const stopped = !isRunning(seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
   if (control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
 }
 
 /** Critical: that service would stop, or it cannot be known. Warning: it would live on without a spare. Info: what moves. */
-export function partingEffects(
+export function drainEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  parting: Parting = 'abrupt',
+  parting: DrainKind = 'abrupt',
 ): readonly Finding[] {
   const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
   if (controller === undefined) {

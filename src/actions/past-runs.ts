@@ -3,7 +3,7 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-offer.ts';
 import type {Finding} from '../core/finding.ts';
-import {weigh} from '../core/finding.ts';
+import {applyOverrides} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
@@ -123,7 +123,10 @@ export function guarded(action: string, ask: Ask): Ask {
   return (context) => {
     const {snapshot, config, input, overrides, past = []} = context;
     const answer = ask(context);
-    const {against, accepted} = weigh(pastObjections({action, input, config, past, now: snapshot.at}), overrides);
+    const {against, accepted} = applyOverrides(
+      pastObjections({action, input, config, past, now: snapshot.at}),
+      overrides,
+    );
     if (against.length > 0) return refusedToo(answer, against);
     if (answer.kind !== 'plan') return answer;
     const forced = accepted.length > 0 || (overrides.length > 0 && isRefused(ask({...context, overrides: []})));

@@ -2,7 +2,7 @@
 
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {isController} from '../config/order.ts';
-import {type Finding, isOverridden, sortFindings, weigh} from '../core/finding.ts';
+import {applyOverrides, type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes} from '../core/snapshot.ts';
@@ -64,7 +64,7 @@ export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string):
 
 function keepingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
   if (result.kind !== 'plan') return result;
-  const {against, accepted} = weigh(handEditFindings(handEdits(result.plan, snapshot)), overrides);
+  const {against, accepted} = applyOverrides(handEditFindings(handEdits(result.plan, snapshot)), overrides);
   return against.length > 0
     ? {kind: 'refusal', findings: against}
     : {kind: 'plan', plan: {...result.plan, notes: [...accepted, ...result.plan.notes]}};

@@ -2,7 +2,7 @@
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
-import type {ActionField, ActionInput, ActionOffer, ActionValue} from '../core/action-offer.ts';
+import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-offer.ts';
 import {flagOf} from '../core/action-offer.ts';
 import {HpchaError} from '../core/error.ts';
 import {offers} from '../text/offers.ts';
@@ -58,7 +58,7 @@ function addLifeCommands(program: Command, bind: Bind): void {
 
 export function addActionCommands(program: Command, bind: Bind): void {
   addLifeCommands(program, bind);
-  const generated: readonly ActionOffer[] = offers;
+  const generated: readonly ActionForm[] = offers;
   for (const offer of generated) {
     if (offer.command === 'own') continue;
     const command = addRunFlags(program.command(offer.id)).description(offer.explain.en);
@@ -87,7 +87,7 @@ function wordOf(field: ActionField): string {
 }
 
 /** What was given on the command line as the action's input. HpchaError `usage` for what is missing or no such choice. */
-export function inputOf(offer: ActionOffer, options: CommandOptions): ActionInput {
+export function inputOf(offer: ActionForm, options: CommandOptions): ActionInput {
   const given = offer.fields.flatMap((field): readonly (readonly [string, ActionValue])[] => {
     const value = options[field.name];
     if (value === undefined || value === false) return field.required ? [missing(offer, field)] : [];
@@ -96,11 +96,11 @@ export function inputOf(offer: ActionOffer, options: CommandOptions): ActionInpu
   return Object.fromEntries(given);
 }
 
-function missing(offer: ActionOffer, field: ActionField): never {
+function missing(offer: ActionForm, field: ActionField): never {
   throw usage(offer, `${flagOf(field)} is needed: ${field.title.en}`);
 }
 
-function givenValue(offer: ActionOffer, field: ActionField, value: unknown): ActionValue {
+function givenValue(offer: ActionForm, field: ActionField, value: unknown): ActionValue {
   if (field.kind === 'flag') return true;
   const text = String(value);
   if (field.kind === 'number') {
@@ -114,6 +114,6 @@ function givenValue(offer: ActionOffer, field: ActionField, value: unknown): Act
   throw usage(offer, `${flagOf(field)} ${text}: one of ${choices.join(', ')}${meant}`);
 }
 
-function usage(offer: ActionOffer, what: string): HpchaError {
+function usage(offer: ActionForm, what: string): HpchaError {
   return new HpchaError({code: 'usage', where: offer.id, what});
 }

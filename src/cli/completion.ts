@@ -157,12 +157,12 @@ async function candidates(program: Command, given: readonly string[], io: CliIo)
   // Bash makes three words of `--service=web`.
   const words = [...given.filter((word) => word !== '=')];
   const last = given.at(-1) === '=' ? '' : (words.pop() ?? '');
-  const found = words.at(-1) === 'lab' ? await labWords() : nextWords(program, words, last, await namesFor(words, io));
+  const found = words.at(-1) === 'lab' ? await labArgs() : nextWords(program, words, last, await namesFor(words, io));
   return found.filter((word) => word.startsWith(last));
 }
 
 /** The lab reads its words by itself: the program's table knows none of them. */
-async function labWords(): Promise<readonly string[]> {
+async function labArgs(): Promise<readonly string[]> {
   return (await import('../lab/arguments.ts')).COMMANDS;
 }
 

@@ -17,7 +17,7 @@ import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import {oldFileText} from '../text/commands.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 import type {CliIo} from './io.ts';
 import {tellWarnings} from './loaded-config.ts';
 import {languageOf} from './options.ts';
@@ -76,12 +76,12 @@ export async function runConfigCheck(
     const toDecide = shown(decisions);
     const report = translationReport(translation.fates, toDecide.length, language, all);
     io.stdout(`${path}: ${report.join('\n')}\n`);
-    for (const message of toDecide) io.stdout(`${planWords(formatDecision(message), language)}\n`);
+    for (const message of toDecide) io.stdout(`${translateStored(formatDecision(message), language)}\n`);
   }
   tellWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
   const nodes = config.nodes.compute_nodes.length;
   const good = `${path}: good. ${config.cluster.name}: ${config.nodes.controllers.length} controllers, ${nodes} compute ${nodes === 1 ? 'node' : 'nodes'}, VIP ${config.network.vip}`;
-  io.stdout(`${planWords(good, language)}\n`);
+  io.stdout(`${translateStored(good, language)}\n`);
   if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
 }

@@ -5,10 +5,11 @@ import {HpchaError} from '../core/error.ts';
 import type {WebFacts, WebServiceFacts} from '../core/facts/services.ts';
 import {exitCodeOf, type Level, rollUp} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
+import {isRunning} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {type WebService, webServices} from '../core/web/services.ts';
-import {lookTwice} from '../monitor/read-twice.ts';
+import {readTwice} from '../monitor/read-twice.ts';
 import {probesOf} from '../probes/services.ts';
 import {levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
@@ -39,7 +40,7 @@ export async function runHealth(deps: StatusDeps, options: HealthOptions): Promi
   const {config, transport, now} = deps;
   if (!config.nodes.controllers.some(({services}) => services.web)) return notEnabled(deps, options);
   const timeout = options.timeout === undefined ? {} : {timeoutMs: options.timeout * 1000};
-  const {judgement, snapshot} = await lookTwice(probesOf('web'), {config, transport, now, ...timeout}, deps.signal);
+  const {judgement, snapshot} = await readTwice(probesOf('web'), {config, transport, now, ...timeout}, deps.signal);
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'health', what: 'cancelled'});
   const rows = rowsOf(config, snapshot, wanted);
   const level = levelOf(judgement, wanted);
@@ -105,7 +106,7 @@ function rowOf(service: WebService, host: string, facts: WebFacts): Row {
 }
 
 function statusOf(facts: WebServiceFacts): string {
-  if (facts.http === null) return facts.unit.active === 'active' ? 'silent' : facts.unit.active;
+  if (facts.http === null) return isRunning(facts.unit) ? 'silent' : facts.unit.active;
   return facts.status ?? `http ${facts.http}`;
 }
 

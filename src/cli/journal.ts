@@ -5,7 +5,7 @@ import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
 import {type AuditLine, type AuditProblem, mergeAudit, verifyAudit} from '../runner/audit/chain.ts';
 import {asPast, readAudit} from '../runner/audit/copies.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {tableLines} from './run/plan-text.ts';
@@ -21,7 +21,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
     const copies = await readAudit(stateDirectory(io.env), config.cluster.name, connections, io.signal);
     const lines = mergeAudit(copies);
     const language = languageOf(options, io.env);
-    const said = (text: string): string => planWords(text, language);
+    const said = (text: string): string => translateStored(text, language);
     for (const {name, text} of copies) if (text === null) io.stderr(`${said(`the copy of ${name} cannot be read`)}\n`);
     if (options.json) io.stdout(`${JSON.stringify({schema: 1, operations: lines})}\n`);
     else {
@@ -68,7 +68,8 @@ export async function runJournalVerify(io: CliIo, options: CommandOptions): Prom
       io.stdout(`${JSON.stringify({schema: 1, copies: copies.map(({name}) => name), unread, problems})}\n`);
     } else {
       const language = languageOf(options, io.env);
-      for (const line of verifyLines(copies.length, problems, unread)) io.stdout(`${planWords(line, language)}\n`);
+      for (const line of verifyLines(copies.length, problems, unread))
+        io.stdout(`${translateStored(line, language)}\n`);
     }
     return problems.length > 0 ? 2 : unread.length > 0 ? 3 : 0;
   });

@@ -2,13 +2,13 @@
 
 import type {Command} from 'commander';
 import stringWidth from 'string-width';
-import type {ActionOffer} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-offer.ts';
 import {helpTexts} from '../text/help.ts';
 import {offers} from '../text/offers.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 
 export function inKorean(program: Command): void {
-  const all: readonly ActionOffer[] = offers;
+  const all: readonly ActionForm[] = offers;
   const ofActions = all.flatMap(({explain, fields}) => [explain, ...fields.map(({title}) => title)]);
   const known = new Map([...Object.entries(helpTexts), ...ofActions.map(({en, ko}) => [en, ko] as const)]);
   const korean = (text: string): string => text.replace(/\S.*/g, (line) => known.get(line) ?? line);
@@ -24,7 +24,7 @@ export function inKorean(program: Command): void {
     command.configureOutput({
       writeOut: (text) => writeOut?.(korean(text)),
       writeErr: (text) => writeErr?.(korean(text)),
-      outputError: (text, write) => write(planWords(text, 'ko')),
+      outputError: (text, write) => write(translateStored(text, 'ko')),
     });
     command.commands.forEach(translate);
   };

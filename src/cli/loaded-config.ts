@@ -5,11 +5,11 @@ import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
 import type {Language} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 import type {CliIo} from './io.ts';
 
 export function tellWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {
-  for (const warning of warnings) io.stderr(`${planWords(`warning: ${formatMessage(warning)}`, language)}\n`);
+  for (const warning of warnings) io.stderr(`${translateStored(`warning: ${formatMessage(warning)}`, language)}\n`);
 }
 
 // Answers what sudo asks while connections are open: the password that is known already first, then a person.

@@ -7,7 +7,7 @@ import {type LogLine, priorityNames} from '../core/facts/host.ts';
 import type {Language} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
-import {logLook, logSpans, parseLogLine} from '../probes/streams.ts';
+import {logCommand, logSpans, parseLogLine} from '../probes/streams.ts';
 import type {Stop} from '../state/console-deps.ts';
 import {type LogFilter, type LogSpan, matcherOf, logSpans as spanNames} from '../state/logs.ts';
 import type {StreamState, Transport} from '../transport/host.ts';
@@ -54,7 +54,7 @@ export function followLogs(
         listener.onSource(host, state.kind === 'open', state.kind === 'open' ? null : state.error.what);
       },
     };
-    transport.connection(host).follow(logLook(span, true), sink, abort.signal);
+    transport.connection(host).follow(logCommand(span, true), sink, abort.signal);
   }
   return () => {
     abort.abort();
@@ -108,7 +108,7 @@ async function once({io, transport, hosts, span, wanted, print}: Job, language: 
   const answers = await Promise.all(
     hosts.map(async (host) => {
       try {
-        const {stdout, truncated} = await transport.connection(host).reader.look(logLook(span, false), io.signal);
+        const {stdout, truncated} = await transport.connection(host).reader.look(logCommand(span, false), io.signal);
         const lines = stdout.split('\n').flatMap((text) => parseLogLine(text, host)?.line ?? []);
         if (truncated)
           io.stderr(

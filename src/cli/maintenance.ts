@@ -1,6 +1,6 @@
 // The command `maintenance on|off HOST`: takes a controller out of service and brings it back.
 
-import {maintenanceNeeds, partingEffects} from '../actions/maintenance.ts';
+import {drainEffects, maintenanceNeeds} from '../actions/maintenance.ts';
 import {HpchaError} from '../core/error.ts';
 import {collect} from '../monitor/collect.ts';
 import {verdictText} from '../text/commands.ts';
@@ -38,7 +38,7 @@ export async function runCanStop(io: CliIo, options: CommandOptions, host: strin
   return withSession(io, options, async ({loaded, transport}) => {
     const {config} = loaded;
     const snapshot = await collect(maintenanceNeeds, {config, transport, now: () => Date.now()}, io.signal);
-    const effects = partingEffects(snapshot, config, host);
+    const effects = drainEffects(snapshot, config, host);
     const stops = effects.filter(({level}) => level === 'critical');
     const bare = effects.filter(({level}) => level === 'warning');
     const exitCode = stops.length > 0 ? 2 : bare.length > 0 ? 1 : 0;

@@ -123,7 +123,7 @@ function givenTwice(command: Command, option: Option): HpchaError {
  * Of a whole table of commands: HpchaError `usage` before any of them runs. Commander's own check is off, because the program itself
  * takes any word to say which command was meant.
  */
-export function refuseSpareWords(program: Command): Command {
+export function refuseSpareArgs(program: Command): Command {
   return program.hook('preAction', (_program, command) => {
     const taken = command.registeredArguments;
     const spare = command.args[taken.length];

@@ -3,7 +3,7 @@
 import {type ErrorCode, isHpchaError, toHpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {runText} from '../text/commands.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 
 // Exit codes that never collide: 0–3 verdicts and run results, sysexits for errors, 128+n for signals.
 
@@ -40,8 +40,9 @@ export function describeError(
   const exitCode = exitCodeOfError(error.code);
   if (options.json) return {text: `${JSON.stringify({schema: 1, error: error.toJSON(), exitCode})}\n`, exitCode};
   const {language} = options;
-  const lines = [`${runText(language, 'error')}: ${error.where}: ${planWords(error.what, language)}`];
-  if (error.hint !== undefined) lines.push(`  ${runText(language, 'remedy')}: ${planWords(error.hint, language)}`);
+  const lines = [`${runText(language, 'error')}: ${error.where}: ${translateStored(error.what, language)}`];
+  if (error.hint !== undefined)
+    lines.push(`  ${runText(language, 'remedy')}: ${translateStored(error.hint, language)}`);
   if (error.code === 'bug') lines.push(`  ${runText(language, 'bug')}`);
   if (options.verbose) {
     const cause = isHpchaError(thrown) ? thrown.cause : thrown;
@@ -51,5 +52,5 @@ export function describeError(
 }
 
 export function describeNote(note: string, language: Language): string {
-  return `${runText(language, 'level.info')}: ${planWords(note, language)}\n`;
+  return `${runText(language, 'level.info')}: ${translateStored(note, language)}\n`;
 }

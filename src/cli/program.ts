@@ -11,13 +11,7 @@ import {addConfigCommands} from './config-commands.ts';
 import type {CliIo} from './io.ts';
 import {addLookCommands, addReplayCommands} from './look-commands.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
-import {
-  languageOfArguments,
-  makeBind,
-  refuseChangesInWatch,
-  refuseRepeatedValues,
-  refuseSpareWords,
-} from './options.ts';
+import {languageOfArguments, makeBind, refuseChangesInWatch, refuseRepeatedValues, refuseSpareArgs} from './options.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
@@ -104,7 +98,7 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
     io.stdout(`${version}\n`);
     return 0;
   });
-  return refuseChangesInWatch(refuseSpareWords(refuseRepeatedValues(program)));
+  return refuseChangesInWatch(refuseSpareArgs(refuseRepeatedValues(program)));
 }
 
 /** Comes here only with flags before it, which are none of its own. */

@@ -22,7 +22,7 @@ import {
 import {type RecordedEvent, type Recording, ReplayPlayer} from '../state/replay-player.ts';
 import {uiText} from '../text/console.ts';
 import {incidentText} from '../text/incidents.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 
 /** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
 const largest = 512 * 1024 * 1024;
@@ -252,7 +252,7 @@ function tell(entry: FeedEntry, language: Language): string {
     case 'cell':
       return `${entry.host} ${entry.service}: ${wordOf(entry.from)} → ${wordOf(entry.to)}`;
     case 'run':
-      return `${entry.runId} ${planWords(entry.title, language)}: ${uiText(language, `run.state.${entry.state}`)}`;
+      return `${entry.runId} ${translateStored(entry.title, language)}: ${uiText(language, `run.state.${entry.state}`)}`;
     case 'mode':
       return uiText(language, `mode.${entry.mode}`);
   }

@@ -22,7 +22,7 @@ import {
 } from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import {runText} from '../text/commands.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
 import {sudoAnswer} from './loaded-config.ts';
@@ -33,7 +33,9 @@ import {runFlags} from './run/run-flags.ts';
 export async function runRunsList(io: CliIo, options: CommandOptions): Promise<number> {
   const metas = await listMetas(stateDirectory(io.env));
   for (const path of await damagedRuns(stateDirectory(io.env)))
-    io.stderr(`${planWords(`left out, because its meta.json is damaged: ${path}`, languageOf(options, io.env))}\n`);
+    io.stderr(
+      `${translateStored(`left out, because its meta.json is damaged: ${path}`, languageOf(options, io.env))}\n`,
+    );
   const rows = await Promise.all(metas.map(async (meta) => ({...meta, state: await runState(meta)})));
   if (options.json) {
     io.stdout(`${JSON.stringify({schema: 1, runs: rows})}\n`);
@@ -41,13 +43,16 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
   }
   const language = languageOf(options, io.env);
   if (rows.length === 0)
-    io.stdout(`${planWords('no runs yet (they are kept on the machine that started them)', language)}\n`);
+    io.stdout(`${translateStored('no runs yet (they are kept on the machine that started them)', language)}\n`);
   for (const row of rows) io.stdout(`${rowText(row, language)}\n`);
   return 0;
 }
 
 function rowText(row: RunMeta & {readonly state: 'running' | 'ended' | 'gone'}, language: Language): string {
-  const how = planWords(row.state === 'gone' ? 'unknown, its Runner is gone' : (row.result ?? 'running'), language);
+  const how = translateStored(
+    row.state === 'gone' ? 'unknown, its Runner is gone' : (row.result ?? 'running'),
+    language,
+  );
   const took = row.endedAt === undefined ? '' : ` ${((row.endedAt - row.startedAt) / 1000).toFixed(0)} s`;
   const reason = row.reason === undefined ? '' : `  ${row.reason}`;
   return `${row.runId}  ${new Date(row.startedAt).toISOString().slice(0, 19)}Z  ${row.cluster}  ${row.action.padEnd(8)} ${row.user}@${row.console}  ${how}${took}${reason}`;
@@ -94,7 +99,7 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
   }
   await requestCancel(state, meta.runId, actorText(currentActor(io.env)));
   const asked = `asked run ${meta.runId} to stop after the steps that run now: hpcha-tui runs attach ${meta.runId}`;
-  io.stdout(`${planWords(asked, languageOf(options, io.env))}\n`);
+  io.stdout(`${translateStored(asked, languageOf(options, io.env))}\n`);
   return 0;
 }
 
@@ -114,7 +119,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
     );
     for (const {host, seen} of sights) {
       if (seen.kind === 'lost')
-        io.stderr(`${runText(language, 'lock.unseen', {host, why: planWords(seen.error.what, language)})}\n`);
+        io.stderr(`${runText(language, 'lock.unseen', {host, why: translateStored(seen.error.what, language)})}\n`);
     }
     const found = holders(sights);
     if (found.length === 0) {
@@ -161,7 +166,7 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
 async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
   const language = languageOf(options, io.env);
   io.stderr(
-    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: planWords(holderText(holder), language)})}\n`,
+    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translateStored(holderText(holder), language)})}\n`,
   );
   if (runFlags(options).yes || !holder.orphaned) return;
   const answer = await io.ask(runText(language, 'lock.ask'));

@@ -19,7 +19,7 @@ import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts
 import type {Poller} from '../monitor/poller.ts';
 import {startPoller} from '../monitor/poller.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
-import {hostUnitsLook, managedUnits} from '../probes/host/commands.ts';
+import {hostUnitsCommand, managedUnits} from '../probes/host/commands.ts';
 import {attempt} from '../probes/probe.ts';
 import {parseUnitShow, withUnitNames} from '../probes/units.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
@@ -128,7 +128,7 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
     const reader = withUnitNames(transport.connection(hostname).reader, config);
     const units = await attempt(
       async (signal) => [
-        ...parseUnitShow((await reader.look(hostUnitsLook(), signal)).stdout, managedUnits, hostname).values(),
+        ...parseUnitShow((await reader.look(hostUnitsCommand(), signal)).stdout, managedUnits, hostname).values(),
       ],
       {where: hostname, timeoutMs: pingMs, now, signal: AbortSignal.timeout(pingMs)},
     );

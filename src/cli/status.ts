@@ -10,11 +10,11 @@ import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {IncidentTracker} from '../incidents/tracker.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
-import {lookTwice} from '../monitor/read-twice.ts';
+import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
-import {lookProbes, probesOf} from '../probes/services.ts';
+import {probesOf, statusProbes} from '../probes/services.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
-import {planWords} from '../text/plans.ts';
+import {translateStored} from '../text/plans.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
@@ -46,9 +46,9 @@ export type StatusOptions = {
 export async function runStatus(deps: StatusDeps, options: StatusOptions): Promise<0 | 1 | 2 | 3> {
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
-  const probes = only === undefined ? lookProbes : probesOf(only);
+  const probes = only === undefined ? statusProbes : probesOf(only);
   const [looked, standing] = await Promise.all([
-    lookTwice(probes, collectDeps(deps, options), deps.signal),
+    readTwice(probes, collectDeps(deps, options), deps.signal),
     readStanding(deps.config.cluster.name, deps.env),
   ]);
   const judgement = withStanding(
@@ -78,10 +78,10 @@ export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: 
   });
   return ageMs === undefined
     ? text
-    : `${text}${planWords(`kept: every controller answered just now; the oldest reading is ${formatAge(ageMs)} old`, language)}\n`;
+    : `${text}${translateStored(`kept: every controller answered just now; the oldest reading is ${formatAge(ageMs)} old`, language)}\n`;
 }
 
-function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof lookTwice>[1] {
+function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof readTwice>[1] {
   const {config, transport, now} = deps;
   return {config, transport, now, ...(options.timeout === undefined ? {} : {timeoutMs: options.timeout * 1000})};
 }

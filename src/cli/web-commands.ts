@@ -3,7 +3,7 @@
 import {isIP} from 'node:net';
 import type {Command} from 'commander';
 import {HpchaError} from '../core/error.ts';
-import type {AuthErrand} from '../web/auth/administrator.ts';
+import type {AuthTask} from '../web/auth/administrator.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 
@@ -37,10 +37,10 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
   const file = typeof options['settings'] === 'string' ? options['settings'] : settingsPath;
   const credentials = options['credentials'];
   const env = typeof credentials === 'string' ? {...io.env, CREDENTIALS_DIRECTORY: credentials} : io.env;
-  const errand = errandOf(options);
+  const errand = taskOf(options);
   if (errand !== undefined) {
-    const {runAuthErrand} = await import('../web/auth/administrator.ts');
-    return runAuthErrand(name, errand, file, {stdout: io.stdout, env, readStdin});
+    const {runAuthTask} = await import('../web/auth/administrator.ts');
+    return runAuthTask(name, errand, file, {stdout: io.stdout, env, readStdin});
   }
   const {serve} = await import('../web/serve.ts');
   try {
@@ -52,7 +52,7 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
   }
 }
 
-function errandOf(options: CommandOptions): AuthErrand | undefined {
+function taskOf(options: CommandOptions): AuthTask | undefined {
   if (options['migrate'] === true) return {kind: 'migrate'};
   if (options['anyAdmin'] === true) return {kind: 'any-admin'};
   const name = options['firstAdmin'];

@@ -205,7 +205,7 @@ export function glusterVotes(given: Observed, host: HostName): readonly Vote[] {
   });
 }
 
-export type Standing =
+export type Presence =
   /** We reach it ourselves, or never asked. */
   | 'reached'
   /** Not reachable, and its peers confirm that it is gone: dead or cut off, which cannot be told apart without fencing. */
@@ -215,7 +215,7 @@ export type Standing =
   /** Not reachable, and nobody can say anything. */
   | 'unwitnessed';
 
-export type Witnessed = {readonly standing: Standing; readonly votes: readonly Vote[]};
+export type Witnessed = {readonly standing: Presence; readonly votes: readonly Vote[]};
 
 /**
  * A peer's "still there" must not be older than our own first failure by more than this, or it tells of the time before. Not than
@@ -247,7 +247,7 @@ export function witnessOf(given: Observed, host: HostName): Witnessed {
 }
 
 /** A "there" from before the outage proves no life, but until those peers are asked again nobody has confirmed a death. */
-function standingOf(votes: readonly Vote[], outageFrom: Instant): Standing {
+function standingOf(votes: readonly Vote[], outageFrom: Instant): Presence {
   const gone = new Set(votes.filter((vote) => vote.says === 'gone').map((vote) => vote.service));
   const there = votes.filter((vote) => vote.says === 'there' && (vote.quick || gone.size < 2));
   if (there.some((vote) => vote.at >= outageFrom)) return 'alive';

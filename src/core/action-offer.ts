@@ -39,7 +39,7 @@ export type ActionField = {
 };
 
 /** One action as menus, `:` and the command line offer it. */
-export type ActionOffer = {
+export type ActionForm = {
   /** The word of the command line and of `:`, and what a finding names as its remedy. */
   readonly id: string;
   /** Imperative, short: `move the VIP`. */

@@ -18,7 +18,7 @@ export function quoteArgv(argv: Argv): string {
 
 // A Look: one question that may be asked of a host without changing anything. The catalogue beside the probes is closed.
 
-export type Look = {
+export type ReadCommand = {
   /** Name of the pattern in the catalogue, for example `gluster-peers`; sudoers and evidence refer to it. */
   readonly name: string;
   readonly argv: Argv;

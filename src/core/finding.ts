@@ -104,7 +104,7 @@ export type Weighed = {
   readonly accepted: readonly Finding[];
 };
 
-export function weigh(findings: readonly Finding[], overrides: readonly string[]): Weighed {
+export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): Weighed {
   const accepted = findings.filter((finding) => isOverridden(finding, overrides));
   return {against: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }

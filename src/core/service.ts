@@ -42,8 +42,8 @@ export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<Servic
 export type HostName = string;
 
 /** The unit runs as systemd sees it. `reloading` still serves; `activating` does not yet. */
-export function isRunning(unit: Pick<UnitFacts, 'active'>): boolean {
-  return unit.active === 'active' || unit.active === 'reloading';
+export function isRunning(unit: Pick<UnitFacts, 'active'> | null | undefined): boolean {
+  return unit?.active === 'active' || unit?.active === 'reloading';
 }
 
 /** The least number of `voters` that is more than half of them. */

@@ -1,22 +1,22 @@
 // What one machine tells of itself and of the other members of its services. Read from files, so a service may be down.
 
 import {posix} from 'node:path';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import {type AccountNumbers, type InventoryFacts, redisDirective} from '../core/facts/host.ts';
 import {unquoted, withoutComment} from '../core/quoting.ts';
 import type {HostName} from '../core/service.ts';
 import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
-import {glusterVolumeFilesLook} from '../probes/glusterfs/commands.ts';
+import {glusterVolumeFilesCommand} from '../probes/glusterfs/commands.ts';
 import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
-import {isAddress, parseResolved, resolveLook} from '../probes/host-names.ts';
-import {readInventory, readRedisConf, readWhole, settingsLook, wordsByLine} from '../probes/inventory.ts';
-import {galeraOptionsLook} from '../probes/mariadb/commands.ts';
+import {isAddress, parseResolved, resolveCommand} from '../probes/host-names.ts';
+import {readInventory, readRedisConf, readWhole, settingsCommand, wordsByLine} from '../probes/inventory.ts';
+import {galeraOptionsCommand} from '../probes/mariadb/commands.ts';
 import {galeraSettings, mariadbInclude} from '../probes/mariadb/read.ts';
 import {wholeText, withIncludes} from '../probes/option-files.ts';
 import {linesByFile} from '../probes/read-kit.ts';
 import {slurmConfPath} from '../probes/slurm/commands.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
-import {surveyAccountsLook, surveyAddressesLook, surveyGroupsLook} from '../probes/survey/commands.ts';
+import {surveyAccountsCommand, surveyAddressesCommand, surveyGroupsCommand} from '../probes/survey/commands.ts';
 import {parseAccounts, parseAddresses} from '../probes/survey/parse.ts';
 import type {HostReader} from '../transport/host.ts';
 
@@ -42,16 +42,16 @@ export type Machine = {
 
 /** Rejects as the connection does, and with `parse` where the login may not read a service's files. */
 export async function readMachine(reader: HostReader, signal: AbortSignal): Promise<Machine> {
-  const ask = (look: Look): Promise<string> => readWhole(reader, look, signal);
+  const ask = (look: ReadCommand): Promise<string> => readWhole(reader, look, signal);
   const lines = async (...paths: string[]): Promise<string> =>
-    [...linesByFile(await ask(settingsLook(paths))).values()].flat().join('\n');
+    [...linesByFile(await ask(settingsCommand(paths))).values()].flat().join('\n');
   const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
   const inventory = await readInventory(reader, hostname, signal);
   const {units, redis, slurm, vrrp, files} = inventory;
   const options = await withIncludes(
     reader,
-    await ask(galeraOptionsLook()),
-    {includeOf: mariadbInclude, look: galeraOptionsLook},
+    await ask(galeraOptionsCommand()),
+    {includeOf: mariadbInclude, look: galeraOptionsCommand},
     signal,
   );
   const galera = galeraSettings(options ?? new Map());
@@ -78,7 +78,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
     hostname,
     inventory,
     galeraName: galera.name,
-    addresses: parseAddresses(await ask(surveyAddressesLook()), hostname).flatMap(({addresses}) =>
+    addresses: parseAddresses(await ask(surveyAddressesCommand()), hostname).flatMap(({addresses}) =>
       addresses.map((each) => each.split('/')[0] ?? ''),
     ),
     services: {
@@ -97,8 +97,8 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
       })),
     ),
     volumes: withBrickPaths(
-      parseVolumeFiles(await ask(glusterVolumeFilesLook())),
-      await ask(settingsLook(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
+      parseVolumeFiles(await ask(glusterVolumeFilesCommand())),
+      await ask(settingsCommand(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
     ),
     mounts: new Map(
       wordsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
@@ -107,7 +107,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
           : [],
       ),
     ),
-    accounts: parseAccounts(await ask(surveyAccountsLook()), await ask(surveyGroupsLook())),
+    accounts: parseAccounts(await ask(surveyAccountsCommand()), await ask(surveyGroupsCommand())),
     passwords: {
       redis: directives.findLast(([name]) => name === 'requirepass')?.[1],
       accounting: slurmValue(slurmGlobals(await lines(accountingFile)), 'StoragePass'),
@@ -158,7 +158,7 @@ export async function addressOf(
   if (isAddress(name)) return name;
   const listed = hosts.find(([address = '', ...names]) => names.includes(name) && !/^127\.|:/.test(address))?.[0];
   if (listed !== undefined || !/^\w[\w.-]*$/.test(name)) return listed;
-  return parseResolved(wholeText((await reader.lookAll([resolveLook(name)], signal))[0]) ?? '')[0];
+  return parseResolved(wholeText((await reader.readAll([resolveCommand(name)], signal))[0]) ?? '')[0];
 }
 
 /** A volume's file writes dashes for slashes; the files of its bricks have the true paths. */

@@ -40,7 +40,7 @@ type SharedDeps = {
 const justNowMs = 4_000;
 
 /** One vantage may use up this share of the probe's time, so that a hung one leaves time for the next. */
-const shareOfOneVantage = 0.7;
+const shareOfOneObserver = 0.7;
 
 /** `none` only if every controller that answers says so; `lost` with the last error if no vantage gives an answer. */
 export async function collectShared<P extends PerClusterProbe>(
@@ -59,7 +59,7 @@ export async function collectShared<P extends PerClusterProbe>(
     const host = justReached(left, deps) ?? (await deps.gate.firstReached(left));
     if (host === undefined) break;
     deadline ??= deps.now() + total;
-    const timeoutMs = Math.min(total * shareOfOneVantage, deadline - deps.now());
+    const timeoutMs = Math.min(total * shareOfOneObserver, deadline - deps.now());
     if (timeoutMs <= 0) break;
     const reading = await readFrom(id, host, timeoutMs, deps);
     if (reading.kind === 'seen' && (definition.isWhole?.(reading.value) ?? true)) return reading;
@@ -68,7 +68,7 @@ export async function collectShared<P extends PerClusterProbe>(
     if (last?.kind !== 'lost' || reading.kind === 'lost') last = reading;
     left = left.filter((each) => each !== host);
   }
-  return partial ?? last ?? lostReading(noVantage(order), {where: 'cluster', now: deps.now});
+  return partial ?? last ?? lostReading(noObserver(order), {where: 'cluster', now: deps.now});
 }
 
 /** The first choice, if it answered a moment ago: then nobody waits for a ping. If it is gone since, the gate ends the question. */
@@ -94,7 +94,7 @@ function readFrom<P extends PerClusterProbe>(
   );
 }
 
-function noVantage(order: readonly HostName[]): HpchaError {
+function noObserver(order: readonly HostName[]): HpchaError {
   const what = `none of ${order.join(', ')} could be asked`;
   return new HpchaError({code: 'unreachable', where: 'cluster', what});
 }

@@ -66,8 +66,7 @@ function partitionFindings(input: JudgeInput): readonly Finding[] {
   );
   return matrix.voices
     .filter(
-      (host) =>
-        galeraMinority.has(host) && seenValue(readingOf(input.snapshot, 'mariadb', host))?.unit.active === 'active',
+      (host) => galeraMinority.has(host) && isRunning(seenValue(readingOf(input.snapshot, 'mariadb', host))?.unit),
     )
     .filter((host) => {
       const others = members.filter((member) => member.hostname !== host);

@@ -1,11 +1,11 @@
 // Keeps, for each reading, the last conversation with the controller: commands as sent, raw answers, how long each took.
 
-import {type Exchange, type Look, quoteArgv} from '../core/argv.ts';
+import {type Exchange, quoteArgv, type ReadCommand} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
-import type {HostConnection, HostReader, LookResult, Output, RedisReply, SqlRow, Transport} from '../transport/host.ts';
+import type {HostConnection, HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../transport/host.ts';
 
 /** An answer is kept up to this many characters, and a reading up to this many exchanges: about 2 MB for five controllers. */
 const answerLimit = 8000;
@@ -95,9 +95,9 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
     host: reader.host,
     address: reader.address,
     look: (look, signal) => asked(lineOf(look), () => reader.look(look, signal), outputText),
-    async lookAll(looks, signal) {
+    async readAll(looks, signal) {
       const at = now();
-      const results = await reader.lookAll(looks, signal);
+      const results = await reader.readAll(looks, signal);
       for (const result of results) {
         const {kind, text, tookMs} = resultText(result);
         write(lineOf(result.look), kind, text, at, tookMs);
@@ -116,7 +116,7 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
   };
 }
 
-function lineOf(look: Look): string {
+function lineOf(look: ReadCommand): string {
   return quoteArgv(look.argv);
 }
 
@@ -125,7 +125,7 @@ function outputText({stdout, stderr, exitCode}: Output): string {
   return parts.filter((part) => part !== '').join('\n');
 }
 
-function resultText(result: LookResult): {
+function resultText(result: ReadResult): {
   readonly kind: Exchange['kind'];
   readonly text: string;
   readonly tookMs?: number;

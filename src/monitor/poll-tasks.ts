@@ -1,7 +1,7 @@
 // The probes as tasks for the poller: one a probe and controller, one a probe of the whole cluster.
 
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {type Instant, type ReadError, type Reading, withLast} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
@@ -20,9 +20,9 @@ import {
 import {attempt} from '../probes/probe.ts';
 import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
 import {
-  addressChangesLook,
+  addressChangesCommand,
   tasksOf,
-  unitChangesLook,
+  unitChangesCommand,
   type Wake,
   wakeOfAddress,
   wakeOfJournal,
@@ -193,7 +193,7 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
       deps.poke(undefined);
     }, headStartMs).unref();
   };
-  const follow = (host: HostName, ear: Ear, look: Look, wakeOf: (line: string) => Wake): void => {
+  const follow = (host: HostName, ear: Ear, look: ReadCommand, wakeOf: (line: string) => Wake): void => {
     const sink = {
       onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
@@ -210,9 +210,9 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
     transport.connection(host).follow(look, sink, abort.signal);
   };
 
-  const looksOf: readonly (readonly [Look, (line: string) => Wake])[] = [
-    [addressChangesLook, (line) => wakeOfAddress(line, config.network.vip)],
-    [unitChangesLook, wakeOfJournal],
+  const looksOf: readonly (readonly [ReadCommand, (line: string) => Wake])[] = [
+    [addressChangesCommand, (line) => wakeOfAddress(line, config.network.vip)],
+    [unitChangesCommand, wakeOfJournal],
   ];
   for (const [host, ear] of ears) for (const [look, wakeOf] of looksOf) follow(host, ear, look, wakeOf);
 

@@ -18,11 +18,11 @@ import {type CollectDeps, collect} from './collect.ts';
 import {judge} from './judge.ts';
 
 /** A second look must not make the answer late: what has not answered by then keeps its first reading. */
-const secondLookMs = 1_500;
+const secondReadMs = 1_500;
 /** No question of a single look takes longer, unless its caller allows it: an answer about the rest is worth more than waiting. */
-const firstLookMs = 6_000;
+const firstReadMs = 6_000;
 /** The same while a controller is lost: the first look took seconds already, and 6 s are promised for all. */
-const secondLookAfterLossMs = 1_000;
+const secondReadAfterLossMs = 1_000;
 /** A dead controller makes others' commands hang for a while: a mount for its ping-timeout, a ping of slurmctld for its own. */
 const afterLossUntilMs = 4_200;
 
@@ -32,27 +32,27 @@ const witnesses: readonly ProbeId[] = ['reach', ...countingServices];
 export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 
 /** Collects and judges; where that is not ok, collects what is bad once more and judges both snapshots together. */
-export async function lookTwice(
+export async function readTwice(
   probes: readonly ProbeId[],
   deps: CollectDeps,
   signal: AbortSignal,
 ): Promise<JudgedSnapshot> {
   const first = await collect(
     probes,
-    {timeoutMs: firstLookMs, ...deps, afterLossUntilMs: afterLossUntilMs - startUpMs()},
+    {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: afterLossUntilMs - startUpMs()},
     signal,
   );
   const judged = judge({snapshot: first, config: deps.config, history: []});
   const again = suspects(probes, judged);
-  if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondLook(finding.code))) {
+  if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
     return {judgement: judged, snapshot: first};
   }
   if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = Object.values(judged.controllers).some((each) => each.reach === 'lost')
-    ? secondLookAfterLossMs
-    : secondLookMs;
+    ? secondReadAfterLossMs
+    : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
-  const second = mergeLooks(
+  const second = mergeReadings(
     first,
     await collect(again, {...deps, previous: first, timeoutMs, askPeers: false}, signal),
   );
@@ -66,7 +66,7 @@ function startUpMs(): number {
 }
 
 /** Said as `info` by a first look, and worth more if the second one sees it too. */
-function needsSecondLook(code: string): boolean {
+function needsSecondRead(code: string): boolean {
   return secondSample.has(code);
 }
 
@@ -93,7 +93,7 @@ function suspects(probes: readonly ProbeId[], judged: Judgement): readonly Probe
 }
 
 /** The second look's readings, except where it only ran out of its short time: there the first one stands. */
-export function mergeLooks(first: Snapshot, second: Snapshot): Snapshot {
+export function mergeReadings(first: Snapshot, second: Snapshot): Snapshot {
   const column = <P extends PerHostProbe>(id: P): Readonly<Record<HostName, Reading<PerHostFacts[P]>>> =>
     mergeColumn<PerHostFacts[P]>(first.hosts[id], second.hosts[id]);
   const shared = <P extends PerClusterProbe>(id: P): Reading<PerClusterFacts[P]> =>

@@ -1,28 +1,30 @@
 // The closed catalogue as a whole: every command that a look may send to a host of a given cluster, and the rights it needs.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {services} from '../core/service.ts';
-import {defineLook} from './read-kit.ts';
+import {defineCommand} from './read-kit.ts';
 import {watchedServices} from './services.ts';
-import {streamLooks} from './streams.ts';
-import {surveyLooks} from './survey/commands.ts';
+import {streamCommands} from './streams.ts';
+import {surveyCommands} from './survey/commands.ts';
 
 /**
  * All looks of this configuration; a name always means the same words. Units are asked for together (gathered-units.ts). Nothing in them comes from anywhere but the configuration, so a restricted
  * account can be given exactly these words and no pattern that would match more.
  */
-export function patterns(config: ClusterConfig): readonly Look[] {
+export function patterns(config: ClusterConfig): readonly ReadCommand[] {
   return [
     ...services.flatMap((id) => watchedServices[id].commands(config)),
-    ...surveyLooks(config),
-    ...streamLooks,
-    monitorSecretLook,
+    ...surveyCommands(config),
+    ...streamCommands,
+    monitorSecretCommand,
   ];
 }
 
 /** The password of the account that a plain login asks MariaDB with (transport/host-services.ts); phase 2 made it, it can only look. */
-const monitorSecretLook: Look = defineLook('monitor-secret', ['cat', '/etc/hpcha/secrets/monitor'], {privileged: true});
+const monitorSecretCommand: ReadCommand = defineCommand('monitor-secret', ['cat', '/etc/hpcha/secrets/monitor'], {
+  privileged: true,
+});
 
 const programFolders = ['/usr/sbin', '/usr/bin'];
 

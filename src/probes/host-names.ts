@@ -2,12 +2,12 @@
 
 import {controllerNamed} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import type {HostReader} from '../transport/host.ts';
-import {defineLook} from './read-kit.ts';
+import {defineCommand} from './read-kit.ts';
 
-export function resolveLook(name: string): Look {
-  return defineLook('resolve-name', ['getent', 'ahostsv4', name], {answers: [0, 2], timeoutMs: 1500});
+export function resolveCommand(name: string): ReadCommand {
+  return defineCommand('resolve-name', ['getent', 'ahostsv4', name], {answers: [0, 2], timeoutMs: 1500});
 }
 
 export function isAddress(name: string): boolean {
@@ -44,7 +44,7 @@ export async function withAliases(
   resolved.set(config, cache);
   const key = (name: string): string => `${reader.host} ${name}`;
   const due = strange.filter((name) => Date.now() - (cache.get(key(name))?.at ?? 0) > keptMs);
-  const results = due.length === 0 ? [] : await reader.lookAll(due.map(resolveLook), signal);
+  const results = due.length === 0 ? [] : await reader.readAll(due.map(resolveCommand), signal);
   for (const [index, result] of results.entries()) {
     const addresses = result.kind === 'output' ? parseResolved(result.output.stdout) : [];
     cache.set(key(due[index] ?? ''), {at: Date.now(), addresses});

@@ -1,17 +1,17 @@
 // Reads what somebody else has set up on a machine. Asked by discover and adopt only, and needs root.
 
 import {posix} from 'node:path';
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import {type InventoryFacts, type RedisFile, takeoverFolder} from '../core/facts/host.ts';
 import {unquoted} from '../core/quoting.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostReader} from '../transport/host.ts';
 import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
-import {keepalivedConfLook} from './keepalived/read.ts';
+import {keepalivedConfCommand} from './keepalived/read.ts';
 import {type IncludeOf, inReadingOrder, wholeText, withIncludes} from './option-files.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
-import {defineLook} from './read-kit.ts';
+import {defineCommand} from './read-kit.ts';
 import {slurmConfPath} from './slurm/commands.ts';
 import {wholeSlurmConf} from './slurm/conf.ts';
 
@@ -30,17 +30,17 @@ const folders = [
   ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', takeoverFolder],
 ];
 
-function rootLook(name: string, argv: Argv): Look {
-  return defineLook(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2]});
+function rootCommand(name: string, argv: Argv): ReadCommand {
+  return defineCommand(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2]});
 }
 
 /** All lines of those files but comments, as `file:line`. */
-export function settingsLook(targets: readonly string[]): Look {
-  return rootLook('settings', ['grep', '-RHasvE', '^[[:space:]]*(#|$)', ...targets]);
+export function settingsCommand(targets: readonly string[]): ReadCommand {
+  return rootCommand('settings', ['grep', '-RHasvE', '^[[:space:]]*(#|$)', ...targets]);
 }
 
 /** Rejects where the answer is cut off or was denied: half an inventory would hide what a takeover loses. */
-export async function readWhole(reader: HostReader, look: Look, signal: AbortSignal): Promise<string> {
+export async function readWhole(reader: HostReader, look: ReadCommand, signal: AbortSignal): Promise<string> {
   return whole(reader, wholeText({kind: 'output', look, output: await reader.look(look, signal)}));
 }
 
@@ -68,7 +68,7 @@ export async function readInventory(
   hostname: HostName,
   signal: AbortSignal,
 ): Promise<InventoryFacts> {
-  const ask = (name: string, ...argv: Argv): Promise<string> => readWhole(reader, rootLook(name, argv), signal);
+  const ask = (name: string, ...argv: Argv): Promise<string> => readWhole(reader, rootCommand(name, argv), signal);
   const names = [...Object.values(unitNames).flat(), 'slurmctld', 'slurmd', 'glusterd', 'keepalived', 'redis*.service'];
   const units = parseUnitCommands(
     await ask('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
@@ -76,8 +76,8 @@ export async function readInventory(
   const sockets = wordsByLine(await ask('sockets', 'ss', '-Htan', '--cgroup'));
   const keepalived = await withIncludes(
     reader,
-    await readWhole(reader, keepalivedConfLook(), signal),
-    {includeOf: keepalivedInclude, look: keepalivedConfLook},
+    await readWhole(reader, keepalivedConfCommand(), signal),
+    {includeOf: keepalivedInclude, look: keepalivedConfCommand},
     signal,
   );
   const redisFile = async (program: RegExp): Promise<RedisFile | null> => {
@@ -141,8 +141,8 @@ async function readSlurm(
   const prefix = /^(?!\/usr\/sbin)(.+)\/sbin\/slurm\w+$/.exec(daemon)?.[1];
   const path = slurmConfPath({prefix});
   const read = async (file: string): Promise<string> => {
-    const first = await readWhole(reader, settingsLook([file]), signal);
-    return whole(reader, await wholeSlurmConf(reader, file, first, settingsLook, signal)).replaceAll(
+    const first = await readWhole(reader, settingsCommand([file]), signal);
+    return whole(reader, await wholeSlurmConf(reader, file, first, settingsCommand, signal)).replaceAll(
       /(Pass\s*=).*/gi,
       '$1',
     );
@@ -166,8 +166,8 @@ export async function readRedisConf(
   };
   const files = await withIncludes(
     reader,
-    await readWhole(reader, settingsLook([path]), signal),
-    {includeOf, look: settingsLook},
+    await readWhole(reader, settingsCommand([path]), signal),
+    {includeOf, look: settingsCommand},
     signal,
   );
   return inReadingOrder(whole(reader, files), path, includeOf).map(({text}) => redisWords(text));

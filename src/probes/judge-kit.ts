@@ -1,6 +1,6 @@
 // What every service's judge is given and returns, and what it is built from: cells, levels, how long a condition has held, tolerance.
 
-import {type Standing, witnessOf} from '../cluster/presence.ts';
+import {type Presence, witnessOf} from '../cluster/presence.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {type CellLevel, type Finding, type Level, rollUp} from '../core/finding.ts';
 import type {Message} from '../core/message.ts';
@@ -76,7 +76,7 @@ export type LostReading = Extract<Reading<unknown>, {kind: 'lost'}>;
 export type LostCell = {
   readonly cell: Cell;
   /** How the controller itself stands; `reached`: it is there, only this reading failed. */
-  readonly standing: Standing;
+  readonly standing: Presence;
   /** Only where the controller is reached: an unreachable controller has one finding for itself, not one a service. */
   readonly findings: readonly Finding[];
 };

@@ -1,9 +1,9 @@
 // Option files that include others: fetched as far as they lead, and laid out in the order in which their program reads them.
 
 import {posix} from 'node:path';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import {matchesGlob} from '../core/glob.ts';
-import type {HostReader, LookResult} from '../transport/host.ts';
+import type {HostReader, ReadResult} from '../transport/host.ts';
 import {linesByFile} from './read-kit.ts';
 
 export type OptionFiles = ReadonlyMap<string, readonly string[]>;
@@ -46,7 +46,7 @@ export function grepTargets(pattern: string): readonly string[] {
 type Fetching = {
   readonly includeOf: IncludeOf;
   /** The command that prints `file:line` for those words of grep. */
-  look(targets: readonly string[]): Look;
+  look(targets: readonly string[]): ReadCommand;
   /** Folders that `first` holds whole. */
   readonly covered?: readonly string[];
 };
@@ -67,7 +67,7 @@ export async function withIncludes(
     );
     if (due.length === 0) break;
     for (const path of due) asked.add(path);
-    for (const result of await reader.lookAll(
+    for (const result of await reader.readAll(
       due.map((path) => look(grepTargets(path))),
       signal,
     )) {
@@ -80,7 +80,7 @@ export async function withIncludes(
 }
 
 /** What a command printed; null where it failed, was cut off, or sudo did not let it run. */
-export function wholeText(result: LookResult | undefined): string | null {
+export function wholeText(result: ReadResult | undefined): string | null {
   return result?.kind !== 'output' || result.output.truncated || /^sudo:|Permission denied/m.test(result.output.stderr)
     ? null
     : result.output.stdout;

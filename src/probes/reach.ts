@@ -7,7 +7,7 @@ import type {ReadError, Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {PerHostProbe} from '../core/snapshot.ts';
 import type {HostReader} from '../transport/host.ts';
-import {peerPingLook} from './host/commands.ts';
+import {peerPingCommand} from './host/commands.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
 
 type Gate = {
@@ -199,7 +199,7 @@ export class PeerPings {
 
   async #askOne(from: HostName, to: HostName, address: string): Promise<boolean | undefined> {
     const [result] = await this.#readerOf(from)
-      .lookAll([peerPingLook(address)], this.#signal)
+      .readAll([peerPingCommand(address)], this.#signal)
       .catch(() => []);
     if (result?.kind !== 'output') return undefined;
     const known = this.#heard.get(from) ?? new Map<HostName, boolean>();

@@ -1,19 +1,19 @@
 // How the commands of probes are defined and their answers taken apart. Names are stable: sudoers files and evidence refer to them.
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
-import type {LookResult, Output} from '../transport/host.ts';
+import type {Output, ReadResult} from '../transport/host.ts';
 
 /** Long enough for a loaded controller, short enough that one hung command is noticed within a refresh. */
 export const usualTimeoutMs = 5_000;
 
-type LookOptions = {
+type ReadOptions = {
   readonly privileged?: boolean;
   readonly timeoutMs?: number;
   readonly answers?: readonly number[];
 };
 
-export function defineLook(name: string, argv: Argv, options: LookOptions = {}): Look {
+export function defineCommand(name: string, argv: Argv, options: ReadOptions = {}): ReadCommand {
   return {
     name,
     argv,
@@ -24,21 +24,21 @@ export function defineLook(name: string, argv: Argv, options: LookOptions = {}):
 }
 
 /** What the service manager says of itself: how many units have failed, and the environment that its services inherit. */
-export function managerLook(): Look {
-  return defineLook('service-manager', ['systemctl', 'show', '--property=NFailedUnits,Environment']);
+export function managerCommand(): ReadCommand {
+  return defineCommand('service-manager', ['systemctl', 'show', '--property=NFailedUnits,Environment']);
 }
 
 // Takes the answers of several looks apart by name: what must be there, and what may be missing.
 
-export type Answers = ReadonlyMap<string, LookResult>;
+export type Answers = ReadonlyMap<string, ReadResult>;
 
-/** Answers of `lookAll` by the looks' names. */
-export function answersOf(results: readonly LookResult[]): Answers {
+/** Answers of `readAll` by the looks' names. */
+export function answersOf(results: readonly ReadResult[]): Answers {
   return new Map(results.map((result) => [result.look.name, result]));
 }
 
 /** The output of a look without which there are no facts. Throws its own error: silence is never an empty list. */
-export function mustHave(answers: Answers, look: Pick<Look, 'name'>, where: string): Output {
+export function mustHave(answers: Answers, look: Pick<ReadCommand, 'name'>, where: string): Output {
   const result = answers.get(look.name);
   if (result === undefined) throw new Failure({code: 'bug', where, what: `${look.name} was not asked`});
   if (result.kind === 'error') throw result.error;
@@ -49,7 +49,7 @@ export function mustHave(answers: Answers, look: Pick<Look, 'name'>, where: stri
 }
 
 /** The output, or null where the program is not installed there. Every other failure is thrown. */
-export function mayLack(answers: Answers, look: Pick<Look, 'name'>, where: string): Output | null {
+export function mayLack(answers: Answers, look: Pick<ReadCommand, 'name'>, where: string): Output | null {
   const result = answers.get(look.name);
   if (result?.kind === 'error' && isAbsence(result.error)) return null;
   return mustHave(answers, look, where);

@@ -2,23 +2,23 @@
 
 import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import {mapServices, type ServiceId} from '../core/service.ts';
 import {clusterProbes, type PerClusterProbe, type PerHostProbe, type ProbeId, polledProbes} from '../core/snapshot.ts';
 import type {CheckGroup} from './check-group.ts';
 import {glusterChecks} from './glusterfs/checks.ts';
-import {glusterLooks} from './glusterfs/commands.ts';
+import {glusterCommands} from './glusterfs/commands.ts';
 import {judgeGluster} from './glusterfs/judge.ts';
 import {glusterProbe} from './glusterfs/read.ts';
 import {glusterVolumeProbe} from './glusterfs/read-volume.ts';
 import {hostChecks} from './host/checks.ts';
 import {
-  auditTailLook,
-  hostFailedUnitsLook,
-  hostFirewallLook,
-  hostLooks,
-  hostQueuesLook,
-  operationLockLook,
+  auditTailCommand,
+  hostCommands,
+  hostFailedUnitsCommand,
+  hostFirewallCommand,
+  hostQueuesCommand,
+  operationLockCommand,
 } from './host/commands.ts';
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
@@ -26,9 +26,9 @@ import {inventoryProbe} from './inventory.ts';
 import type {JudgeService} from './judge-kit.ts';
 import {keepalivedChecks} from './keepalived/checks.ts';
 import {judgeKeepalived} from './keepalived/judge.ts';
-import {keepalivedLooks, keepalivedProbe} from './keepalived/read.ts';
+import {keepalivedCommands, keepalivedProbe} from './keepalived/read.ts';
 import {galeraChecks} from './mariadb/checks.ts';
-import {galeraLooks, galeraRecoveryLooks, galeraStateLook} from './mariadb/commands.ts';
+import {galeraCommands, galeraRecoveryCommands, galeraStateCommand} from './mariadb/commands.ts';
 import {judgeGalera} from './mariadb/judge.ts';
 import {galeraProbe} from './mariadb/read.ts';
 import {galeraRecoveryProbe} from './mariadb/read-recovery.ts';
@@ -36,16 +36,16 @@ import type {PerClusterProbeDefinition, PerHostProbeDefinition, ProbeDefinition}
 import {reachProbe} from './reach.ts';
 import {redisChecks} from './redis/checks.ts';
 import {judgeRedis} from './redis/judge.ts';
-import {redisProbe, redisUnitsLook} from './redis/read.ts';
+import {redisProbe, redisUnitsCommand} from './redis/read.ts';
 import {slurmChecks} from './slurm/checks.ts';
-import {slurmLooks} from './slurm/commands.ts';
+import {slurmCommands} from './slurm/commands.ts';
 import {judgeSlurm} from './slurm/judge.ts';
 import {slurmProbe} from './slurm/read.ts';
 import {slurmClusterProbe} from './slurm/read-cluster.ts';
 import {surveyProbe} from './survey/read.ts';
 import {webChecks} from './web/checks.ts';
 import {judgeWeb} from './web/judge.ts';
-import {webLooks, webProbe} from './web/read.ts';
+import {webCommands, webProbe} from './web/read.ts';
 
 export type WatchedService<Id extends ServiceId> = {
   readonly probe: PerHostProbeDefinition<Id>;
@@ -53,32 +53,32 @@ export type WatchedService<Id extends ServiceId> = {
   /** What a step of a plan may wait for. */
   readonly checks: CheckGroup;
   /** All that its probes may send; a restricted account is allowed exactly these. */
-  commands(config: ClusterConfig): readonly Look[];
+  commands(config: ClusterConfig): readonly ReadCommand[];
 };
 
 export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} = {
-  glusterfs: {probe: glusterProbe, judge: judgeGluster, checks: glusterChecks, commands: glusterLooks},
+  glusterfs: {probe: glusterProbe, judge: judgeGluster, checks: glusterChecks, commands: glusterCommands},
   mariadb: {
     probe: galeraProbe,
     judge: judgeGalera,
     checks: galeraChecks,
-    commands: (config) => [...galeraLooks(), galeraStateLook(), ...galeraRecoveryLooks(config)],
+    commands: (config) => [...galeraCommands(), galeraStateCommand(), ...galeraRecoveryCommands(config)],
   },
-  redis: {probe: redisProbe, judge: judgeRedis, checks: redisChecks, commands: (config) => [redisUnitsLook(config)]},
-  slurm: {probe: slurmProbe, judge: judgeSlurm, checks: slurmChecks, commands: slurmLooks},
-  keepalived: {probe: keepalivedProbe, judge: judgeKeepalived, checks: keepalivedChecks, commands: keepalivedLooks},
-  web: {probe: webProbe, judge: judgeWeb, checks: webChecks, commands: () => webLooks},
+  redis: {probe: redisProbe, judge: judgeRedis, checks: redisChecks, commands: (config) => [redisUnitsCommand(config)]},
+  slurm: {probe: slurmProbe, judge: judgeSlurm, checks: slurmChecks, commands: slurmCommands},
+  keepalived: {probe: keepalivedProbe, judge: judgeKeepalived, checks: keepalivedChecks, commands: keepalivedCommands},
+  web: {probe: webProbe, judge: judgeWeb, checks: webChecks, commands: () => webCommands},
   host: {
     probe: hostProbe,
     judge: judgeHost,
     checks: hostChecks,
     commands: (config) => [
-      ...hostLooks(config),
-      hostFailedUnitsLook(),
-      hostQueuesLook(),
-      hostFirewallLook,
-      operationLockLook,
-      auditTailLook,
+      ...hostCommands(config),
+      hostFailedUnitsCommand(),
+      hostQueuesCommand(),
+      hostFirewallCommand,
+      operationLockCommand,
+      auditTailCommand,
     ],
   },
 };
@@ -102,11 +102,11 @@ export const perClusterProbes: {readonly [P in PerClusterProbe]: PerClusterProbe
 export const probeDefinitions: Readonly<Record<ProbeId, ProbeDefinition>> = {...perHostProbes, ...perClusterProbes};
 
 /** What one look at the whole cluster asks: everything but the survey, which is for planning only. */
-export const lookProbes: readonly ProbeId[] = [...polledProbes, ...clusterProbes];
+export const statusProbes: readonly ProbeId[] = [...polledProbes, ...clusterProbes];
 
 /** The probes that a question about one service needs; `reach` always, because silence of a host is no news of a service. */
 export function probesOf(service: ServiceId): readonly ProbeId[] {
-  return lookProbes.filter((id) => id === 'reach' || probeDefinitions[id].service === service);
+  return statusProbes.filter((id) => id === 'reach' || probeDefinitions[id].service === service);
 }
 
 // Which probes are asked on which controller: what is enabled there, and the arbitrator's host for Galera.

@@ -1,17 +1,23 @@
 // What a controller reports by itself: changes of addresses and units, and its log. The commands, and how their lines are read.
 
 import * as z from 'zod';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import type {LogLine} from '../core/facts/host.ts';
 import {jsonOrUndefined} from '../core/json.ts';
 import type {HostName} from '../core/service.ts';
 import {managedServices, serviceTable} from '../core/service.ts';
 import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
 import {managedUnits} from './host/commands.ts';
-import {defineLook} from './read-kit.ts';
+import {defineCommand} from './read-kit.ts';
 
 /** One line for each address that comes or goes and each interface that changes; silent while nothing does. */
-export const addressChangesLook: Look = defineLook('address-changes', ['ip', '-o', 'monitor', 'address', 'link']);
+export const addressChangesCommand: ReadCommand = defineCommand('address-changes', [
+  'ip',
+  '-o',
+  'monitor',
+  'address',
+  'link',
+]);
 
 /**
  * Units whose changes call for a fresh look. Not sshd: it tells of our own connections, and its end is noticed by them.
@@ -43,7 +49,7 @@ const tellingWords = [
 const fields = '--output-fields=MESSAGE,PRIORITY,_SYSTEMD_UNIT,UNIT,SYSLOG_IDENTIFIER';
 
 /** The journal's own words of change, from now on. */
-export const unitChangesLook: Look = defineLook(
+export const unitChangesCommand: ReadCommand = defineCommand(
   'unit-changes',
   [
     'journalctl',
@@ -75,20 +81,20 @@ export const logSpanNames = ['recent', '10min', '1h', '6h', '1d'] as const satis
  * The whole log as JSON: unit and severity are chosen by whoever reads it. `follow`: oldest first, and on with what comes; else
  * newest first, so that where there is more than may be sent the oldest is missing.
  */
-export function logLook(span: LogSpan, follow: boolean): Look {
+export function logCommand(span: LogSpan, follow: boolean): ReadCommand {
   const argv = ['journalctl', '--no-pager', '-o', 'json', fields, ...logSpans[span].words, follow ? '-f' : '-r'];
   const [program = 'journalctl', ...words] = argv;
-  return defineLook(`log-${span}${follow ? '-follow' : ''}`, [program, ...words], {
+  return defineCommand(`log-${span}${follow ? '-follow' : ''}`, [program, ...words], {
     privileged: true,
     timeoutMs: 10_000,
   });
 }
 
 /** All of them, for the catalogue. */
-export const streamLooks: readonly Look[] = [
-  addressChangesLook,
-  unitChangesLook,
-  ...logSpanNames.flatMap((span) => [logLook(span, false), logLook(span, true)]),
+export const streamCommands: readonly ReadCommand[] = [
+  addressChangesCommand,
+  unitChangesCommand,
+  ...logSpanNames.flatMap((span) => [logCommand(span, false), logCommand(span, true)]),
 ];
 
 // What a line of a controller's change streams means: which questions are worth asking again at once.

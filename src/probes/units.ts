@@ -1,15 +1,15 @@
 // One `systemctl show` for several units: the command, its parser, and one question for all probes that ask at the same moment.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Look} from '../core/argv.ts';
+import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import type {UnitFacts} from '../core/facts/host.ts';
-import type {HostReader, LookResult} from '../transport/host.ts';
+import type {HostReader, ReadResult} from '../transport/host.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
 
 /** Asks for all these units in one process. A unit that does not exist is an answer (LoadState=not-found, exit code 0). */
-export function unitShowLook(name: string, units: readonly string[]): Look {
+export function unitShowCommand(name: string, units: readonly string[]): ReadCommand {
   return {
     name,
     argv: ['systemctl', 'show', `--property=${properties.join(',')}`, '--', ...units],
@@ -66,13 +66,13 @@ function wholeNumber(text: string | undefined): number {
 
 const separator = '--';
 /** The words of every look at units, up to the units themselves. */
-const showWords = unitShowLook('', ['']).argv.slice(0, -1);
+const showArgs = unitShowCommand('', ['']).argv.slice(0, -1);
 
 /** Units that a look asks for, or undefined where it is another kind of look. */
-export function unitsOf(look: Look): readonly string[] | undefined {
+export function unitsOf(look: ReadCommand): readonly string[] | undefined {
   const cut = look.argv.indexOf(separator);
   const words = look.argv.slice(0, cut + 1);
-  return cut > 0 && words.join('\0') === showWords.join('\0') ? look.argv.slice(cut + 1) : undefined;
+  return cut > 0 && words.join('\0') === showArgs.join('\0') ? look.argv.slice(cut + 1) : undefined;
 }
 
 /**
@@ -85,11 +85,11 @@ export function gatherUnits(inner: HostReader, signal: AbortSignal): HostReader 
     ...inner,
     look: async (look, own) =>
       unitsOf(look) === undefined ? inner.look(look, own) : outputOf(await gathering.ask(look)),
-    lookAll: async (looks, own) => {
+    readAll: async (looks, own) => {
       const others = looks.filter((look) => unitsOf(look) === undefined);
       const [units, rest] = await Promise.all([
         Promise.all(looks.filter((look) => unitsOf(look) !== undefined).map((look) => gathering.ask(look))),
-        others.length === 0 ? [] : inner.lookAll(others, own),
+        others.length === 0 ? [] : inner.readAll(others, own),
       ]);
       const results = new Map([...units, ...rest].map((result) => [result.look, result]));
       return looks.map((look) => results.get(look) ?? missing(look, inner.host));
@@ -97,39 +97,39 @@ export function gatherUnits(inner: HostReader, signal: AbortSignal): HostReader 
   };
 }
 
-function outputOf(result: LookResult) {
+function outputOf(result: ReadResult) {
   if (result.kind === 'error') throw result.error;
   return result.output;
 }
 
-function missing(look: Look, where: string): LookResult {
+function missing(look: ReadCommand, where: string): ReadResult {
   return {kind: 'error', look, error: new HpchaError({code: 'bug', where, what: `${look.name} has no answer`})};
 }
 
 class UnitGathering {
   readonly #inner: HostReader;
   readonly #signal: AbortSignal;
-  #pending: {readonly units: Set<string>; readonly answer: Promise<LookResult>} | undefined;
+  #pending: {readonly units: Set<string>; readonly answer: Promise<ReadResult>} | undefined;
 
   constructor(inner: HostReader, signal: AbortSignal) {
     this.#inner = inner;
     this.#signal = signal;
   }
 
-  async ask(look: Look): Promise<LookResult> {
+  async ask(look: ReadCommand): Promise<ReadResult> {
     this.#pending ??= this.#open();
     const {units, answer} = this.#pending;
     for (const unit of unitsOf(look) ?? []) units.add(unit);
     return share(look, await answer, [...units], this.#inner.host);
   }
 
-  #open(): {readonly units: Set<string>; readonly answer: Promise<LookResult>} {
+  #open(): {readonly units: Set<string>; readonly answer: Promise<ReadResult>} {
     const units = new Set<string>();
     // All probes of a collection start in one synchronous turn, so the end of that turn is when all have asked.
     const answer = Promise.resolve().then(async () => {
       this.#pending = undefined;
-      const look = unitShowLook('units', [...units]);
-      const [result] = await this.#inner.lookAll([look], this.#signal);
+      const look = unitShowCommand('units', [...units]);
+      const [result] = await this.#inner.readAll([look], this.#signal);
       return result ?? missing(look, this.#inner.host);
     });
     return {units, answer};
@@ -137,7 +137,7 @@ class UnitGathering {
 }
 
 /** The blocks of one look's units, in its own order, cut from the common answer. */
-function share(look: Look, common: LookResult, order: readonly string[], where: string): LookResult {
+function share(look: ReadCommand, common: ReadResult, order: readonly string[], where: string): ReadResult {
   if (common.kind === 'error') return {kind: 'error', look, error: common.error};
   const blocks = common.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
   if (blocks.length !== order.length) {
@@ -154,15 +154,15 @@ export function withUnitNames(inner: HostReader, {units}: ClusterConfig): HostRe
   const names = new Map(
     Object.entries(units).map(([ours, theirs]) => [`${ours}.service`, `${theirs.replace(/\.service$/, '')}.service`]),
   );
-  const theirs = (look: Look): Look => {
+  const theirs = (look: ReadCommand): ReadCommand => {
     const [first, ...more] = unitsOf(look)?.map((unit) => names.get(unit) ?? unit) ?? [];
-    return first === undefined ? look : unitShowLook(look.name, [first, ...more]);
+    return first === undefined ? look : unitShowCommand(look.name, [first, ...more]);
   };
   return {
     ...inner,
     look: (look, signal) => inner.look(theirs(look), signal),
-    lookAll: async (looks, signal) =>
-      (await inner.lookAll(looks.map(theirs), signal)).map((result, index) => ({
+    readAll: async (looks, signal) =>
+      (await inner.readAll(looks.map(theirs), signal)).map((result, index) => ({
         ...result,
         look: looks[index] ?? result.look,
       })),

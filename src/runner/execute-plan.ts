@@ -5,11 +5,11 @@ import type {Plan, Stage, Step} from '../core/plan.ts';
 import type {RunCounts, RunEventBody, RunResult, StepResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import {executeStep, type StepDeps} from './execute-step.ts';
-import type {LockSign} from './lock/cluster-lock.ts';
+import type {LockHeartbeat} from './lock/cluster-lock.ts';
 
 export type ExecuteDeps = StepDeps & {
   emit(event: RunEventBody): void;
-  readonly lock: LockSign;
+  readonly lock: LockHeartbeat;
 };
 
 export type Execution = {
@@ -112,7 +112,7 @@ class PlanRun {
 
   private async host(stage: Stage, steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
-      if (!this.stopping(stage)) await this.deps.lock.untilSure((line) => this.tell(step, line));
+      if (!this.stopping(stage)) await this.deps.lock.untilConfirmed((line) => this.tell(step, line));
       if (this.stopping(stage) || this.givenUp.has(step.on)) this.skip(step);
       else await this.step(this.withoutGivenUp(step));
     }

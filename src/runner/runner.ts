@@ -14,7 +14,7 @@ import {writeAudit} from './audit/copies.ts';
 import {drillStep} from './drill/drill-step.ts';
 import {type ExecuteDeps, type Execution, executePlan, hostsOfPlan} from './execute-plan.ts';
 import {generatedNames, provideGenerated} from './generated-secrets.ts';
-import {acquireLock, type ClusterLock, keepSign, type LockSign} from './lock/cluster-lock.ts';
+import {acquireLock, type ClusterLock, keepHeartbeat, type LockHeartbeat} from './lock/cluster-lock.ts';
 import {commandFailed} from './operations/contract.ts';
 import {makePermit} from './permit.ts';
 import {PhaseLogs} from './phase-log.ts';
@@ -94,7 +94,7 @@ class Runner {
     const record = lockRecord(this.request, this.startedAt);
     const lock = await acquireLock({record, controllers, targets}, permit, this.signal);
     this.journal.emit({type: 'lock-acquired', controllers: lock.hosts, epoch: lock.epoch});
-    const sign = keepSign(lock, this.deps.clock, () => this.doing, this.stops);
+    const sign = keepHeartbeat(lock, this.deps.clock, () => this.doing, this.stops);
     const locked = controllers.filter(({host}) => lock.hosts.includes(host));
     try {
       const ended = await this.whileLocked(locked, permit, sign).catch(
@@ -108,7 +108,11 @@ class Runner {
     }
   }
 
-  private async whileLocked(controllers: readonly HostConnection[], permit: Permit, lock: LockSign): Promise<Ended> {
+  private async whileLocked(
+    controllers: readonly HostConnection[],
+    permit: Permit,
+    lock: LockHeartbeat,
+  ): Promise<Ended> {
     this.doing = 'comparing the plan with fresh evidence';
     mustStillFit(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
     this.doing = 'reading generated secrets';
@@ -133,7 +137,7 @@ class Runner {
     return {execution, stop: null};
   }
 
-  private executeDeps(permit: Permit, logs: PhaseLogs, lock: LockSign): ExecuteDeps {
+  private executeDeps(permit: Permit, logs: PhaseLogs, lock: LockHeartbeat): ExecuteDeps {
     return {
       checks: this.deps.checks,
       clock: this.deps.clock,

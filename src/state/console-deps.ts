@@ -1,6 +1,6 @@
 // What the console is handed by its composition (src/cli/console.ts): the only ways in which it reaches the world.
 
-import type {ActionOffer, ActionRequest} from '../core/action-offer.ts';
+import type {ActionForm, ActionRequest} from '../core/action-offer.ts';
 import type {Exchange} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
 import type {LogLine} from '../core/facts/host.ts';
@@ -38,7 +38,7 @@ export type ConsoleSummary = {
   readonly nodes: readonly string[];
   readonly phases: readonly PhaseSummary[];
   /** Everything that can be done, for menus and remedies; the console knows no action by itself. */
-  readonly actions: readonly ActionOffer[];
+  readonly actions: readonly ActionForm[];
 };
 
 /** More names than this are typed, not chosen from a list. */

@@ -2,7 +2,7 @@
 
 import {
   type ActionField,
-  type ActionOffer,
+  type ActionForm,
   type ActionRequest,
   type ActionValue,
   isAsked,
@@ -71,9 +71,9 @@ function contextOf(state: ConsoleState, item: string | null, finding: Finding | 
 }
 
 /** The offers in the order of the menu: about this service, about the whole cluster, about other services. */
-export function menuOf(offers: readonly ActionOffer[], service: ServiceId | null): readonly ActionOffer[] {
+export function menuOf(offers: readonly ActionForm[], service: ServiceId | null): readonly ActionForm[] {
   if (service === null) return offers;
-  const rank = (offer: ActionOffer): number =>
+  const rank = (offer: ActionForm): number =>
     offer.services.includes(service) ? 0 : offer.services.length === 0 ? 1 : 2;
   return [...offers].sort((a, b) => rank(a) - rank(b));
 }
@@ -91,7 +91,7 @@ function withoutMenu(state: ConsoleState): ConsoleState {
 }
 
 /** What the place from which it was asked says already: a service under the cursor. A host is chosen by hand, always. */
-function prefilled(offer: ActionOffer, {service}: ActionContext): ActionRequest['input'] {
+function prefilled(offer: ActionForm, {service}: ActionContext): ActionRequest['input'] {
   const field = offer.fields.find(
     ({kind, name, choices}) =>
       service !== null && name === 'service' && (kind === 'service' || choices?.includes(service)),
@@ -100,7 +100,7 @@ function prefilled(offer: ActionOffer, {service}: ActionContext): ActionRequest[
 }
 
 /** The next question from field `from` on whose answer is not known yet; after the last one the plan is asked for. */
-function askNext(state: ConsoleState, offer: ActionOffer, request: ActionRequest, from: number): Reduction {
+function askNext(state: ConsoleState, offer: ActionForm, request: ActionRequest, from: number): Reduction {
   const index = offer.fields.findIndex(
     (field, at) => at >= from && isAsked(field, request.input) && request.input[field.name] === undefined,
   );
@@ -141,7 +141,7 @@ export function fieldOf(state: ConsoleState, layer: LayerOf<'choose' | 'field'>)
   return offerOfRequest(state, layer.request)?.fields[layer.field];
 }
 
-export function offerOfRequest({summary}: ConsoleState, {action}: ActionRequest): ActionOffer | undefined {
+export function offerOfRequest({summary}: ConsoleState, {action}: ActionRequest): ActionForm | undefined {
   return summary.actions.find(({id}) => id === action);
 }
 

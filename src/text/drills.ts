@@ -6,7 +6,7 @@ import type {SliceKind, Timeline} from '../core/drill/timeline.ts';
 import {defineTexts, type Language} from '../core/message.ts';
 import {levelText, runText} from './commands.ts';
 import {findingText} from './findings.ts';
-import {planWords} from './plans.ts';
+import {translateStored} from './plans.ts';
 
 export const drillText = defineTexts({
   'result.passed': {en: 'passed', ko: '통과'},
@@ -93,9 +93,9 @@ export function reportMarkdown(report: DrillReport, language: Language = 'en'): 
 
 function head(report: DrillReport, language: Language): readonly string[] {
   const {drill, title, cluster, target, result, startedAt, by, reason, runId, vantage, vantageWhy} = report;
-  const why = vantageWhy === null ? drillText(language, 'notPossible') : planWords(vantageWhy, language);
+  const why = vantageWhy === null ? drillText(language, 'notPossible') : translateStored(vantageWhy, language);
   return [
-    `# ${drill} ${planWords(title, language)}: ${drillText(language, `result.${result}`)}`,
+    `# ${drill} ${translateStored(title, language)}: ${drillText(language, `result.${result}`)}`,
     '',
     `- ${drillText(language, 'cluster', {cluster, target, kind: report.class})}`,
     `- ${drillText(language, 'started', {at: startedAt, by, because: reason == null ? '' : runText(language, 'because', {reason: reason}), run: runId})}`,
@@ -149,7 +149,7 @@ function details(
   const codes = seen.map(({code, where, at}) => `${code} (${where}, ${seconds(at)})`);
   const passed = states.map(({state, at}) => `${drillName(language, state)} ${seconds(at)}`);
   const held = Object.entries(conditions).map(
-    ([name, value]) => `${planWords(name, language)} ${planWords(String(value), language)}`,
+    ([name, value]) => `${translateStored(name, language)} ${translateStored(String(value), language)}`,
   );
   return [
     ...(list.length === 0 ? [drillText(language, 'agrees')] : list),

@@ -13,7 +13,7 @@ import {drillMessages, runMessages} from './findings/runs.ts';
 import {slurmMessages} from './findings/slurm.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';
-import {planWords} from './plans.ts';
+import {translateStored} from './plans.ts';
 
 export const catalogue: Messages = {
   ...hostMessages,
@@ -52,7 +52,7 @@ function wordsOf(params: FindingParams, language: Language): FindingParams {
   return Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'string' && worded.has(name) ? planWords(value, language) : value,
+      typeof value === 'string' && worded.has(name) ? translateStored(value, language) : value,
     ]),
   );
 }

@@ -1,6 +1,6 @@
 // What can be done about Slurm's nodes, jobs and reservations, and about alerts, as data.
 
-import type {ActionOffer} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-offer.ts';
 
 export const siteOffers = [
   {
@@ -160,4 +160,4 @@ export const siteOffers = [
       },
     ],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];

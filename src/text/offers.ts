@@ -2,7 +2,7 @@
 //
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
-import type {ActionOffer} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-offer.ts';
 import {managedServices} from '../core/service.ts';
 import {siteOffers} from './offers-site.ts';
 import {drillTitles} from './plans/runs.ts';
@@ -97,7 +97,7 @@ const storageOffers = [
     services: [],
     fields: [],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 // What can be done about the virtual address, as data for menus and the command line.
 
@@ -124,7 +124,7 @@ export const vipOffers = [
     services: ['keepalived'],
     fields: [],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 // What can be done about Galera, as data for menus and the command line.
 
@@ -140,7 +140,7 @@ export const galeraOffers = [
     services: ['mariadb'],
     fields: [],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 // What can be done about the web services, as data for menus and the command line.
 
@@ -166,7 +166,7 @@ export const webOffers = [
       },
     ],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 // Copies of the databases and the way back, as data.
 
@@ -214,7 +214,7 @@ export const backupOffers = [
       },
     ],
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 // What can be done to move services between controllers and to take one out, as data for menus and the command line.
 
@@ -286,7 +286,7 @@ export const switchOffers = [
     ],
     command: 'own',
   },
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 export const offers = [
   {
@@ -393,10 +393,10 @@ export const offers = [
   ...storageOffers,
   ...backupOffers,
   ...webOffers,
-] as const satisfies readonly ActionOffer[];
+] as const satisfies readonly ActionForm[];
 
 export type ActionId = (typeof offers)[number]['id'];
 
-export function offerOf(id: string): ActionOffer | undefined {
+export function offerOf(id: string): ActionForm | undefined {
   return offers.find((offer) => offer.id === id);
 }

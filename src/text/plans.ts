@@ -35,7 +35,7 @@ export const planTexts: PlanTexts = {
 };
 
 /** A text of a plan (title, loss, reason, cell) in that language; what no catalogue knows stays as it was written. */
-export function planWords(text: string, language: Language): string {
+export function translateStored(text: string, language: Language): string {
   if (language === 'en') return text;
   // Line by line: what a run saw mixes our words with output of programs.
   return text

@@ -2,7 +2,7 @@
 
 import type {Writable} from 'node:stream';
 import {programText} from '../assets.ts';
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
 import {lookTimeout, withEnvironment} from './command.ts';
 import {abortError, lastWords, lostError, timeoutError} from './errors.ts';
@@ -46,10 +46,10 @@ export type AskedResult =
   | {readonly kind: 'no-perl'};
 
 /** A look with the words that its host is to run (sudo's included). */
-export type WordedLook = {readonly look: Look; readonly argv: Argv};
+export type CommandArgs = {readonly look: ReadCommand; readonly argv: Argv};
 
-export class AskedLook {
-  readonly look: Look;
+export class PendingRead {
+  readonly look: ReadCommand;
   readonly argv: Argv;
   readonly stdout = new BoundedBytes();
   readonly stderr = new BoundedBytes();
@@ -61,7 +61,7 @@ export class AskedLook {
   readonly #result = Promise.withResolvers<AskedResult>();
   readonly #gone = Promise.withResolvers<void>();
 
-  constructor({look, argv}: WordedLook) {
+  constructor({look, argv}: CommandArgs) {
     this.look = look;
     this.argv = argv;
   }
@@ -171,7 +171,7 @@ export type Opening = {readonly argv: Argv; readonly stdin: string};
 export type Open = (argv: Argv, signal: AbortSignal) => Promise<Opening>;
 
 /** All looks of one connection go through here. */
-export class LookAgent {
+export class ReadAgent {
   readonly #link: Link;
   readonly #open: Open | undefined;
   #running: RunningAgent | undefined;
@@ -183,7 +183,7 @@ export class LookAgent {
   }
 
   /** Sends the looks. Aborting the signal ends their commands on the host too. */
-  ask(looks: readonly WordedLook[], signal: AbortSignal): readonly AskedLook[] {
+  ask(looks: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
     if (this.#running === undefined || !this.#running.isUsable)
       this.#running = new RunningAgent(this.#link, this.#open);
     return this.#running.ask(looks, signal);
@@ -192,7 +192,7 @@ export class LookAgent {
 
 class RunningAgent {
   readonly #link: Link;
-  readonly #asked = new Map<number, AskedLook>();
+  readonly #asked = new Map<number, PendingRead>();
   readonly #frames = new FrameReader();
   readonly #stop = new AbortController();
   #stdin: Writable | undefined;
@@ -209,8 +209,8 @@ class RunningAgent {
     return this.#isUsable;
   }
 
-  ask(looks: readonly WordedLook[], signal: AbortSignal): readonly AskedLook[] {
-    const asked = looks.map((look) => new AskedLook(look));
+  ask(looks: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
+    const asked = looks.map((look) => new PendingRead(look));
     const ids = asked.map((each) => {
       const id = this.#nextId++;
       this.#asked.set(id, each);
@@ -267,7 +267,7 @@ class RunningAgent {
     if (requests.length > 0) this.#stdin.write(Buffer.concat(requests));
   }
 
-  #neverStarted(id: number, asked: AskedLook): void {
+  #neverStarted(id: number, asked: PendingRead): void {
     const ms = asked.look.timeoutMs + startMs;
     asked.settle({kind: 'error', error: timeoutError(this.#link.host, 'waiting for a free channel', ms)});
     asked.leave();
@@ -288,7 +288,7 @@ class RunningAgent {
   }
 
   /** Our own clock says that it is over. A program that has said nothing at all since is itself stuck: the next look gets another. */
-  #overdue(asked: AskedLook): void {
+  #overdue(asked: PendingRead): void {
     asked.settle({kind: 'error', error: lookTimeout(asked.look, this.#link.host)});
     if (this.#lastFrameAt < asked.sentAt) this.#giveUp();
   }

@@ -1,6 +1,6 @@
 // The words that every remote command is wrapped in: a known language and PATH, and a deadline on the host itself.
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {lastWords, seconds} from './errors.ts';
 import type {Output} from './host.ts';
@@ -8,13 +8,13 @@ import type {RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 
 /** UTF-8 without translated messages, so that output can be parsed; and root's PATH, which a plain account lacks (`ip`, `gluster`). */
-export const environmentWords = [
+export const environmentArgs = [
   'LC_ALL=C.UTF-8',
   'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 ] as const;
 
 export function withEnvironment(argv: Argv): Argv {
-  return ['env', ...environmentWords, ...argv];
+  return ['env', ...environmentArgs, ...argv];
 }
 
 /** Ended on the host after `timeoutMs`, killed `graceSeconds` later (coreutils timeout), also when nobody listens any more. */
@@ -39,13 +39,13 @@ export function toOutput(raw: RawOutput): Output {
 }
 
 /** The look's output, or the error that it is. An exit code that is no answer must never read as an empty answer. */
-export function answerOf(look: Look, raw: RawOutput, where: string): Output {
+export function answerOf(look: ReadCommand, raw: RawOutput, where: string): Output {
   const output = toOutput(raw);
   if ((look.answers ?? [0]).includes(output.exitCode)) return output;
   throw lookFailure(look, output, where);
 }
 
-export function lookFailure(look: Look, output: Output, where: string): HpchaError {
+export function lookFailure(look: ReadCommand, output: Output, where: string): HpchaError {
   const command = look.argv.join(' ').slice(0, 200);
   const program = look.argv[0];
   const said = lastWords(output.stderr);
@@ -57,7 +57,7 @@ export function lookFailure(look: Look, output: Output, where: string): HpchaErr
   return new HpchaError({code: 'command', where, what: `${command} exited ${output.exitCode}${tail}`});
 }
 
-export function lookTimeout(look: Look, where: string): HpchaError {
+export function lookTimeout(look: ReadCommand, where: string): HpchaError {
   return new HpchaError({
     code: 'timeout',
     where,
@@ -66,7 +66,7 @@ export function lookTimeout(look: Look, where: string): HpchaError {
 }
 
 /** timeout(1) exits 124, or 137 when it had to kill; a command's own 124 comes earlier than the deadline. */
-function isTimeoutExit(look: Look, output: Output): boolean {
+function isTimeoutExit(look: ReadCommand, output: Output): boolean {
   const isOurs = output.exitCode === 124 || output.exitCode === 137 || output.exitCode === 143;
   return isOurs && output.tookMs >= look.timeoutMs * 0.95;
 }

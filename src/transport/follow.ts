@@ -1,6 +1,6 @@
 // Follows a look that never ends by itself (a log, a kernel's events): line by line, begun again whenever it breaks.
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {checkArgv, withEnvironment} from './command.ts';
 import {lastWords, lostError, pauseUnlessAborted} from './errors.ts';
@@ -27,26 +27,26 @@ const guard =
   // The trap is for a TERM that comes before the watcher of stdin runs.
   `trap 'kill $p $! 2>/dev/null; exit 143' TERM; exec 3<&0; "$@" 3<&- </dev/null & p=$!; (cat <&3; kill "$p") >/dev/null 2>&1 & w=$!; exec 3<&-; wait "$p"; r=$?; kill "$w" 2>/dev/null; exit "$r"`;
 
-export function guardedWords(argv: Argv): Argv {
+export function guardedArgs(argv: Argv): Argv {
   return withEnvironment(['sh', '-c', guard, 'hpcha', ...argv]);
 }
 
 export type FollowWay = {readonly link: Link; readonly rights: Pick<RootRights, 'words' | 'kind' | 'denied'>};
 
 /** Follows until the signal aborts. What happens is told to the sink alone; nothing is thrown. */
-export function followLook(way: FollowWay, look: Look, sink: StreamSink, signal: AbortSignal): void {
+export function followCommand(way: FollowWay, look: ReadCommand, sink: StreamSink, signal: AbortSignal): void {
   checkArgv(look.argv, way.link.host);
   void new Following(way, look, sink, signal).run();
 }
 
 class Following {
   readonly #way: FollowWay;
-  readonly #look: Look;
+  readonly #look: ReadCommand;
   readonly #sink: StreamSink;
   readonly #signal: AbortSignal;
   #broken = 0;
 
-  constructor(way: FollowWay, look: Look, sink: StreamSink, signal: AbortSignal) {
+  constructor(way: FollowWay, look: ReadCommand, sink: StreamSink, signal: AbortSignal) {
     this.#way = way;
     this.#look = look;
     this.#sink = sink;
@@ -74,7 +74,7 @@ class Following {
     try {
       const output = await link.exec(
         {
-          argv: guardedWords(privileged ? rights.words(argv) : argv),
+          argv: guardedArgs(privileged ? rights.words(argv) : argv),
           holdStdin: true,
           timeoutMs: dayMs,
           onStart: () => this.#sink.onState({kind: 'open'}),

@@ -1,29 +1,29 @@
 // The three faces of a host on one link: reader (looks), inspector (looks as root), writer (changes, with a Permit).
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {Permit} from '../core/operation.ts';
 import type {SecretValues} from '../core/secret.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
-import {followLook} from './follow.ts';
-import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, LookResult, Output} from './host.ts';
+import {followCommand} from './follow.ts';
+import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output, ReadResult} from './host.ts';
 import {HostServices, queryMs} from './host-services.ts';
 import type {Link} from './link.ts';
 import {LineSplitter} from './output.ts';
-import {Looks} from './read-commands.ts';
+import {Reads} from './read-commands.ts';
 import {readRootFiles, writeRootFiles} from './root-files.ts';
 import type {RootRights} from './root-rights.ts';
 
 // Measures the round trip to a host and how far its clock is from ours.
 
 const pingMs = 5000;
-const clock: Look = {name: 'ping-clock', argv: ['date', '+%s%N'], privileged: false, timeoutMs: pingMs};
-const account: Look = {name: 'ping-account', argv: ['id', '-un'], privileged: false, timeoutMs: pingMs};
+const clock: ReadCommand = {name: 'ping-clock', argv: ['date', '+%s%N'], privileged: false, timeoutMs: pingMs};
+const account: ReadCommand = {name: 'ping-account', argv: ['id', '-un'], privileged: false, timeoutMs: pingMs};
 
 /** `clockOffsetMs` is remote minus local, corrected by half the round trip; good to a few milliseconds. */
 export async function measurePing(
   host: string,
-  looks: Pick<Looks, 'all'>,
+  looks: Pick<Reads, 'all'>,
   signal: AbortSignal,
 ): Promise<{readonly rttMs: number; readonly clockOffsetMs: number; readonly user: string}> {
   const [time, name] = await looks.all([clock, account], signal);
@@ -38,7 +38,7 @@ export async function measurePing(
   return {rttMs: answer.tookMs, clockOffsetMs: Math.round(remote - now + answer.tookMs / 2), user};
 }
 
-function answerOf(result: LookResult | undefined) {
+function answerOf(result: ReadResult | undefined) {
   if (result === undefined) throw new HpchaError({code: 'bug', where: 'ping', what: 'a look without a result'});
   if (result.kind === 'error') throw result.error;
   return result.output;
@@ -49,12 +49,12 @@ const changeGraceSeconds = 10;
 
 /** Everything that a host offers, on one link. */
 export function openFaces(link: Link, rights: RootRights, secrets: SecretValues): HostConnection {
-  const looks = new Looks(link, rights);
+  const looks = new Reads(link, rights);
   const services = new HostServices(link, rights, looks, secrets);
   return {
     host: link.host,
     reader: readerOn(link, looks, services),
-    follow: (look, sink, signal) => followLook({link, rights}, look, sink, signal),
+    follow: (look, sink, signal) => followCommand({link, rights}, look, sink, signal),
     inspector: inspectorOn(link, rights, services),
     writer: writerOn(link, rights, services),
     close: async () => {
@@ -64,12 +64,12 @@ export function openFaces(link: Link, rights: RootRights, secrets: SecretValues)
   };
 }
 
-function readerOn(link: Link, looks: Looks, services: HostServices): HostReader {
+function readerOn(link: Link, looks: Reads, services: HostServices): HostReader {
   return {
     host: link.host,
     address: link.address,
     look: (look, signal) => looks.one(look, signal),
-    lookAll: (all, signal) => looks.all(all, signal),
+    readAll: (all, signal) => looks.all(all, signal),
     query: async (sql, signal, options) => services.query(sql, options?.timeoutMs ?? queryMs, signal),
     redis: async (port, command, signal, options) =>
       services.redis(port, command, options?.timeoutMs ?? queryMs, signal),

@@ -6,7 +6,7 @@ import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command
 import {lastWords} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';
 import type {Link} from './link.ts';
-import type {Looks} from './read-commands.ts';
+import type {Reads} from './read-commands.ts';
 import {assertReadingRedis, RedisClient} from './redis.ts';
 import type {RootRights} from './root-rights.ts';
 import {assertReadingSql, mariadbPort, mariadbSocket, parseSqlXml, SqlClient, type SqlLogin} from './sql.ts';
@@ -28,7 +28,7 @@ export class HostServices {
   readonly #changingSql: SqlClient;
   readonly #redis = new Map<string, RedisClient>();
 
-  constructor(link: Link, rights: RootRights, looks: Looks, secrets: SecretValues) {
+  constructor(link: Link, rights: RootRights, looks: Reads, secrets: SecretValues) {
     this.#link = link;
     this.#rights = rights;
     this.#secrets = secrets;
@@ -147,7 +147,7 @@ const rootLogin: Omit<SqlLogin, 'prepare'> = {
   account: async () => ({user: 'root'}),
 };
 
-function monitorLogin(looks: Looks): Omit<SqlLogin, 'prepare'> {
+function monitorLogin(looks: Reads): Omit<SqlLogin, 'prepare'> {
   return {
     target: {kind: 'tcp', port: mariadbPort},
     account: async (signal) => {

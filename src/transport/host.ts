@@ -1,6 +1,6 @@
 // The two faces of a host: a HostReader can only look; a HostWriter can change, and only with a Permit.
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import type {Check, CheckResult, Permit} from '../core/operation.ts';
 import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
@@ -35,12 +35,12 @@ export type RedisReply = string | number | null | readonly RedisReply[];
 export type HostReader = {
   readonly host: HostName;
   readonly address: string;
-  look(look: Look, signal: AbortSignal): Promise<Output>;
+  look(look: ReadCommand, signal: AbortSignal): Promise<Output>;
   /**
    * Several looks over one channel, each under its own timeout, run side by side on the host; one that fails or hangs does
    * not delay or fail the others. Answers in the order of the looks; an error stands in its look's place.
    */
-  lookAll(looks: readonly Look[], signal: AbortSignal): Promise<readonly LookResult[]>;
+  readAll(looks: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]>;
   /** Read-only queries (SHOW, SELECT) over one warm connection. */
   query(sql: string, signal: AbortSignal, options?: {readonly timeoutMs?: number}): Promise<readonly SqlRow[]>;
   /** Read commands to the Redis instance or sentinel on that port of the host, over one warm connection. */
@@ -66,9 +66,9 @@ export type StreamState =
   /** `retryMs`: when it is tried again. Lines written meanwhile are not heard. */
   | {readonly kind: 'lost'; readonly error: import('../core/error.ts').HpchaError; readonly retryMs: number};
 
-export type LookResult =
-  | {readonly kind: 'output'; readonly look: Look; readonly output: Output}
-  | {readonly kind: 'error'; readonly look: Look; readonly error: import('../core/error.ts').HpchaError};
+export type ReadResult =
+  | {readonly kind: 'output'; readonly look: ReadCommand; readonly output: Output}
+  | {readonly kind: 'error'; readonly look: ReadCommand; readonly error: import('../core/error.ts').HpchaError};
 
 export type ChangeOptions = {
   readonly stdin?: string;
@@ -127,7 +127,7 @@ export type HostConnection = {
    * Follows a look that does not end by itself, until the signal aborts: begun again with backoff whenever it ends or the
    * connection is lost, which the sink is told each time. Never throws.
    */
-  follow(look: Look, sink: StreamSink, signal: AbortSignal): void;
+  follow(look: ReadCommand, sink: StreamSink, signal: AbortSignal): void;
   readonly inspector: HostInspector;
   readonly writer: HostWriter;
   close(): Promise<void>;

@@ -1,29 +1,32 @@
 // Asks looks of one host: through the program that answers them where that is possible, one by one where sudo wants a password.
 
-import type {Argv, Look} from '../core/argv.ts';
+import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
-import {type AskedLook, type AskedResult, LookAgent} from './agent.ts';
+import {type AskedResult, type PendingRead, ReadAgent} from './agent.ts';
 import {answerOf, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
 import {abortError} from './errors.ts';
-import type {LookResult, Output} from './host.ts';
+import type {Output, ReadResult} from './host.ts';
 import type {Link} from './link.ts';
 import {type RootRights, sudoRefusal} from './root-rights.ts';
 
 // Puts looks that are asked at the same moment into one batch: a channel costs a host more than most of the commands in it.
 
 /** Sends looks to the host; one promise a look. */
-type StartBatch = (looks: readonly Look[], signal: AbortSignal) => {readonly results: readonly Promise<AskedResult>[]};
+type StartBatch = (
+  looks: readonly ReadCommand[],
+  signal: AbortSignal,
+) => {readonly results: readonly Promise<AskedResult>[]};
 
 type Gathering = {
   /** By their words: the same question of two askers is sent once. */
-  readonly looks: Map<string, Look>;
+  readonly looks: Map<string, ReadCommand>;
   readonly stop: AbortController;
   askers: number;
   readonly started: Promise<ReadonlyMap<string, Promise<AskedResult>>>;
 };
 
 /** What is asked within one turn of the event loop goes out together; every look is answered by itself, whenever it is done. */
-export class GatheredLooks {
+export class BatchedReads {
   readonly #host: string;
   readonly #start: StartBatch;
   #open: Gathering | undefined;
@@ -34,7 +37,7 @@ export class GatheredLooks {
   }
 
   /** One promise a look, in their order. An aborted asker stops waiting; the batch is stopped when nobody waits any more. */
-  ask(looks: readonly Look[], signal: AbortSignal): readonly Promise<AskedResult>[] {
+  ask(looks: readonly ReadCommand[], signal: AbortSignal): readonly Promise<AskedResult>[] {
     if (looks.length === 0) return [];
     if (signal.aborted)
       return looks.map(async (): Promise<AskedResult> => ({kind: 'error', error: abortError(signal, this.#host)}));
@@ -52,7 +55,7 @@ export class GatheredLooks {
   }
 
   #gather(): Gathering {
-    const looks = new Map<string, Look>();
+    const looks = new Map<string, ReadCommand>();
     const stop = new AbortController();
     const started = new Promise<void>((resolve) => setImmediate(resolve)).then(() => {
       if (this.#open === gathering) this.#open = undefined;
@@ -86,46 +89,46 @@ export class GatheredLooks {
     return {promise, done};
   }
 
-  async #unasked(look: Look): Promise<AskedResult> {
+  async #unasked(look: ReadCommand): Promise<AskedResult> {
     return {kind: 'error', error: new HpchaError({code: 'bug', where: this.#host, what: `${look.name} was not sent`})};
   }
 }
 
-function batchKeyOf(look: Look): string {
+function batchKeyOf(look: ReadCommand): string {
   return `${look.privileged ? 'root' : ''}\0${look.argv.join('\0')}`;
 }
 
 /** Two askers of the same question: the more patient one decides how long it may take. */
-function longer(look: Look, other: Look | undefined): Look {
+function longer(look: ReadCommand, other: ReadCommand | undefined): ReadCommand {
   return other === undefined || other.timeoutMs < look.timeoutMs ? look : other;
 }
 
-export class Looks {
+export class Reads {
   readonly #link: Link;
   readonly #rights: RootRights;
   /** Commands that were given up and still run on the host, with when they were started. */
   readonly #hanging = new Map<string, {readonly since: number}>();
   #hasPerl = true;
-  readonly #agent: LookAgent;
-  readonly #gathered: GatheredLooks;
+  readonly #agent: ReadAgent;
+  readonly #gathered: BatchedReads;
   /** Where sudo wants a password: one program for all looks that need root, instead of a password check for each. */
-  readonly #asRoot: GatheredLooks;
+  readonly #asRoot: BatchedReads;
   #rootAgent: 'untried' | 'works' | 'refused' = 'untried';
 
   constructor(link: Link, rights: RootRights) {
     this.#link = link;
     this.#rights = rights;
-    this.#agent = new LookAgent(link);
-    this.#gathered = new GatheredLooks(link.host, (looks, signal) =>
+    this.#agent = new ReadAgent(link);
+    this.#gathered = new BatchedReads(link.host, (looks, signal) =>
       this.#start(this.#agent, looks, (look) => this.#words(look), signal),
     );
-    const rootAgent = new LookAgent(link, (argv, signal) => rights.opening(argv, signal));
-    this.#asRoot = new GatheredLooks(link.host, (looks, signal) =>
+    const rootAgent = new ReadAgent(link, (argv, signal) => rights.opening(argv, signal));
+    this.#asRoot = new BatchedReads(link.host, (looks, signal) =>
       this.#start(rootAgent, looks, ({argv}) => argv, signal),
     );
   }
 
-  async one(look: Look, signal: AbortSignal): Promise<Output> {
+  async one(look: ReadCommand, signal: AbortSignal): Promise<Output> {
     const [result] = await this.all([look], signal);
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
@@ -133,8 +136,8 @@ export class Looks {
     return result.output;
   }
 
-  async all(looks: readonly Look[], signal: AbortSignal): Promise<readonly LookResult[]> {
-    const results = new Map<number, LookResult>();
+  async all(looks: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]> {
+    const results = new Map<number, ReadResult>();
     const batch: number[] = [];
     const alone: number[] = [];
     looks.forEach((look, index) => {
@@ -143,12 +146,12 @@ export class Looks {
       else if (this.#canBatch(look)) batch.push(index);
       else alone.push(index);
     });
-    const settle = (index: number, look: Look, work: Promise<Output>): Promise<void> =>
+    const settle = (index: number, look: ReadCommand, work: Promise<Output>): Promise<void> =>
       work.then(
         (output) => void results.set(index, {kind: 'output', look, output}),
         (error: unknown) => void results.set(index, {kind: 'error', look, error: toHpchaError(error, this.#link.host)}),
       );
-    const pick = (index: number): {index: number; look: Look}[] => {
+    const pick = (index: number): {index: number; look: ReadCommand}[] => {
       const look = looks[index];
       return look === undefined ? [] : [{index, look}];
     };
@@ -167,13 +170,13 @@ export class Looks {
     return [...results].sort(([a], [b]) => a - b).map(([, result]) => result);
   }
 
-  #canBatch(look: Look): boolean {
+  #canBatch(look: ReadCommand): boolean {
     if (!this.#hasPerl || this.#link.kind === 'local') return false;
     if (!look.privileged || this.#rights.kind === 'direct') return true;
     return this.#rootAgent !== 'works' && !this.#rights.needsPassword(look.argv);
   }
 
-  #stuck(look: Look): HpchaError | undefined {
+  #stuck(look: ReadCommand): HpchaError | undefined {
     const mark = this.#hanging.get(keyOf(look));
     if (mark === undefined) return undefined;
     const age = Math.round((performance.now() - mark.since) / 1000);
@@ -186,9 +189,9 @@ export class Looks {
   }
 
   #start(
-    agent: LookAgent,
-    looks: readonly Look[],
-    words: (look: Look) => Argv,
+    agent: ReadAgent,
+    looks: readonly ReadCommand[],
+    words: (look: ReadCommand) => Argv,
     signal: AbortSignal,
   ): {readonly results: readonly Promise<AskedResult>[]} {
     const asked = agent.ask(
@@ -199,12 +202,12 @@ export class Looks {
     return {results: asked.map(({result}) => result)};
   }
 
-  #words(look: Look): Argv {
+  #words(look: ReadCommand): Argv {
     return look.privileged ? this.#rights.words(look.argv) : look.argv;
   }
 
   /** What was given up and still runs on the host is not asked again until it ends, so that a poller does not pile up hopeless commands. */
-  #noteHanging(asked: AskedLook): void {
+  #noteHanging(asked: PendingRead): void {
     if (asked.isGone) return;
     const key = keyOf(asked.look);
     const mark = {since: performance.now()};
@@ -214,7 +217,7 @@ export class Looks {
     });
   }
 
-  async #fromBatch(look: Look, answer: Promise<AskedResult> | undefined, signal: AbortSignal): Promise<Output> {
+  async #fromBatch(look: ReadCommand, answer: Promise<AskedResult> | undefined, signal: AbortSignal): Promise<Output> {
     const result = await answer;
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
@@ -230,7 +233,7 @@ export class Looks {
   }
 
   /** By the program that runs as root; one by one where that may not be, and for what needs no rights at all. */
-  async #withPassword(look: Look, signal: AbortSignal): Promise<Output> {
+  async #withPassword(look: ReadCommand, signal: AbortSignal): Promise<Output> {
     const may = look.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
     if (!may || this.#rootAgent === 'refused') return this.#alone(look, signal);
     checkArgv(look.argv, this.#link.host);
@@ -248,7 +251,7 @@ export class Looks {
   }
 
   /** On a channel of its own; sudo's password goes in by stdin. */
-  async #alone(look: Look, signal: AbortSignal): Promise<Output> {
+  async #alone(look: ReadCommand, signal: AbortSignal): Promise<Output> {
     checkArgv(look.argv, this.#link.host);
     const wrap = (argv: Argv): Argv => withEnvironment(withDeadline(argv, look.timeoutMs));
     const request = {argv: look.argv, as: 'listed', timeoutMs: look.timeoutMs + channelGraceMs} as const;
@@ -259,6 +262,6 @@ export class Looks {
   }
 }
 
-function keyOf(look: Look): string {
+function keyOf(look: ReadCommand): string {
   return look.argv.join('\0');
 }

@@ -119,7 +119,7 @@ export class RootRights {
   #checked(argv: Argv, output: RawOutput): RawOutput {
     const refusal = sudoRefusal(output);
     if (refusal !== undefined) throw this.denied(argv, refusal.said);
-    if (output.exitCode !== notTaken || !cleanBytes(output.stderr).includes(guardWords)) return output;
+    if (output.exitCode !== notTaken || !cleanBytes(output.stderr).includes(guardArgs)) return output;
     throw new HpchaError({
       code: 'auth',
       where: this.#link.host,
@@ -183,10 +183,10 @@ export class RootRights {
 /** The key of all commands that are not listed ones: they need the right to run anything, with or without a password. */
 const anything = '\0any';
 
-const guardWords = 'hpcha: the password was not taken';
+const guardArgs = 'hpcha: the password was not taken';
 
 /** Runs the command only if the line after the password is the first one left on stdin; `read` takes it byte by byte and no further. */
-const payloadGuard = `IFS= read -r line; if [ "$line" != "$1" ]; then echo "${guardWords}" >&2; exit ${notTaken}; fi; shift; exec "$@"`;
+const payloadGuard = `IFS= read -r line; if [ "$line" != "$1" ]; then echo "${guardArgs}" >&2; exit ${notTaken}; fi; shift; exec "$@"`;
 
 /** -k: the password is asked for whatever was cached, so that exactly one line of stdin is always sudo's. */
 const askForPassword = ['-k', '-S', '-p', ''] as const;

@@ -1,6 +1,6 @@
 // The menu of actions, and the questions for what an action needs: one of a list, a text, a range of phases.
 
-import type {ActionField, ActionOffer} from '../core/action-offer.ts';
+import type {ActionField, ActionForm} from '../core/action-offer.ts';
 import type {Message} from '../core/message.ts';
 import type {Danger} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
@@ -51,7 +51,7 @@ type OfferOptions = {
 };
 
 /** The name as it is typed after `:`, what it is in words, and under the cursor what it does and leaves alone. */
-function offerRows(offer: ActionOffer, {selected, style, inner, nameWidth}: OfferOptions): readonly Row[] {
+function offerRows(offer: ActionForm, {selected, style, inner, nameWidth}: OfferOptions): readonly Row[] {
   const head: Row = [
     span(selected ? `${style.glyphs.cursor} ` : '  ', 'accent'),
     cell(offer.id, nameWidth, style, selected ? 'strong' : 'plain'),
@@ -90,7 +90,7 @@ export function choosePage({state, style, size}: PageContext, layer: LayerOf<'ch
   return {rows: frameRows({left: titleOf(offer, field, style), tone: 'accent'}, body, width, style), items, last: 0};
 }
 
-export function titleOf(offer: ActionOffer, field: ActionField, style: Style): string {
+export function titleOf(offer: ActionForm, field: ActionField, style: Style): string {
   return `${offer.id}: ${said(field.title, style)}`;
 }
 
@@ -100,7 +100,7 @@ function wordOf(value: string, field: ActionField, style: Style): string {
 }
 
 /** How that controller is, above all in the services that the action is about: nobody should choose a dead one unknowing. */
-function hostWords(state: ConsoleState, host: string, offer: ActionOffer, style: Style): Row {
+function hostWords(state: ConsoleState, host: string, offer: ActionForm, style: Style): Row {
   const {judgement} = state;
   if (judgement === null) return [];
   if (judgement.controllers[host]?.reach === 'lost') {

@@ -14,14 +14,14 @@ import {bodyPage} from './body-page.ts';
 import {type GlyphSetName, makeStyle, type Style} from './kit/style.ts';
 import {screenLayout} from './page.ts';
 import {Screen} from './screen.tsx';
-import {screenText, stableLook} from './screen-text.ts';
+import {screenText, stablePicture} from './screen-text.ts';
 
 // The console as a component: the screen of the store's state, one keyboard listener, one paste listener.
 
 export type ConsoleAppProps = {readonly store: Store; readonly style: Style; readonly now: () => Instant};
 
 export function ConsoleApp({store, style, now}: ConsoleAppProps): ReactNode {
-  const [look] = useState(() => stableLook(style));
+  const [look] = useState(() => stablePicture(style));
   const state = useSyncExternalStore(store.subscribe, () => look(store.shown()));
   useInput((input, key) => {
     if (isUnmarkedPaste(input)) {

@@ -29,7 +29,7 @@ export function screenText(state: ConsoleState, style: Style): string {
 // Keeps the last state as long as a newer one looks the same: then React, Yoga and Ink have nothing to do at all.
 
 /** Facts that move below what a cell rounds to cost a few string operations here instead of a whole frame. */
-export function stableLook(style: Style): (state: ConsoleState) => ConsoleState {
+export function stablePicture(style: Style): (state: ConsoleState) => ConsoleState {
   let last: {readonly given: ConsoleState; readonly look: string; readonly shown: ConsoleState} | undefined;
   return (state) => {
     if (last?.given === state) return last.shown;

@@ -11,7 +11,7 @@ import {expandHosts, slurmEntities} from '../../src/core/slurm-conf.ts';
 import {describeCluster} from '../../src/discover/describe.ts';
 import {explore} from '../../src/discover/explore.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 
 const recorded = readFileSync(new URL('../fixtures/legacy-cluster.json', import.meta.url), 'utf8');
 
@@ -113,9 +113,9 @@ describe('a takeover', () => {
     );
     expect(new Set(steps.filter(({stage}) => stage === 'redis-ring').map(({title}) => title)).size).toBe(3);
     expect(new Set(steps.map(({id}) => id)).size).toBe(steps.length);
-    expect([...stages, ...steps].map(({title}) => title).filter((title) => planWords(title, 'ko') === title)).toEqual([
-      'Slurm: munge',
-    ]);
+    expect(
+      [...stages, ...steps].map(({title}) => title).filter((title) => translateStored(title, 'ko') === title),
+    ).toEqual(['Slurm: munge']);
     expect(notes.map(({code}) => code).filter((code) => code.startsWith('Adopt'))).toEqual([
       'AdoptLeftovers',
       'AdoptOldSite',

@@ -1,7 +1,7 @@
 // Taking a controller out beside others that are out or broken, and bringing it back, also while another one is dead.
 
 import {describe, expect, it} from 'vitest';
-import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
+import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import type {GaleraFacts, RedisFacts} from '../../src/core/facts/services.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
@@ -24,7 +24,7 @@ describe('taking a controller out beside another one that is out or broken', () 
     const result = maintain(snapshot, host);
     expect(codesOf(result)).toEqual([`PartRedisWrites@${host}`]);
     expect(findingOf(result, 'PartRedisWrites').params).toEqual({left: 0, wanted: 1});
-    const levels = partingEffects(snapshot, config, host).map(({code, level}) => `${level} ${code}`);
+    const levels = drainEffects(snapshot, config, host).map(({code, level}) => `${level} ${code}`);
     expect(levels).toContain('critical PartRedisWrites');
   });
 

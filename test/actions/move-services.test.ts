@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {planAlign} from '../../src/actions/align-primary.ts';
 import {planFailover, predictedGapMs} from '../../src/actions/keepalived/failover-vip.ts';
 import {planRepairVip} from '../../src/actions/keepalived/repair-vip.ts';
-import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
+import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
 import type {HostFacts} from '../../src/core/facts/host.ts';
@@ -228,7 +228,7 @@ describe('switch-redis', () => {
     expect(codesOf(move(of('6.0.16')))).toEqual(['RedisCannotPause@server1']);
     expect(codesOf(leave(of('6.0.16'), 'server1'))).toEqual(['RedisCannotPause@server1']);
     expect(planOf(leave(of('6.0.16'), 'server2')).target).toBe('server2');
-    expect(partingEffects(of('6.0.16'), config, 'server1').some(({level}) => level === 'critical')).toBe(false);
+    expect(drainEffects(of('6.0.16'), config, 'server1').some(({level}) => level === 'critical')).toBe(false);
     for (const version of ['6.2.0', '7.0.15']) expect(planOf(move(of(version))).target).toBe('server2');
   });
 
@@ -272,7 +272,7 @@ describe('takeover-slurm', () => {
     expect(plan.steps.some(({stage}) => stage === 'slurm-end')).toBe(false);
     expect(plan.title).toBe('give control of Slurm from server1, which answers nobody, to server2');
     expectWords(findingOf({kind: 'plan', plan}, 'SlurmWriterSilent'), {
-      en: [/server1 writes the heartbeat.*answers nobody/, /Look again after a minute/],
+      en: [/server1 writes the heartbeat.*answers nobody/, /ReadCommand again after a minute/],
       ko: [/server1.*응답하지 않습니다/, /1분 뒤 다시 확인/],
     });
   });
@@ -349,7 +349,7 @@ describe('taking a controller out', () => {
     planMaintenance({snapshot, config, input: {host, mode, hours: 2}, overrides: []});
 
   it('says beforehand what would move, and that nothing else may fail', () => {
-    const codes = partingEffects(healthy(), config, 'server1').map(({code, level}) => `${level} ${code}`);
+    const codes = drainEffects(healthy(), config, 'server1').map(({code, level}) => `${level} ${code}`);
     expect(codes).toContain('info PartMovesAddress');
     expect(codes).toContain('info PartMovesRedis');
     expect(codes).toContain('info PartMovesSlurm');
@@ -437,7 +437,7 @@ describe('taking a controller out', () => {
     const silent = seen({...running(), status: null, variables: null, sqlError: 'Too many connections'});
     const two = seen(running({wsrep_cluster_size: '2'}));
     const codes = (server1: typeof two, server3: typeof two) =>
-      partingEffects(withReadings(healthy(), 'mariadb', {server1, server2: silent, server3}), config, 'server2')
+      drainEffects(withReadings(healthy(), 'mariadb', {server1, server2: silent, server3}), config, 'server2')
         .filter(({service}) => service === 'mariadb')
         .map(({code, level}) => `${level} ${code}`);
     expect(codes(two, seen(rested(5n, false)))).toEqual(['critical PartDatabase']);

@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionOffer} from '../../src/core/action-offer.ts';
+import type {ActionForm} from '../../src/core/action-offer.ts';
 import {flagOf} from '../../src/core/action-offer.ts';
 import {offers} from '../../src/text/offers.ts';
 
-const all: readonly ActionOffer[] = offers;
+const all: readonly ActionForm[] = offers;
 
 describe('the list of actions', () => {
   it('names each action once, and each field of an action once', () => {

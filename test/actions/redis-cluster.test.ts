@@ -1,7 +1,7 @@
 // Redis in cluster mode: which masters move, what a loss would leave, and taking a controller out; on recorded clusters.
 
 import {describe, expect, it} from 'vitest';
-import {partingEffects, planMaintenance} from '../../src/actions/maintenance.ts';
+import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import {
   afterSwaps,
   apart,
@@ -22,7 +22,7 @@ function move({snapshot, config}: RecordedCluster, to?: string) {
 }
 
 function effects({snapshot, config}: RecordedCluster, host: string) {
-  const found = partingEffects(snapshot, config, host).filter(({service}) => service === 'redis');
+  const found = drainEffects(snapshot, config, host).filter(({service}) => service === 'redis');
   return found.map(({level, code}) => `${level} ${code}`);
 }
 

@@ -7,7 +7,7 @@ import {type ServiceId, services} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
 import {offers} from '../../src/text/offers.ts';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   codesOf,
@@ -164,7 +164,7 @@ describe('a stop of web', () => {
 
   it('is read in Korean too', () => {
     for (const {title} of [...planOf(stop(up(), 'web')).stages, ...marksIn(stop(up(), 'web'))])
-      expect(planWords(title, 'ko')).toMatch(/[가-힣]/);
+      expect(translateStored(title, 'ko')).toMatch(/[가-힣]/);
   });
 });
 

@@ -9,7 +9,7 @@ import {verifyLines} from '../../src/cli/journal.ts';
 import {tellWarnings} from '../../src/cli/loaded-config.ts';
 import {describeError} from '../../src/cli/print-error.ts';
 import {loadConfig} from '../../src/config/load.ts';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 import {fakeIo} from './fake-io.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml');
@@ -66,7 +66,7 @@ describe('the configuration', () => {
 });
 
 describe('journal verify', () => {
-  const said = (lines: readonly string[]): readonly string[] => lines.map((line) => planWords(line, 'ko'));
+  const said = (lines: readonly string[]): readonly string[] => lines.map((line) => translateStored(line, 'ko'));
 
   it('says that all copies agree', () => {
     expect(said(verifyLines(4, [], []))).toEqual(['✔ 사본 4개가 온전하고 서로 일치함']);
@@ -91,7 +91,7 @@ describe('journal verify', () => {
 
 it('runs cancel says in Korean that it only asked', () => {
   const asked = 'asked run 0123abcd to stop after the steps that run now: hpcha-tui runs attach 0123abcd';
-  expect(planWords(asked, 'ko')).toBe(
+  expect(translateStored(asked, 'ko')).toBe(
     '실행 0123abcd에 지금 도는 스텝까지만 하고 멈추라고 요청함: hpcha-tui runs attach 0123abcd',
   );
 });

@@ -2,7 +2,7 @@
 
 import {join, relative, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 import {type Found, type Places, sources, textsIn} from '../support/texts-in-source.ts';
 
 const src = resolve(import.meta.dirname, '../../src');
@@ -90,7 +90,7 @@ describe('what actions write into plans', () => {
   it.each(found)('$at: $text is said in Korean', (each) => {
     const whole = wholes[each.text];
     const said = whole === undefined ? variants(each) : [whole];
-    expect(said.some((text) => hangul.test(planWords(text, 'ko')))).toBe(true);
+    expect(said.some((text) => hangul.test(translateStored(text, 'ko')))).toBe(true);
   });
 });
 
@@ -120,7 +120,7 @@ describe('what is said of the configuration', () => {
     '\0 and \0 both have priority \0': 'server1 and server2 both have priority 90',
   };
   /** Kinds of value: said within `expected …`. */
-  const kind = (text: string): boolean => hangul.test(planWords(`expected ${text}`, 'ko'));
+  const kind = (text: string): boolean => hangul.test(translateStored(`expected ${text}`, 'ko'));
   const config = join(src, 'config');
   const found = sources(config)
     .filter((path) => !/public-config/.test(path))
@@ -134,7 +134,7 @@ describe('what is said of the configuration', () => {
   it.each(found)('$at: $text is said in Korean', (each) => {
     const whole = made[each.text];
     const texts = whole === undefined ? variants(each) : [whole];
-    expect(texts.some((text) => hangul.test(planWords(text, 'ko')) || kind(text))).toBe(true);
+    expect(texts.some((text) => hangul.test(translateStored(text, 'ko')) || kind(text))).toBe(true);
   });
 });
 
@@ -194,6 +194,6 @@ describe('what is told of a run', () => {
     const whole = made[each.text];
     // A line break in a literal stands there as it is written.
     const said = (whole === undefined ? variants(each) : [whole]).map((text) => text.replaceAll('\\n', '\n'));
-    expect(said.some((text) => hangul.test(planWords(text, 'ko')))).toBe(true);
+    expect(said.some((text) => hangul.test(translateStored(text, 'ko')))).toBe(true);
   });
 });

@@ -11,7 +11,7 @@ import {cuttableLine} from '../lab/support/cuttable-line.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {fillSignIn, openSite, type SiteBrowser, signInOn, slowUploads} from '../lab/support/web-browser.ts';
 import {administrator, makeUnixAccount, oneTimePassword, type Person, person} from '../lab/support/web-people.ts';
-import type {Looks} from '../web-ui/browser/open-browser.ts';
+import type {Reads} from '../web-ui/browser/open-browser.ts';
 
 let world: DeployedLab;
 let site: SiteBrowser;
@@ -40,14 +40,14 @@ afterAll(async () => {
   await site?.close();
 });
 
-async function newPage(looks: Looks = {}): Promise<Page> {
+async function newPage(looks: Reads = {}): Promise<Page> {
   const {page, context} = await site.page(looks);
   page.setDefaultTimeout(60_000);
   open.push(() => context.close());
   return page;
 }
 
-async function visit(who: Person, path: string, looks: Looks = {}): Promise<Page> {
+async function visit(who: Person, path: string, looks: Reads = {}): Promise<Page> {
   const page = await newPage(looks);
   await signInOn(page, site.origin + path, who.name, who.password);
   return page;

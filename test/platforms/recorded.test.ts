@@ -8,7 +8,7 @@ import {planPhases} from '../../src/actions/setup.ts';
 import {hostsOf} from '../../src/config/order.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import {lookProbes} from '../../src/probes/services.ts';
+import {statusProbes} from '../../src/probes/services.ts';
 import {bareSnapshot, configOf, planOf, seen, survey, withReadings} from '../actions/support/cluster.ts';
 import {replay} from '../support/transcript.ts';
 
@@ -25,7 +25,7 @@ describe.each([
   const config = configOf(3, kept.config);
 
   it('is read in every part and judged well', async () => {
-    const snapshot = await collect(lookProbes, {config, ...replay(kept.transcript)}, AbortSignal.timeout(20_000));
+    const snapshot = await collect(statusProbes, {config, ...replay(kept.transcript)}, AbortSignal.timeout(20_000));
     const {findings} = judge({snapshot, config, history: []});
     expect(findings.filter(({level}) => level !== 'info')).toEqual([]);
     for (const service of ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const)

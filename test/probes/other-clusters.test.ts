@@ -11,11 +11,11 @@ import {judge} from '../../src/monitor/judge.ts';
 import {hostNamer} from '../../src/probes/glusterfs/parse.ts';
 import {fstabOptions, inFstab} from '../../src/probes/glusterfs/read.ts';
 import {canonical, withAliases} from '../../src/probes/host-names.ts';
-import {galeraOptionsLook, optionRoots} from '../../src/probes/mariadb/commands.ts';
+import {galeraOptionsCommand, optionRoots} from '../../src/probes/mariadb/commands.ts';
 import {galeraSettings, mariadbInclude} from '../../src/probes/mariadb/read.ts';
 import {withIncludes} from '../../src/probes/option-files.ts';
 import {parseInfo} from '../../src/probes/redis/read.ts';
-import {slurmConfLook} from '../../src/probes/slurm/commands.ts';
+import {slurmConfCommand} from '../../src/probes/slurm/commands.ts';
 import {parseSlurmConf, wholeSlurmConf} from '../../src/probes/slurm/conf.ts';
 import {parseNodes} from '../../src/probes/slurm/read-cluster.ts';
 import {parseLogLine} from '../../src/probes/streams.ts';
@@ -80,11 +80,11 @@ describe('option files of MariaDB', () => {
     ],
   ])('with %s', async (_name, main, wanted, others) => {
     const reader = fileHost({'/etc/mysql/my.cnf': main, ...others});
-    const {stdout} = await reader.look(galeraOptionsLook(), signal);
+    const {stdout} = await reader.look(galeraOptionsCommand(), signal);
     const files = await withIncludes(
       reader,
       stdout,
-      {includeOf: mariadbInclude, look: galeraOptionsLook, covered: optionRoots},
+      {includeOf: mariadbInclude, look: galeraOptionsCommand, covered: optionRoots},
       signal,
     );
     expect(stdout).not.toContain('s3cret');
@@ -114,12 +114,12 @@ describe('slurm.conf', () => {
     ['one slurmctld on two hosts', 'SlurmctldHost=a,b(vip)', {controllers: ['a'], movedBetween: ['a', 'b']}],
   ])('with %s', async (_name, main, wanted, others) => {
     const reader = fileHost({'/etc/slurm/slurm.conf': main, ...others});
-    const {stdout} = await reader.look(slurmConfLook({}), signal);
+    const {stdout} = await reader.look(slurmConfCommand({}), signal);
     const text = await wholeSlurmConf(
       reader,
       '/etc/slurm/slurm.conf',
       stdout,
-      (targets) => slurmConfLook({}, targets),
+      (targets) => slurmConfCommand({}, targets),
       signal,
     );
     expect(parseSlurmConf(text ?? '')).toMatchObject(wanted);

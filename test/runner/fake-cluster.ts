@@ -61,7 +61,7 @@ export class FakeCluster {
         this.events.push(event);
       },
       stopRequested: () => this.stop,
-      lock: {untilSure: async () => undefined, isTaken: async () => false},
+      lock: {untilConfirmed: async () => undefined, isTaken: async () => false},
     };
   }
 

@@ -4,21 +4,22 @@ import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {planText} from '../../src/cli/run/plan-text.ts';
 import {statusOutput} from '../../src/cli/status.ts';
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {statusJson} from '../../src/monitor/status-json.ts';
 import {sudoersFor} from '../../src/probes/catalogue.ts';
-import {lookProbes} from '../../src/probes/services.ts';
+import {statusProbes} from '../../src/probes/services.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
 import {screenText} from '../../src/views/screen-text.ts';
 import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';
 import {buildState} from '../state/builders/state.ts';
 
 const config = configOf();
-const look = async ({argv}: Look) => (argv[0] === 'lmstat' ? {stdout: '42'} : Promise.reject(new Error('silent')));
-const transport = {connection: (host: string) => ({reader: {host, look, lookAll: async () => []}})} as never;
-const probes = lookProbes.filter((id) => id !== 'reach');
+const look = async ({argv}: ReadCommand) =>
+  argv[0] === 'lmstat' ? {stdout: '42'} : Promise.reject(new Error('silent'));
+const transport = {connection: (host: string) => ({reader: {host, look, readAll: async () => []}})} as never;
+const probes = statusProbes.filter((id) => id !== 'reach');
 const snapshot = await collect(probes, {config, transport, now: Date.now}, new AbortController().signal);
 const judgement = judge({snapshot, config, history: []});
 const context = {snapshot: bareSnapshot(config), config, overrides: []};

@@ -1,7 +1,7 @@
 // Acting from the console: the menu, the questions for an action's input, remedies, overrides, evidence collected on the way.
 
 import {describe, expect, it} from 'vitest';
-import type {ActionOffer} from '../../src/core/action-offer.ts';
+import type {ActionForm} from '../../src/core/action-offer.ts';
 import type {Finding} from '../../src/core/finding.ts';
 import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
@@ -11,7 +11,7 @@ import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts
 import {after, buildPlan, buildState} from './builders/state.ts';
 
 const text = {en: 'x', ko: 'x'};
-const failover: ActionOffer = {
+const failover: ActionForm = {
   id: 'failover-vip',
   title: text,
   explain: text,
@@ -22,7 +22,7 @@ const failover: ActionOffer = {
     {name: 'why', kind: 'text', title: text, required: true},
   ],
 };
-const bootstrap: ActionOffer = {
+const bootstrap: ActionForm = {
   id: 'bootstrap-galera',
   title: text,
   explain: text,
@@ -30,7 +30,7 @@ const bootstrap: ActionOffer = {
   services: ['mariadb'],
   fields: [],
 };
-const stopAll: ActionOffer = {...bootstrap, id: 'stop', services: []};
+const stopAll: ActionForm = {...bootstrap, id: 'stop', services: []};
 
 function console3(mode: 'watch' | 'operate' = 'operate', findings: readonly Finding[] = []): ConsoleState {
   const state = buildState({mode, events: [{type: 'judged', judgement: buildJudgement({findings})}]});

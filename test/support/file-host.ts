@@ -5,7 +5,7 @@ import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import type {HostReader, Output} from '../../src/transport/host.ts';
 
 export function fileHost(
@@ -18,7 +18,7 @@ export function fileHost(
     mkdirSync(dirname(root + path), {recursive: true});
     writeFileSync(root + path, text);
   }
-  const answer = ({argv: [program, ...words]}: Look): Output => {
+  const answer = ({argv: [program, ...words]}: ReadCommand): Output => {
     const rest = {stderr: '', tookMs: 1, truncated: false};
     const address = names[words.at(-1) ?? ''];
     if (program === 'getent')
@@ -39,7 +39,7 @@ export function fileHost(
     host: 'server1',
     address: '10.77.1.101',
     look: async (look) => answer(look),
-    lookAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
+    readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
     query: refuse,
     redis: refuse,
     ping: refuse,

@@ -1,10 +1,10 @@
 // A recorded conversation with real hosts, and a transport that answers from it: whole probes are tested on what was really said.
 
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import type {ErrorCode} from '../../src/core/error.ts';
 import {HpchaError} from '../../src/core/error.ts';
 import type {HostName} from '../../src/core/service.ts';
-import type {HostReader, LookResult, Output, RedisReply, SqlRow, Transport} from '../../src/transport/host.ts';
+import type {HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../../src/transport/host.ts';
 
 type Failure = {readonly error: {readonly code: ErrorCode; readonly what: string}};
 type Ping = Awaited<ReturnType<HostReader['ping']>>;
@@ -68,7 +68,7 @@ function replayFaces(transcript: Transcript, giveUp: () => void): Faces {
 
 function replayReader(host: HostName, recorded: HostTranscript | undefined, giveUp: () => void): HostReader {
   if (recorded === undefined) throw new Error(`the transcript has no ${host}`);
-  const answer = (look: Look): Output => {
+  const answer = (look: ReadCommand): Output => {
     const said =
       recorded.looks[look.argv.join(' ')] ??
       unitsHeard(recorded, look) ??
@@ -82,7 +82,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
     host,
     address: host,
     look: async (look) => answer(look),
-    lookAll: async (looks) => looks.map((look) => resultOf(look, () => answer(look))),
+    readAll: async (looks) => looks.map((look) => resultOf(look, () => answer(look))),
     query: async (sql) => {
       const said = recorded.sql?.[sql];
       if (said === undefined) throw new Error(`${host} was never asked ${sql}`);
@@ -106,7 +106,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
 }
 
 /** What systemd says of a unit does not depend on the units that it was asked of beside it. */
-function unitsHeard(recorded: HostTranscript, look: Look): HostTranscript['looks'][string] | undefined {
+function unitsHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   const cut = look.argv.indexOf('--');
   const words = look.argv.slice(0, cut + 1).join(' ');
   if (cut < 0 || !words.startsWith('systemctl show ')) return undefined;
@@ -126,7 +126,7 @@ function unitsHeard(recorded: HostTranscript, look: Look): HostTranscript['looks
 }
 
 /** The scenes have the deciding lines of slurm.conf, without the name of the file before them. */
-function confHeard(recorded: HostTranscript, look: Look): HostTranscript['looks'][string] | undefined {
+function confHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   if (look.name !== 'slurm-conf') return undefined;
   const said = Object.entries(recorded.looks).find(([asked]) => asked.includes('(ClusterName|'))?.[1];
   return said === undefined || 'error' in said
@@ -155,7 +155,7 @@ const newer: ReadonlySet<string> = new Set([
 ]);
 
 /** A host that answered nothing else answers nothing to these either. */
-function newerThan(recorded: HostTranscript, look: Look): HostTranscript['looks'][string] | undefined {
+function newerThan(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   if (!newer.has(look.name)) return undefined;
   return (
     Object.values(recorded.looks).find((said) => 'error' in said && said.error.code === 'unreachable') ?? {
@@ -166,7 +166,7 @@ function newerThan(recorded: HostTranscript, look: Look): HostTranscript['looks'
   );
 }
 
-function resultOf(look: Look, answer: () => Output): LookResult {
+function resultOf(look: ReadCommand, answer: () => Output): ReadResult {
   try {
     return {kind: 'output', look, output: answer()};
   } catch (error) {
@@ -212,7 +212,7 @@ export class Recorder {
       redis: {},
     };
     this.#hosts.set(host, kept);
-    const keepLook = (look: Look, said: HostTranscript['looks'][string]): void => {
+    const keepLook = (look: ReadCommand, said: HostTranscript['looks'][string]): void => {
       kept.looks[look.argv.join(' ')] = said;
     };
     const failure = (error: unknown): Failure => {
@@ -250,8 +250,8 @@ export class Recorder {
             throw error;
           },
         ),
-      lookAll: async (looks, signal) => {
-        const results = await inner.lookAll(looks, signal);
+      readAll: async (looks, signal) => {
+        const results = await inner.readAll(looks, signal);
         for (const result of results) {
           keepLook(result.look, result.kind === 'output' ? plain(result.output) : failure(result.error));
         }

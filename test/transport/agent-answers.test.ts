@@ -4,11 +4,11 @@ import {execFileSync, spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import type {Argv, Look} from '../../src/core/argv.ts';
-import type {LookResult} from '../../src/transport/host.ts';
+import type {Argv, ReadCommand} from '../../src/core/argv.ts';
+import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
-import {Looks} from '../../src/transport/read-commands.ts';
+import {Reads} from '../../src/transport/read-commands.ts';
 import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
 
 const never = new AbortController().signal;
@@ -32,7 +32,7 @@ utimesSync(at('empty'), 1_700_000_000, 1_700_000_000);
 chmodSync(at('conf'), 0o600);
 
 /** Looks as over ssh, with the program running here. */
-function asking(path?: string, around: readonly string[] = []): Looks {
+function asking(path?: string, around: readonly string[] = []): Reads {
   const local = new LocalLink('server1', '127.0.0.1');
   const [perl] = execFileSync('which', ['perl'], {encoding: 'utf8'}).trim().split('\n');
   const worded = (argv: Argv): Argv => {
@@ -52,20 +52,20 @@ function asking(path?: string, around: readonly string[] = []): Looks {
     openStream: (target, signal) => local.openStream(target, signal),
     close: () => local.close(),
   };
-  return new Looks(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
+  return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
 }
 const looks = asking();
 /** Where no program can be started, only answers of its own are answers. */
 const alone = asking('/nonexistent');
 
-const look = (argv: Argv): Look => ({name: 'x', argv, privileged: true, timeoutMs: 5000, answers: [0, 1, 2]});
+const look = (argv: Argv): ReadCommand => ({name: 'x', argv, privileged: true, timeoutMs: 5000, answers: [0, 1, 2]});
 
-async function ask(argv: Argv, of: Looks = looks): Promise<string> {
+async function ask(argv: Argv, of: Reads = looks): Promise<string> {
   const [result] = await of.all([look(argv)], never);
   return said(result);
 }
 
-function said(result: LookResult | undefined): string {
+function said(result: ReadResult | undefined): string {
   if (result?.kind !== 'output') return `${result?.error.code}`;
   return `${result.output.exitCode}\n${result.output.stdout}\n${result.output.stderr}`;
 }

@@ -4,9 +4,9 @@ import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it, onTestFinished, vi} from 'vitest';
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import {processStart} from '../../src/runner/record/run-directory.ts';
-import {followLook} from '../../src/transport/follow.ts';
+import {followCommand} from '../../src/transport/follow.ts';
 import type {StreamState} from '../../src/transport/host.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
@@ -21,7 +21,12 @@ afterEach(() => {
 });
 
 function follow(script: string, ...words: readonly string[]) {
-  const look: Look = {name: 'test', argv: ['sh', '-c', script, 'sh', ...words], privileged: false, timeoutMs: 1000};
+  const look: ReadCommand = {
+    name: 'test',
+    argv: ['sh', '-c', script, 'sh', ...words],
+    privileged: false,
+    timeoutMs: 1000,
+  };
   const lines: string[] = [];
   const states: StreamState[] = [];
   const times: number[] = [];
@@ -32,7 +37,7 @@ function follow(script: string, ...words: readonly string[]) {
     },
     onState: (state: StreamState) => void states.push(state),
   };
-  followLook(way, look, sink, abort.now.signal);
+  followCommand(way, look, sink, abort.now.signal);
   return {lines, states, times};
 }
 

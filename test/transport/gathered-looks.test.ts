@@ -1,11 +1,11 @@
 // Looks of one moment share a channel, and still nobody waits for anybody.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/argv.ts';
 import type {AskedResult} from '../../src/transport/agent.ts';
-import {GatheredLooks} from '../../src/transport/read-commands.ts';
+import {BatchedReads} from '../../src/transport/read-commands.ts';
 
-const look = (name: string, timeoutMs = 1000): Look => ({name, argv: [name], privileged: false, timeoutMs});
+const look = (name: string, timeoutMs = 1000): ReadCommand => ({name, argv: [name], privileged: false, timeoutMs});
 const raw = (text: string): AskedResult => ({
   kind: 'raw',
   raw: {exitCode: 0, stdout: Buffer.from(text), stderr: Buffer.alloc(0), tookMs: 1, truncated: false},
@@ -13,11 +13,11 @@ const raw = (text: string): AskedResult => ({
 
 function gathered() {
   const batches: {
-    readonly looks: readonly Look[];
+    readonly looks: readonly ReadCommand[];
     readonly signal: AbortSignal;
     readonly answer: Map<string, (result: AskedResult) => void>;
   }[] = [];
-  const looks = new GatheredLooks('server1', (all, signal) => {
+  const looks = new BatchedReads('server1', (all, signal) => {
     const answer = new Map<string, (result: AskedResult) => void>();
     batches.push({looks: all, signal, answer});
     return {results: all.map((each) => new Promise<AskedResult>((resolve) => answer.set(each.name, resolve)))};

@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {type HpchaError, isHpchaError} from '../../src/core/error.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 import {lostError} from '../../src/transport/errors.ts';
 import {passwordIdentity} from '../../src/transport/identities.ts';
 import {SudoPasswords} from '../../src/transport/root-rights.ts';
@@ -35,7 +35,7 @@ const errors: readonly HpchaError[] = [
 ];
 
 it.each(errors.map((error) => [error.what, error] as const))('%s', (_what, {what, hint = what}) => {
-  expect(planWords(what, 'ko')).toMatch(/[가-힣]/);
-  expect(planWords(hint, 'ko')).toMatch(/[가-힣]/);
-  expect(planWords(`${hint} (tried again in 3.0 s)`, 'ko')).toMatch(/[가-힣].*3\.0초 뒤에/);
+  expect(translateStored(what, 'ko')).toMatch(/[가-힣]/);
+  expect(translateStored(hint, 'ko')).toMatch(/[가-힣]/);
+  expect(translateStored(`${hint} (tried again in 3.0 s)`, 'ko')).toMatch(/[가-힣].*3\.0초 뒤에/);
 });

@@ -5,17 +5,17 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {PassThrough, type Writable} from 'node:stream';
 import {describe, expect, it} from 'vitest';
-import type {Argv, Look} from '../../src/core/argv.ts';
+import type {Argv, ReadCommand} from '../../src/core/argv.ts';
 import {agentArgv, FrameReader} from '../../src/transport/agent.ts';
-import type {LookResult} from '../../src/transport/host.ts';
+import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
-import {Looks} from '../../src/transport/read-commands.ts';
+import {Reads} from '../../src/transport/read-commands.ts';
 import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-batch-'));
 const never = new AbortController().signal;
-const look = (argv: Argv, more: Partial<Look> = {}): Look => ({
+const look = (argv: Argv, more: Partial<ReadCommand> = {}): ReadCommand => ({
   name: argv[0],
   argv,
   privileged: true,
@@ -24,7 +24,7 @@ const look = (argv: Argv, more: Partial<Look> = {}): Look => ({
 });
 
 /** Looks as over ssh, with the remote program running here; `patch` changes the program's text, which must keep its length. */
-function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program: string) => string): Looks {
+function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program: string) => string): Reads {
   const local = new LocalLink('server1', '127.0.0.1');
   const link: Link = {
     host: 'server1',
@@ -43,7 +43,7 @@ function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program:
     openStream: (target, signal) => local.openStream(target, signal),
     close: () => local.close(),
   };
-  return new Looks(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
+  return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
 }
 /** The kill of the last resort is taken out, as if the process hung in the kernel. */
 function withoutKill(program: string): string {
@@ -62,7 +62,7 @@ function patched(stdin: Writable, patch: (program: string) => string): Writable 
   return through;
 }
 
-const short = (result: LookResult): string =>
+const short = (result: ReadResult): string =>
   result.kind === 'output'
     ? `${result.output.exitCode} ${result.output.stdout}`
     : `${result.error.code} ${result.error.what}`;
@@ -221,7 +221,7 @@ describe('looks at once', () => {
   });
 });
 
-async function one(looks: Looks, what: Look): Promise<LookResult> {
+async function one(looks: Reads, what: ReadCommand): Promise<ReadResult> {
   const [result] = await looks.all([what], never);
   if (result === undefined) throw new Error('no result');
   return result;

@@ -8,7 +8,7 @@ import type {Argv} from '../../src/core/argv.ts';
 import {Secret} from '../../src/core/secret.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
-import {Looks} from '../../src/transport/read-commands.ts';
+import {Reads} from '../../src/transport/read-commands.ts';
 import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
 
 const never = new AbortController().signal;
@@ -28,7 +28,7 @@ function withSudoFrom(dir: string, [program, ...words]: Argv): Argv {
   return [program, ...words.map((word) => (word.startsWith('PATH=') ? word.replace('PATH=', `PATH=${dir}:`) : word))];
 }
 
-function host(only: string): {readonly looks: Looks; checks(): number} {
+function host(only: string): {readonly looks: Reads; checks(): number} {
   const dir = mkdtempSync(join(tmpdir(), 'hpcha-sudo-'));
   const log = join(dir, 'log');
   writeFileSync(join(dir, 'sudo'), standIn(log, only));
@@ -42,14 +42,14 @@ function host(only: string): {readonly looks: Looks; checks(): number} {
   };
   const passwords = new SudoPasswords(async () => new Secret('right one'));
   const checks = (): number => readFileSync(log, 'utf8').match(/^-k/gm)?.length ?? 0;
-  return {looks: new Looks(link, new RootRights(link, 'auto', passwords)), checks};
+  return {looks: new Reads(link, new RootRights(link, 'auto', passwords)), checks};
 }
 
 const asked = (round: number) =>
   Array.from({length: 12}, (_, index) => ({
     ...{name: 'look', argv: ['echo', `${round}.${index}`] as const, privileged: true, timeoutMs: 5000},
   }));
-const said = async (looks: Looks, round: number): Promise<readonly string[]> =>
+const said = async (looks: Reads, round: number): Promise<readonly string[]> =>
   (await looks.all(asked(round), never)).map((one) =>
     one.kind === 'output' ? one.output.stdout.trim() : `${one.error.what}`,
   );

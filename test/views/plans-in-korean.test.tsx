@@ -10,7 +10,7 @@ import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
 import {planHash} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {findingText} from '../../src/text/findings.ts';
-import {planWords} from '../../src/text/plans.ts';
+import {translateStored} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   configOf,
@@ -166,7 +166,7 @@ describe('plans', () => {
   });
 
   it.each(planned)('%s: every title, loss and judgement is said in Korean', (_, plan) => {
-    expect(textsOf(plan).filter((text) => !hangul.test(planWords(text, 'ko')))).toEqual([]);
+    expect(textsOf(plan).filter((text) => !hangul.test(translateStored(text, 'ko')))).toEqual([]);
     expect(plan.notes.filter((note) => !hangul.test(findingText(note, 'ko')))).toEqual([]);
   });
 
@@ -180,17 +180,17 @@ describe('plans', () => {
   it.each(planned)('%s: titles of steps and stages are whole in 80 columns', (_, plan) => {
     const over = (most: number) => (title: string) => stringWidth(title) > most;
     // 80 less the frame, the cursor, the name of a controller and the word at the end (full-plan-page.ts).
-    const steps = plan.steps.map(({title}) => planWords(title, 'ko'));
+    const steps = plan.steps.map(({title}) => translateStored(title, 'ko'));
     // The path of a file may be longer than any row; what is done with it stands before it.
     expect(steps.filter(over(50)).filter((title) => !/^(파일 쓰기|처음 쓰기|디렉터리 만들기): \//.test(title))).toEqual(
       [],
     );
-    expect(plan.stages.map(({title}) => planWords(title, 'ko')).filter(over(70))).toEqual([]);
+    expect(plan.stages.map(({title}) => translateStored(title, 'ko')).filter(over(70))).toEqual([]);
   });
 
   it.each(planned)('%s: as a dry run says what it does and may lose', (_, plan) => {
     const text = planText(plan, 'ko');
-    expect(text).toContain(`잃을 수 있는 것: ${planWords(plan.mayLose, 'ko')}`);
+    expect(text).toContain(`잃을 수 있는 것: ${translateStored(plan.mayLose, 'ko')}`);
     expect(text).not.toMatch(/what may be lost|one host at a time|phase \d/);
   });
 

@@ -1,7 +1,7 @@
 // The table of refusals: every code has words in both languages, with the same holes, and is told to the client as it is written.
 
 import {describe, expect, it} from 'vitest';
-import {type RefusalCode, refusals, refusalWords} from '../../src/text/web/refusals.ts';
+import {type RefusalCode, refusalSentence, refusals} from '../../src/text/web/refusals.ts';
 import type {RefusalText} from '../../src/text/web/session-refusals.ts';
 
 const holes = (text: string): readonly string[] =>
@@ -21,7 +21,7 @@ describe('a refusal', () => {
       const params = Object.fromEntries(
         [...holes(text.what.en), ...holes(text.hint?.en ?? '')].map((hole) => [hole, 7]),
       );
-      expect(JSON.stringify(refusalWords(code, params, 'ko'))).not.toMatch(/\{\w+\}/);
+      expect(JSON.stringify(refusalSentence(code, params, 'ko'))).not.toMatch(/\{\w+\}/);
     },
   );
 });

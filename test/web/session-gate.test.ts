@@ -4,7 +4,7 @@ import {createHmac} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
 import {askerOf} from '../../src/web/session/gate.ts';
-import type {Standing} from '../../src/web/session/verify-token.ts';
+import type {Presence} from '../../src/web/session/verify-token.ts';
 import {makeTestKey, makeTestService, signToken, type TestService, testNow} from './support/test-service.ts';
 
 const register: RegisterService = async (app, {gate}) => {
@@ -17,7 +17,7 @@ const register: RegisterService = async (app, {gate}) => {
 };
 
 let service: TestService;
-let standing: Standing = 'valid';
+let standing: Presence = 'valid';
 
 beforeAll(async () => {
   service = await makeTestService(register, {standing: () => standing});

@@ -6,7 +6,7 @@ import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import * as z from 'zod';
 import {headersMs} from '../../src/web/app/listen.ts';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
-import type {Standing} from '../../src/web/session/verify-token.ts';
+import type {Presence} from '../../src/web/session/verify-token.ts';
 import {makeTestService, type TestService} from './support/test-service.ts';
 
 vi.setConfig({testTimeout: 60_000, hookTimeout: 60_000});
@@ -117,7 +117,7 @@ describe.concurrent('a client that', () => {
 
   it('goes away while its session is looked up is nobody, and no fault of the service', async () => {
     const asked = Promise.withResolvers<void>();
-    const known = Promise.withResolvers<Standing>();
+    const known = Promise.withResolvers<Presence>();
     const service = await makeTestService(register, {
       name: 'metrics',
       standing: () => {

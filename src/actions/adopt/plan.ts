@@ -2,7 +2,7 @@
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {type SurveyFacts, takeoverFolder} from '../../core/facts/host.ts';
-import {type Finding, sortFindings, weigh} from '../../core/finding.ts';
+import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -36,7 +36,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       ? [{code: 'ControllerUnseen', level: 'critical', where, params: {why: reading.error.what}}]
       : [],
   );
-  const {against, accepted} = weigh([...unseen, ...(due ? againstTakeover(takeover) : [])], overrides);
+  const {against, accepted} = applyOverrides([...unseen, ...(due ? againstTakeover(takeover) : [])], overrides);
   const setup = planPhases({...context, snapshot: due ? afterMoves(takeover) : snapshot, input: {from: 0, to: 7}});
   if (setup.kind === 'refusal' || against.length > 0)
     return {kind: 'refusal', findings: sortFindings([...against, ...(setup.kind === 'refusal' ? setup.findings : [])])};

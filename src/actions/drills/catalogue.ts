@@ -9,6 +9,7 @@ import type {Predictions} from '../../core/drill/drill.ts';
 import {option, periodSeconds} from '../../core/galera.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {drillTitles} from '../../text/plans/runs.ts';
 import {accountingHosts} from '../slurm/paths.ts';
@@ -247,7 +248,7 @@ export function rolesOf(snapshot: Snapshot, config: ClusterConfig): Roles {
     // In cluster mode every controller has a master: the first is as good as any.
     redisMaster: config.redis.mode === 'cluster' ? (masters[0] ?? null) : only(masters),
     slurmControl: slurmView(observed).inControl?.host ?? null,
-    slurmdbd: dbds.find((host) => seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd.active === 'active') ?? null,
+    slurmdbd: dbds.find((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd)) ?? null,
   };
 }
 

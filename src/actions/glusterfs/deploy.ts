@@ -31,7 +31,7 @@ import {
 // Steps that form the pool: the first controller probes the others; whoever is in it already is left alone.
 
 /** `pool list` shows only the first name of a member, which in a pool that others formed is an address or a full name. */
-function namesLook(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
+function namesCommand(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
   const names = surveyOf(snapshot, controllers[0]?.hostname ?? '')?.glusterPeers ?? [];
   const short = names.every((name) => controllers.some(({hostname}) => hostname === name));
   return short ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
@@ -223,7 +223,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...controllers.flatMap((controller) => daemonSteps(controller, snapshot)),
       ...(exists ? [] : brickSteps(stages.daemon.id, config)),
-      ...peerSteps(stages.peers.id, stages.names.id, config, namesLook(snapshot, controllers)),
+      ...peerSteps(stages.peers.id, stages.names.id, config, namesCommand(snapshot, controllers)),
       ...volumeSteps(stages.volume.id, first.hostname, config, {
         exists,
         blank: blank.length > 0,

@@ -7,7 +7,7 @@ import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
+import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
@@ -21,7 +21,7 @@ const daemon: Stage = {id: 'stop-glusterd', title: 'stop glusterd', mode: 'paral
 
 export function stopGluster({snapshot, config, input}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const runs = hosts.find((host) => seenValue(readingOf(snapshot, 'glusterfs', host))?.unit.active === 'active');
+  const runs = hosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'glusterfs', host))?.unit));
   return {
     stages: [unmount, volume, daemon],
     steps: [

@@ -9,6 +9,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {Text} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
@@ -210,8 +211,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   // A reload keeps the address where it is; should one fail, then not first where it most likely is.
   const rolling = [...controllers].reverse();
   // One that the owner sends no adverts to would take the address too: those that run learn of it before it starts.
-  const runs = (host: HostName): boolean =>
-    seenValue(readingOf(snapshot, 'keepalived', host))?.unit.active === 'active';
+  const runs = (host: HostName): boolean => isRunning(seenValue(readingOf(snapshot, 'keepalived', host))?.unit);
   const isJoined = !hostnames(controllers).every(runs) && vipView(snapshot, config).owners.length === 1;
   const early = isJoined ? hostnames(rolling).filter(runs) : [];
   return {

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {applyOverrides} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
@@ -156,7 +156,7 @@ export function planFailover(context: ActionContext<FailoverInput>): PlanResult 
     ...(owner === undefined ? [] : recentMove(owner, config.lab)),
     ...targetObjections(view, input.to, target),
   ];
-  const {against, accepted} = weigh(objections, overrides);
+  const {against, accepted} = applyOverrides(objections, overrides);
   if (against.length > 0 || owner === undefined || target === undefined) {
     return {kind: 'refusal', findings: against, evidence: vipTable(view)};
   }

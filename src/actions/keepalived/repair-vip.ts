@@ -4,6 +4,7 @@
 import type {Finding} from '../../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
@@ -68,7 +69,7 @@ function compose(
 }
 
 function runs({facts}: VipCandidate): boolean {
-  return facts?.unit.active === 'active';
+  return isRunning(facts?.unit);
 }
 
 /** A masked unit is somebody's intent; it stays as it is, and the plan says so. */

@@ -7,6 +7,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {type ActionContext, unasked} from '../action.ts';
 import {render} from '../render.ts';
@@ -243,7 +244,7 @@ function namesOf(config: ClusterConfig): readonly HostName[] {
 function writersOf(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   return controllersOf(config, 'slurm')
     .map(({hostname}) => hostname)
-    .filter((host) => seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd.active === 'active');
+    .filter((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
 }
 
 function against(code: string, params: Finding['params']): Finding {

@@ -16,7 +16,7 @@ import {
   type Side,
   shortUuid,
 } from '../../cluster/galera-bootstrap/evidence.ts';
-import {type Finding, weigh} from '../../core/finding.ts';
+import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
@@ -41,7 +41,7 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
   const sides = sidesOf(given);
   const evidence = sidesTable(given);
   const kept = keptBy(input.keep, sides);
-  const unseen = weigh(notSeen(given), overrides);
+  const unseen = applyOverrides(notSeen(given), overrides);
   const against = [
     ...unseen.against,
     ...(sides.length < 2 ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),

@@ -4,7 +4,7 @@
 import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {applyOverrides} from '../../core/finding.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
@@ -23,7 +23,7 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const hosts = evidence.map(({host}) => host);
   const size = galeraSize(config);
   const objections = [...evidence.flatMap((each) => gate(each, size)), ...tooFew(hosts)];
-  const {against, accepted} = weigh(objections, context.overrides);
+  const {against, accepted} = applyOverrides(objections, context.overrides);
   if (against.length > 0) return {kind: 'refusal', findings: against};
   const owners = vipView(snapshot, config).owners.map(({host}) => host);
   const order = inOrder(hosts, owners);

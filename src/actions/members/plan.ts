@@ -6,11 +6,12 @@ import {controllerNamed, controllersOf, isController, withoutHosts} from '../../
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-offer.ts';
 import type {Finding} from '../../core/finding.ts';
-import {weigh} from '../../core/finding.ts';
+import {applyOverrides} from '../../core/finding.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -60,7 +61,7 @@ export function planMembers(context: Context): PlanResult {
       ? planMaintenance({...context, input: {host: leaver, mode: 'on', hours: 720}})
       : undefined;
   const phased = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});
-  const {against, accepted} = weigh(
+  const {against, accepted} = applyOverrides(
     [...volume.against, ...(isOfControllers ? objections(context, target, newcomer, leaver) : [])],
     context.overrides,
   );
@@ -150,7 +151,7 @@ function stillServes(snapshot: Snapshot, host: HostName): boolean {
     seenValue(readingOf(snapshot, 'mariadb', host))?.unit,
     seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld,
     ...(seenValue(readingOf(snapshot, 'redis', host))?.instances ?? []).map(({unit}) => unit),
-  ].some((unit) => unit?.active === 'active');
+  ].some((unit) => isRunning(unit));
 }
 
 function objections(
@@ -253,16 +254,35 @@ function idleArbitrators(config: ClusterConfig): Part {
 
 /** A sentinel never forgets another one by itself, and counts it for the majority. Counts do not tell: one may have gone and one come. */
 function forgetSentinels(config: ClusterConfig): Part {
-const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
-const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
-const title = 'let the sentinels forget who is gone';
-const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
-const reset = (list: string): Operation => ({kind: 'redis', port: 26379, look: {command: ['SENTINEL', list, name], matches: nobodyDown}, commands: [['SENTINEL', 'RESET', name]]});
-return part('members-redis', title, hosts.flatMap((on) => ['SENTINELS', 'REPLICAS'].map((list) => ({on, title: `let its sentinel forget ${list.toLowerCase()} that are gone`, operation: reset(list), after: [check('sentinel-agrees', {name, others})], timeoutMs: timeouts.unit}))), {mode: 'rolling'});}
+  const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
+  const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
+  const title = 'let the sentinels forget who is gone';
+  const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
+  const reset = (list: string): Operation => ({
+    kind: 'redis',
+    port: 26379,
+    look: {command: ['SENTINEL', list, name], matches: nobodyDown},
+    commands: [['SENTINEL', 'RESET', name]],
+  });
+  return part(
+    'members-redis',
+    title,
+    hosts.flatMap((on) =>
+      ['SENTINELS', 'REPLICAS'].map((list) => ({
+        on,
+        title: `let its sentinel forget ${list.toLowerCase()} that are gone`,
+        operation: reset(list),
+        after: [check('sentinel-agrees', {name, others})],
+        timeoutMs: timeouts.unit,
+      })),
+    ),
+    {mode: 'rolling'},
+  );
+}
 
 function shiftsSlurm(snapshot: Snapshot, config: ClusterConfig): boolean {
-  const runs = hostnames(controllersOf(config, 'slurm')).map(
-    (host) => seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld.active === 'active',
+  const runs = hostnames(controllersOf(config, 'slurm')).map((host) =>
+    isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld),
   );
   return runs.slice(0, -1).includes(false);
 }

@@ -7,7 +7,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {ActionContext, Drain, Make, Parting} from '../action.ts';
+import type {ActionContext, Drain, DrainKind, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {minimumReplicas} from './deploy-files.ts';
@@ -52,7 +52,7 @@ export function redisEffects(
   config: ClusterConfig,
   host: HostName,
   make: Make,
-  parting: Parting,
+  parting: DrainKind,
 ): readonly Finding[] {
   return config.redis.mode === 'cluster'
     ? clusterEffects(placedNodes(snapshot, config), host, make, parting)
@@ -64,7 +64,7 @@ function sentinelEffects(
   config: ClusterConfig,
   host: HostName,
   make: Make,
-  parting: Parting,
+  parting: DrainKind,
 ): readonly Finding[] {
   const nodes = redisNodes(snapshot, config);
   const {master} = masterOf(nodes);
@@ -116,7 +116,7 @@ function clusterEffects(
   placed: readonly Placed[] | undefined,
   host: HostName,
   make: Make,
-  parting: Parting,
+  parting: DrainKind,
 ): readonly Finding[] {
   if (placed === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
   const loss = lossOf(placed, host);

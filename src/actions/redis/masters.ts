@@ -95,7 +95,7 @@ export function masterAgainst(master: RedisNode, config: ClusterConfig): readonl
 // Decides from what is there who the master is, and refuses where that cannot be told without risking data.
 
 /** One controller's Redis as a planner needs it. */
-export type Standing =
+export type Presence =
   | {readonly kind: 'bare'}
   /** It does not run, and there is data of an earlier life. */
   | {readonly kind: 'stopped'}
@@ -103,7 +103,7 @@ export type Standing =
   /** It runs and does not answer us, or could not be asked: nothing may be built on that. */
   | {readonly kind: 'unclear'; readonly why: string};
 
-export type Placed = {readonly controller: ControllerConfig; readonly standing: Standing};
+export type Placed = {readonly controller: ControllerConfig; readonly standing: Presence};
 
 /** All Redis controllers in column order with what is there. */
 export function standings(snapshot: Snapshot, config: ClusterConfig): readonly Placed[] {
@@ -113,7 +113,7 @@ export function standings(snapshot: Snapshot, config: ClusterConfig): readonly P
   }));
 }
 
-function standingOf(snapshot: Snapshot, host: HostName): Standing {
+function standingOf(snapshot: Snapshot, host: HostName): Presence {
   const reading = readingOf(snapshot, 'redis', host);
   const data = surveyOf(snapshot, host)?.redisData === true;
   if (reading.kind === 'lost') return {kind: 'unclear', why: reading.error.what};
@@ -167,7 +167,7 @@ function twoMasters({controller}: Placed): Finding {
   };
 }
 
-function hasReplicas(standing: Standing): boolean {
+function hasReplicas(standing: Presence): boolean {
   if (standing.kind !== 'running') return false;
   return standing.instances.some(({info}) => Number(info?.['connected_slaves'] ?? '0') > 0);
 }

@@ -43,14 +43,14 @@ function whyUnseen({reading}: SlurmHost): string | null {
  * the heartbeat beside the one that is in control. One look cannot tell these apart (docs/decisions/0023).
  */
 export function silentWriter(control: SlurmControl): HostName | undefined {
-  return deafControllers(control).find((host) => host === control.inControl);
+  return unresponsiveControllers(control).find((host) => host === control.inControl);
 }
 
 /**
  * Their slurmctld runs as systemd sees it, and everybody who asked it was told nothing. Beside one that is in control and answers
  * it is one that hangs: while it hands control over it goes on writing the heartbeat and what it knows (docs/decisions/0023).
  */
-export function deafControllers(control: SlurmControl): readonly HostName[] {
+export function unresponsiveControllers(control: SlurmControl): readonly HostName[] {
   return control.nodes
     .filter(({host, facts}) => {
       const pings = control.nodes.flatMap(({facts: from}) => from?.ping ?? []);

@@ -7,6 +7,7 @@ import type {Check, UserOperation} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {plannedComputeNodes, surveyOf} from '../platform.ts';
 import {check, step} from '../step.ts';
@@ -52,7 +53,7 @@ export function mungeHosts(snapshot: Snapshot, config: ClusterConfig): readonly 
 
 function usesSlurm(snapshot: Snapshot, host: HostName): boolean {
   const facts = seenValue(readingOf(snapshot, 'slurm', host));
-  return surveyOf(snapshot, host)?.slurmClusterName != null || facts?.slurmctld.active === 'active';
+  return surveyOf(snapshot, host)?.slurmClusterName != null || isRunning(facts?.slurmctld);
 }
 
 function sharedBy(hosts: readonly HostName[], digest: ReadonlyMap<HostName, string | null>): HostName | undefined {

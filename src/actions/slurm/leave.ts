@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import type {Peer} from '../mariadb/leave.ts';
@@ -111,7 +112,7 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
 function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
   const control = slurmControl(snapshot, config);
   const others = control.order.filter(
-    (each) => each !== host && control.nodes.find((node) => node.host === each)?.facts?.slurmctld.active === 'active',
+    (each) => each !== host && isRunning(control.nodes.find((node) => node.host === each)?.facts?.slurmctld),
   );
   const spare = others.length === 1 ? [make('slurm', 'PartNoSpare', 'warning', {service: 'Slurm'})] : [];
   if (control.inControl !== host) return spare;

@@ -318,7 +318,7 @@ const settled = {
   cancel: `^(gone|((${over}) [0-9]+;)+)$`,
 } as const;
 
-const jobLook = programText('slurm/read-job.sh');
+const jobCommand = programText('slurm/read-job.sh');
 
 const stepLook = programText('slurm/read-step.sh');
 
@@ -334,21 +334,21 @@ export function jobOperation(bin: string, job: string, mode: JobOrder): Operatio
     const unless = ['sh', '-c', stepLook, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
     return {
       kind: 'exec',
-      argv: orderWords(bin, id, mode),
+      argv: orderArgs(bin, id, mode),
       unless: {argv: unless, expect: {kind: 'stdout-is', text: 'gone'}},
     };
   }
   return {
     kind: 'exec',
-    argv: orderWords(bin, id, mode),
+    argv: orderArgs(bin, id, mode),
     unless: {
-      argv: ['sh', '-c', jobLook, 'hpcha-job', `${bin}squeue`, tasksToQuery(id), partOf(id), mode],
+      argv: ['sh', '-c', jobCommand, 'hpcha-job', `${bin}squeue`, tasksToQuery(id), partOf(id), mode],
       expect: {kind: 'stdout-matches', pattern: settled[mode]},
     },
   };
 }
 
-function orderWords(bin: string, id: SlurmJobId, mode: JobOrder): Argv {
+function orderArgs(bin: string, id: SlurmJobId, mode: JobOrder): Argv {
   const {part, job} = id;
   const exact = jobToOrder(id);
   const isExact = exact !== null && (part.kind === 'task' || part.kind === 'tasks');

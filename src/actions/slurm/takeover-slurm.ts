@@ -6,11 +6,12 @@ import type {Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, shellProgram, step} from '../step.ts';
-import {deafControllers, type SlurmControl, silentWriter, slurmControl, standbyAgainst} from './control.ts';
+import {type SlurmControl, silentWriter, slurmControl, standbyAgainst, unresponsiveControllers} from './control.ts';
 import {slurmPlaces} from './paths.ts';
 
 // Steps that give control of Slurm to a standby: the takeover itself, and the proof that it is there and kept everything.
@@ -32,7 +33,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
   const [first] = control.order;
   const yields = control.inControl === first && first !== undefined && to !== first ? [first] : [];
   const others = control.nodes.filter(
-    ({host, facts}) => host !== to && facts?.slurmctld.active === 'active' && !yields.includes(host),
+    ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
   );
   const count = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
   const kept = [
@@ -50,7 +51,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       title: 'count the jobs',
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
     }),
-    ...deafControllers(control)
+    ...unresponsiveControllers(control)
       .filter((host) => host !== control.inControl && host !== to)
       .map((host) => endStep(host, config)),
     ...yields.map((each) => yieldStep(each, to, config)),
@@ -187,7 +188,7 @@ function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
       kind: 'exec',
       argv: [`${bin}scontrol`, 'takeover', String(index)],
       unless: {
-        argv: ['sh', '-c', heartbeatLook, 'hpcha-heartbeat', `${state}/heartbeat`, String(index)],
+        argv: ['sh', '-c', heartbeatCommand, 'hpcha-heartbeat', `${state}/heartbeat`, String(index)],
         expect: {kind: 'exit', codes: [0]},
       },
     },
@@ -211,7 +212,7 @@ function takeBackStep(on: HostName, config: ClusterConfig): Step {
 }
 
 /** 16 bytes, big-endian: time and index (Slurm's heartbeat.c). 0: that index wrote it. */
-const heartbeatLook = '[ "$(od -An -v -tu1 -j15 -N1 "$1" | tr -d " ")" = "$2" ]';
+const heartbeatCommand = '[ "$(od -An -v -tu1 -j15 -N1 "$1" | tr -d " ")" = "$2" ]';
 
 /** Without a host: the next in the order of succession that could. */
 export type TakeoverInput = {readonly to?: HostName};
@@ -279,7 +280,7 @@ function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[])
 
 /** Those who hang beside the one in control. One that is in control itself may just be taking over: it is left alone. */
 function endsBeside(control: SlurmControl): readonly HostName[] {
-  return deafControllers(control).filter((host) => host !== control.inControl);
+  return unresponsiveControllers(control).filter((host) => host !== control.inControl);
 }
 
 export function nextStandby(

@@ -12,7 +12,7 @@ import {addActionCommands, inputOf} from '../action-commands.ts';
 import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
 import {addLookCommands} from '../look-commands.ts';
-import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareWords} from '../options.ts';
+import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareArgs} from '../options.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
@@ -122,7 +122,7 @@ export function commandTree(found: (typed: Typed) => void): Command {
   addRunCommands(program, bind);
   addActionCommands(program, bind);
   addConfigCommands(program, bind);
-  return refuseSpareWords(refuseRepeatedValues(program));
+  return refuseSpareArgs(refuseRepeatedValues(program));
 }
 
 function fullName(command: Command): string {

@@ -8,7 +8,7 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Language} from '../../core/message.ts';
 import type {RunEvent} from '../../core/run-event.ts';
 import {Secret} from '../../core/secret.ts';
-import {hostTablesLook} from '../../probes/host/commands.ts';
+import {hostTablesCommand} from '../../probes/host/commands.ts';
 import {systemClock} from '../../runner/clock.ts';
 import {followJournal} from '../../runner/record/journal.ts';
 import {
@@ -107,7 +107,7 @@ async function askForPasswords(
   for (const {hostname} of asking) {
     const {inspector, reader} = transport.connection(hostname);
     try {
-      if (watchOnly) await reader.look(hostTablesLook(), signal);
+      if (watchOnly) await reader.look(hostTablesCommand(), signal);
       else await inspector.inspect(['true'], {timeoutMs: 20_000}, signal);
     } catch {
       // Not reachable, or refused: the console says so on its own screen, for every controller.

@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import type {WebService} from '../../core/web/services.ts';
@@ -38,7 +39,7 @@ type UnitWord = 'running' | 'stopped' | 'unknown';
 
 /** As `systemctl is-active --quiet` has it. */
 export function unitWord(unit: UnitFacts | null | undefined): 'running' | 'stopped' {
-  return unit?.active === 'active' || unit?.active === 'reloading' ? 'running' : 'stopped';
+  return isRunning(unit) ? 'running' : 'stopped';
 }
 
 function wordOf<T>(reading: Reading<T>, unit: (value: T) => UnitFacts | null | undefined): UnitWord {

@@ -23,7 +23,7 @@ import {requestCancel, stateDirectory} from '../../runner/record/run-directory.t
 import {actorText, currentActor} from '../../runner/run-request.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {planWords} from '../../text/plans.ts';
+import {translateStored} from '../../text/plans.ts';
 import type {CliIo} from '../io.ts';
 import {exitCodeOfError} from '../print-error.ts';
 import {padTo} from './plan-text.ts';
@@ -49,7 +49,9 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
     case 'stage-started':
       return plan === null ? [] : [stageLine(plan, event.stage, language)];
     case 'step-progress':
-      return plan === null ? [] : [`     ${who(plan, event.step, language)} … ${planWords(event.line, language)}`];
+      return plan === null
+        ? []
+        : [`     ${who(plan, event.step, language)} … ${translateStored(event.line, language)}`];
     case 'step-finished':
       return plan === null ? [] : stepLines(event, stepOf(plan, event.step), options);
     case 'cancel-requested':
@@ -64,7 +66,7 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
 }
 
 function startLine({runId, plan, actor, reason}: RunEventOf<'run-started'>, language: Language): string {
-  const title = planWords(plan.title, language);
+  const title = translateStored(plan.title, language);
   return runText(language, 'started', {
     run: runId,
     title,
@@ -78,7 +80,7 @@ function stageLine(plan: Plan, id: string, language: Language): string {
   const stage = stageOf(plan, id);
   if (stage === undefined) return id;
   const phase = stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
-  return `── ${phase}${planWords(stage.title, language)}`;
+  return `── ${phase}${translateStored(stage.title, language)}`;
 }
 
 function stepLines(
@@ -93,7 +95,7 @@ function stepLines(
   const tells = saw !== undefined && saw !== '' && isTold(step.operation, result);
   if (!options.verbose && !tells && (result === 'unchanged' || result === 'skipped')) return [];
   const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
-  const title = padTo(planWords(step.title, language), 44);
+  const title = padTo(translateStored(step.title, language), 44);
   const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
   // An installation fails alike on all machines: the account at the end says why, once.
   const bad = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
@@ -109,7 +111,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
   return [
     '',
     runText(language, `ended.${event.result}`, {seconds: (event.tookMs / 1000).toFixed(1)}),
-    ...(event.stop === undefined || !options.verbose ? [] : [planWords(event.stop.what, language)]),
+    ...(event.stop === undefined || !options.verbose ? [] : [translateStored(event.stop.what, language)]),
     ...(event.account === undefined ? [] : indented(event.account, language)),
     countsLine(event.counts),
   ];
@@ -117,7 +119,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
 
 function who(plan: Plan, id: string, language: Language): string {
   const step = stepOf(plan, id);
-  return step === undefined ? id : `${step.on} ${planWords(step.title, language)}`;
+  return step === undefined ? id : `${step.on} ${translateStored(step.title, language)}`;
 }
 
 /** Output of programs stays as it is; our own lines among it are read. */
@@ -125,7 +127,7 @@ function indented(text: string, language: Language): readonly string[] {
   return text
     .trimEnd()
     .split('\n')
-    .map((line) => `       ${planWords(line, language)}`);
+    .map((line) => `       ${translateStored(line, language)}`);
 }
 
 /** What a proof saw, and what a command says that was asked for its answer. */
@@ -211,8 +213,8 @@ function exitCodeOf(finished: Finished): number {
 
 /** In the shape of every other error: what happened, and what to do. */
 function stopText({what, hint}: RunStop, language: Language): string {
-  const error = `${runText(language, 'error')}: ${planWords(what, language)}\n`;
-  return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${planWords(hint, language)}\n`;
+  const error = `${runText(language, 'error')}: ${translateStored(what, language)}\n`;
+  return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${translateStored(hint, language)}\n`;
 }
 
 async function follow(io: CliIo, runId: string, options: AttachOptions) {

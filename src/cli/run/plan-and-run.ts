@@ -12,7 +12,7 @@ import {lockedError} from '../../runner/lock/see-locks.ts';
 import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {planWords} from '../../text/plans.ts';
+import {translateStored} from '../../text/plans.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
@@ -175,7 +175,7 @@ async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPla
 /** All that ran has ended well, but what was asked for has not been done: that is no 0. */
 function undecided(io: CliIo, {plan, why}: NeedsEvidence, {options}: Wish, language: Language): number {
   if (options.json) io.stdout(`${JSON.stringify({schema: 1, action: plan.action, result: 'unknown', why})}\n`);
-  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: planWords(why, language)}));
+  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: translateStored(why, language)}));
   return 3;
 }
 
@@ -229,7 +229,7 @@ async function dryRun(session: Session, answer: Planned, wish: Wish, language: L
   }
   io.stdout(planText(plan, language));
   if (answer.kind === 'needs-evidence')
-    io.stdout(`${runText(language, 'evidence', {why: planWords(answer.why, language)})}\n`);
+    io.stdout(`${runText(language, 'evidence', {why: translateStored(answer.why, language)})}\n`);
   io.stdout(previewText(plan, previews, language));
   io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
   return counts.failed > 0 ? 1 : 0;
@@ -259,7 +259,7 @@ export async function runPlan(session: Session, answer: Planned, wish: Wish, lan
 /** Whoever confirms has seen it; with --yes the run's own lines tell the same story. */
 function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, wish: Wish): void {
   if (answer.kind === 'needs-evidence')
-    io.stderr(`${runText(language, 'evidenceFirst', {why: planWords(answer.why, language)})}\n`);
+    io.stderr(`${runText(language, 'evidenceFirst', {why: translateStored(answer.why, language)})}\n`);
   if (!wish.flags.yes || wish.options.verbose) io.stderr(planText(plan, language));
   else {
     for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);

@@ -12,11 +12,11 @@ import type {Secret} from '../../core/secret.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
-import {lookTwice} from '../../monitor/read-twice.ts';
+import {readTwice} from '../../monitor/read-twice.ts';
 import {askAction} from '../../operate/plan-action.ts';
 import {type RunnerInput, unpackSecrets} from '../../operate/start-run.ts';
 import {checks} from '../../probes/checks.ts';
-import {lookProbes} from '../../probes/services.ts';
+import {statusProbes} from '../../probes/services.ts';
 import {systemClock} from '../../runner/clock.ts';
 import type {DrillSupport, Power} from '../../runner/drill/drill-deps.ts';
 import {runRunner} from '../../runner/runner.ts';
@@ -160,7 +160,7 @@ function rememberingLook(config: ClusterConfig, transport: Transport): DrillSupp
   let history: readonly Snapshot[] = [];
   const tracker = new IncidentTracker(config);
   return async (signal) => {
-    const {judgement, snapshot} = await lookTwice(lookProbes, {config, transport, now: () => Date.now()}, signal);
+    const {judgement, snapshot} = await readTwice(statusProbes, {config, transport, now: () => Date.now()}, signal);
     const together = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
     history = [snapshot, ...history].slice(0, rememberedLooks);
     const known = judgement.findings.some(({code}) => code === 'SlurmDualControl');

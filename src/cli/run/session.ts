@@ -6,7 +6,7 @@ import type {Secret} from '../../core/secret.ts';
 import {type ActionRequest, type Asked, askWithEvidence} from '../../operate/plan-action.ts';
 import {type Holder, holders, seeLocks} from '../../runner/lock/see-locks.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
-import {planWords} from '../../text/plans.ts';
+import {translateStored} from '../../text/plans.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport, type PasswordLogin, type TransportOptions} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
@@ -51,7 +51,7 @@ export async function withSession<T>(
   const controllers = loaded.config.nodes.controllers.map(({hostname}) => transport.connection(hostname).inspector);
   const progress = (done: number, total: number): void => {
     if (done % Math.ceil(total / 10) === 0)
-      io.stderr(`${planWords(`looked at ${done} of ${total} nodes`, languageOf(options, io.env))}\n`);
+      io.stderr(`${translateStored(`looked at ${done} of ${total} nodes`, languageOf(options, io.env))}\n`);
   };
   const plan = async (request: ActionRequest) => {
     const [asked, locks] = await Promise.all([

@@ -1,6 +1,6 @@
 // Rows B5 to B13 of docs/services.md#galera-bootstrap: every server that was seen is at rest, and one of them may lead. All objections at once.
 
-import {type Finding, weigh} from '../../core/finding.ts';
+import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {addressMembers} from '../mariadb.ts';
 import type {BootstrapDecision} from './decide.ts';
@@ -40,7 +40,7 @@ export function decideAtRest(given: BootstrapCase): BootstrapDecision {
     ...placed.flatMap(failedRecovery),
     ...(placed.some(({position}) => position.kind === 'unknown') ? [] : damagedLeader(ranked(known, given))),
   ];
-  const {against, accepted} = weigh(objections, given.overrides);
+  const {against, accepted} = applyOverrides(objections, given.overrides);
   const unknown = placed.filter(({position}) => position.kind === 'unknown').map(({host}) => host);
   // What is objected is said at once, also while positions are unknown: but they are worth knowing only if nothing else stands against it.
   if (against.length > 0) return {kind: 'refuse', row: rowOf(against), findings: against};

@@ -1,6 +1,6 @@
 // Decides how a Galera that does not serve comes back: rows B1 to B14 of docs/services.md#galera-bootstrap. Pure.
 
-import {type Finding, weigh} from '../../core/finding.ts';
+import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {decideAtRest, settingsAgainst} from './at-rest.ts';
 import {
@@ -34,7 +34,7 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
   const notSeen = given.unseen.map(({host, why}) =>
     galeraFinding('GaleraUnseenWithPrimary', host, {why, names: names.join(', ')}),
   );
-  const {against, accepted} = weigh(wantedForLock(given), given.overrides);
+  const {against, accepted} = applyOverrides(wantedForLock(given), given.overrides);
   const findings = [
     ...outside.flatMap((node) => againstStart(node, primary, given)),
     ...(missing.length === 0 ? notSeen : against),
@@ -105,7 +105,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
     ...deafTo(running, given),
     ...stopped.flatMap((node) => failedRecovery(node, given)),
   ];
-  const {against, accepted} = weigh(objections, given.overrides);
+  const {against, accepted} = applyOverrides(objections, given.overrides);
   if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
   // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
   if (given.unseen.length > 0) {
@@ -194,7 +194,7 @@ function stopFirst(
   given: BootstrapCase,
 ): BootstrapDecision {
   const settings = given.seen.flatMap((node) => settingsAgainst(node, given));
-  const {against} = weigh([...objections, ...settings], given.overrides);
+  const {against} = applyOverrides([...objections, ...settings], given.overrides);
   if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
   const on = running.map(({host}) => host);
   return {kind: 'stop', row: 'B4', on, why};
@@ -298,7 +298,7 @@ function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
 function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
   const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
-  const {against} = weigh(unseenFindings(given), given.overrides);
+  const {against} = applyOverrides(unseenFindings(given), given.overrides);
   const on = busy.map(({host}) => host);
   if (against.length === 0 && busy.every((node) => waitsInVain(node, given)))
     return {

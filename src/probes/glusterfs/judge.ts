@@ -325,7 +325,7 @@ function wordOf(
 ): Message {
   if (facts.mount !== null && facts.mountAnswers === false) return word('gluster.mount-hangs');
   if (brick !== undefined && !brick.online) return word('gluster.brick-down');
-  if (facts.unit.active !== 'active') return word('gluster.glusterd-down');
+  if (!isRunning(facts.unit)) return word('gluster.glusterd-down');
   const rejected = findings.some((finding) => finding.where === host && finding.code === 'GlusterPeerRejected');
   if (rejected) return word('gluster.rejected');
   if (brick === undefined) return word(facts.mount === null ? 'gluster.no-mount' : 'gluster.mount');

@@ -98,11 +98,11 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   isWhole,
   read: async (reader, context, signal) => {
     const [files, own] = await Promise.all([
-      reader.lookAll([catalogue.glusterVolumeFilesLook()], signal),
+      reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
       Promise.race([context.ownWords(), pause(quickWordsMs, signal).then(() => null)]),
     ]);
     const volumes = parseVolumeFiles(
-      mustHave(answersOf(files), catalogue.glusterVolumeFilesLook(), reader.host).stdout,
+      mustHave(answersOf(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
     );
     const hosts = volumes.flatMap(({bricks}) => bricks.map((brick) => brick.slice(0, brick.indexOf(':'))));
     const config = await withAliases(reader, context.config, hosts, signal);
@@ -204,16 +204,16 @@ async function askDaemon(
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<DaemonWord | 'not-deployed'> {
-  const looks = [catalogue.glusterVolumeInfoLook(), catalogue.glusterVolumeStatusLook(config)];
-  const answers = answersOf(await reader.lookAll(looks, signal));
-  const asked = answers.get(catalogue.glusterVolumeInfoLook().name);
+  const looks = [catalogue.glusterVolumeInfoCommand(), catalogue.glusterVolumeStatusCommand(config)];
+  const answers = answersOf(await reader.readAll(looks, signal));
+  const asked = answers.get(catalogue.glusterVolumeInfoCommand().name);
   if (asked?.kind === 'error' && asked.error.code === 'missing') return 'not-deployed';
-  const text = mustHave(answers, catalogue.glusterVolumeInfoLook(), reader.host).stdout;
+  const text = mustHave(answers, catalogue.glusterVolumeInfoCommand(), reader.host).stdout;
   const all = parseVolumeInfo(text, reader.host);
   const info = all.find((volume) => volume.name === config.storage.gluster.volume_name);
   const volumes = all.map((volume) => volume.name);
   if (info === undefined || !info.started) return {volumes, info, status: null};
-  const status = mustHave(answers, catalogue.glusterVolumeStatusLook(config), reader.host).stdout;
+  const status = mustHave(answers, catalogue.glusterVolumeStatusCommand(config), reader.host).stdout;
   return {volumes, info, status: parseVolumeStatus(status, reader.host)};
 }
 
@@ -230,7 +230,7 @@ function joined(told: DaemonWord, heal: HealSummary, reader: HostReader, config:
 /** A heal summary that fails leaves the counts unknown; the bricks are still worth knowing. */
 async function askHeal(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<HealSummary> {
   try {
-    return parseHealSummary((await reader.look(catalogue.glusterHealLook(config), signal)).stdout, reader.host);
+    return parseHealSummary((await reader.look(catalogue.glusterHealCommand(config), signal)).stdout, reader.host);
   } catch (thrown) {
     if (!isHpchaError(thrown)) throw thrown;
     return null;

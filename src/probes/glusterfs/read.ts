@@ -180,19 +180,19 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
     const [results, mountAnswer, links] = await Promise.all([
-      reader.lookAll([...localLooks, catalogue.glusterIndexLook(config)], signal),
+      reader.readAll([...localCommands, catalogue.glusterIndexCommand(config)], signal),
       askMount(reader, config, signal),
       askClients(reader, config, signal),
     ]);
     const answers = answersOf(results);
-    const show = mustHave(answers, catalogue.glusterUnitLook(), reader.host).stdout;
+    const show = mustHave(answers, catalogue.glusterUnitCommand(), reader.host).stdout;
     const unit = parseUnitShow(show, catalogue.glusterUnits, reader.host).get('glusterd.service');
     if (unit === undefined || unit.active === 'not-found') return 'not-deployed';
-    const files = linesByFile(mustHave(answers, catalogue.glusterFilesLook(), reader.host).stdout);
+    const files = linesByFile(mustHave(answers, catalogue.glusterFilesCommand(), reader.host).stdout);
     const info = glusterdInfo(files.get('/var/lib/glusterd/glusterd.info') ?? []);
     const mount = mountAt(files.get('/proc/mounts') ?? [], config.storage.gluster.mount_point);
     const {daemonStuck, ...processes} = parseGlusterProcesses(
-      mustHave(answers, catalogue.glusterProcessesLook(), reader.host).stdout,
+      mustHave(answers, catalogue.glusterProcessesCommand(), reader.host).stdout,
     );
     const signs = daemonStuck ? null : signsOf(answers, files, reader, config);
     const listed = isRunning(unit) ? (signs ?? (await askPool(reader, signal)).peers) : [];
@@ -218,7 +218,7 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
       brickIndex: indexOf(answers, reader, config),
       brickLinks: mount === null ? null : links,
       writeCheckAgeSeconds: writeCheckAge(
-        mustHave(answers, catalogue.glusterWriteCheckLook(), reader.host).stdout,
+        mustHave(answers, catalogue.glusterWriteCheckCommand(), reader.host).stdout,
         catalogue.writeCheckMark,
         catalogue.nowFile,
       ),
@@ -226,12 +226,12 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
   },
 };
 
-const localLooks = [
-  catalogue.glusterUnitLook(),
-  catalogue.glusterFilesLook(),
-  catalogue.glusterProcessesLook(),
-  catalogue.glusterLinksLook(),
-  catalogue.glusterWriteCheckLook(),
+const localCommands = [
+  catalogue.glusterUnitCommand(),
+  catalogue.glusterFilesCommand(),
+  catalogue.glusterProcessesCommand(),
+  catalogue.glusterLinksCommand(),
+  catalogue.glusterWriteCheckCommand(),
 ];
 
 function signsOf(
@@ -240,23 +240,23 @@ function signsOf(
   reader: HostReader,
   config: ClusterConfig,
 ): GlusterFacts['peers'] | null {
-  return peersBySigns(files, mustHave(answers, catalogue.glusterLinksLook(), reader.host).stdout, config);
+  return peersBySigns(files, mustHave(answers, catalogue.glusterLinksCommand(), reader.host).stdout, config);
 }
 
 /** glusterd runs, so it must say who its peers are: no answer is a lost reading, never "no peers". */
 async function askPool(reader: HostReader, signal: AbortSignal): Promise<PoolView> {
-  return parsePool((await reader.look(catalogue.glusterPoolLook(), signal)).stdout, reader.host);
+  return parsePool((await reader.look(catalogue.glusterPoolCommand(), signal)).stdout, reader.host);
 }
 
 function indexOf(answers: Answers, reader: HostReader, config: ClusterConfig): GlusterFacts['brickIndex'] {
-  const output = mustHave(answers, catalogue.glusterIndexLook(config), reader.host);
+  const output = mustHave(answers, catalogue.glusterIndexCommand(config), reader.host);
   return brickIndex(output.stdout, config.storage.gluster.brick_path);
 }
 
 /** A mount that does not say it is the mount's fault and is judged elsewhere; here it only means that we do not know. */
 async function askClients(reader: HostReader, config: ClusterConfig, signal: AbortSignal) {
   try {
-    return brickLinks((await reader.look(catalogue.glusterClientsLook(config), signal)).stdout);
+    return brickLinks((await reader.look(catalogue.glusterClientsCommand(config), signal)).stdout);
   } catch (thrown) {
     if (!isHpchaError(thrown) || (thrown.code !== 'command' && thrown.code !== 'timeout')) throw thrown;
     return null;
@@ -268,7 +268,7 @@ type MountAnswer = {readonly answers: boolean; readonly error: string | null};
 /** A mount that fails or hangs is a fact about the mount; it must not cost us the other facts. */
 async function askMount(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<MountAnswer> {
   try {
-    const output = await reader.look(catalogue.glusterMountLook(config), signal);
+    const output = await reader.look(catalogue.glusterMountCommand(config), signal);
     return {answers: true, error: output.stderr.trim() || null};
   } catch (thrown) {
     if (!isHpchaError(thrown) || (thrown.code !== 'command' && thrown.code !== 'timeout')) throw thrown;

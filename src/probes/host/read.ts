@@ -4,10 +4,10 @@ import {HpchaError} from '../../core/error.ts';
 import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts/host.ts';
 import {type Order, ordersFolder, parseOrder} from '../../core/order.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
-import {addressesLook} from '../keepalived/read.ts';
+import {addressesCommand} from '../keepalived/read.ts';
 import {wholeText} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, linesByFile, managerLook, mayLack, mustHave} from '../read-kit.ts';
+import {type Answers, answersOf, linesByFile, managerCommand, mayLack, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 
@@ -202,19 +202,23 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
     const askedAt = Date.now();
-    const answers = answersOf(await reader.lookAll(catalogue.hostLooks(config), signal));
+    const answers = answersOf(await reader.readAll(catalogue.hostCommands(config), signal));
     const span = {from: askedAt, to: Date.now()};
     const {readOnly, ...files} = parseHostFiles(
-      mustHave(answers, catalogue.hostFilesLook(), reader.host).stdout,
+      mustHave(answers, catalogue.hostFilesCommand(), reader.host).stdout,
       reader.host,
     );
-    const marks = parseMarks(mustHave(answers, catalogue.hostMarksLook(), reader.host).stdout);
-    const shown = mustHave(answers, catalogue.hostUnitsLook(), reader.host).stdout;
+    const marks = parseMarks(mustHave(answers, catalogue.hostMarksCommand(), reader.host).stdout);
+    const shown = mustHave(answers, catalogue.hostUnitsCommand(), reader.host).stdout;
     const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
     return {
       ...files,
-      disks: parseDisks(mustHave(answers, catalogue.hostDisksLook(config), reader.host).stdout, readOnly, reader.host),
-      clockOffsetMs: surelyOff(mustHave(answers, catalogue.hostClockLook(), reader.host).stdout, span),
+      disks: parseDisks(
+        mustHave(answers, catalogue.hostDisksCommand(config), reader.host).stdout,
+        readOnly,
+        reader.host,
+      ),
+      clockOffsetMs: surelyOff(mustHave(answers, catalogue.hostClockCommand(), reader.host).stdout, span),
       timeSynchronised: synchronised(answers, units.get('chrony.service'), reader),
       failedUnits: await failedUnits(answers, reader, signal),
       units: [...units.values()],
@@ -238,22 +242,22 @@ function surelyOff(clock: string, asked: {readonly from: number; readonly to: nu
 
 /** systemd counts them for nothing; their names are asked only where there are any. */
 async function failedUnits(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
-  const count = /^NFailedUnits=(\d+)$/m.exec(mustHave(answers, managerLook(), reader.host).stdout)?.[1];
+  const count = /^NFailedUnits=(\d+)$/m.exec(mustHave(answers, managerCommand(), reader.host).stdout)?.[1];
   if (count === '0') return [];
-  return parseFailedUnits((await reader.look(catalogue.hostFailedUnitsLook(), signal)).stdout);
+  return parseFailedUnits((await reader.look(catalogue.hostFailedUnitsCommand(), signal)).stdout);
 }
 
 /** A chronyd that is stopped corrects no clock. One that runs and does not talk to us, or none at all, is not accused. */
 function synchronised(answers: Answers, chrony: UnitFacts | undefined, reader: HostReader): boolean | null {
-  const output = mayLack(answers, catalogue.hostTimeLook(), reader.host);
+  const output = mayLack(answers, catalogue.hostTimeCommand(), reader.host);
   if (output === null) return null;
   if (output.exitCode === 0) return parseSynchronised(output.stdout);
   return chrony?.active === 'inactive' || chrony?.active === 'failed' ? false : null;
 }
 
 async function leftovers(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
-  const tables = mayLack(answers, catalogue.hostTablesLook(), reader.host);
-  const links = mustHave(answers, addressesLook, reader.host).stdout;
+  const tables = mayLack(answers, catalogue.hostTablesCommand(), reader.host);
+  const links = mustHave(answers, addressesCommand, reader.host).stdout;
   const queues = hasPlainQueues(links, catalogue.plainQueues) ? null : await askQueues(reader, signal);
   return [
     ...(tables === null ? [] : drillTables(tables.stdout)),
@@ -263,12 +267,12 @@ async function leftovers(answers: Answers, reader: HostReader, signal: AbortSign
 
 /** null where there is no `tc`. */
 async function askQueues(reader: HostReader, signal: AbortSignal): Promise<Output | null> {
-  const answers = answersOf(await reader.lookAll([catalogue.hostQueuesLook()], signal));
-  return mayLack(answers, catalogue.hostQueuesLook(), reader.host);
+  const answers = answersOf(await reader.readAll([catalogue.hostQueuesCommand()], signal));
+  return mayLack(answers, catalogue.hostQueuesCommand(), reader.host);
 }
 
 async function isFirewallFlushed(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<boolean> {
-  const tables = mayLack(answers, catalogue.hostTablesLook(), reader.host);
+  const tables = mayLack(answers, catalogue.hostTablesCommand(), reader.host);
   if (tables === null || parseTables(tables.stdout).includes('inet hpcha')) return false;
-  return wholeText((await reader.lookAll([catalogue.hostFirewallLook], signal))[0])?.trim() === 'active';
+  return wholeText((await reader.readAll([catalogue.hostFirewallCommand], signal))[0])?.trim() === 'active';
 }

@@ -6,10 +6,10 @@ import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
 import {pause} from '../probe.ts';
 import {
-  addressesLook,
+  addressesCommand,
   parseAddresses,
   parseNeighbour,
-  vipNeighbourLook,
+  vipNeighbourCommand,
   vrrpMaintenancePath,
   vrrpStatePath,
 } from './read.ts';
@@ -68,8 +68,8 @@ async function neighbour(context: CheckContext, args: Args, signal: AbortSignal)
   const vip = textArg(args, 'vip');
   const owner = textArg(args, 'owner');
   const [entry, addresses] = await Promise.all([
-    context.inspector(context.host).inspect(vipNeighbourLook(vip).argv, {timeoutMs: 5000}, signal),
-    context.inspector(owner).inspect(addressesLook.argv, {timeoutMs: 5000}, signal),
+    context.inspector(context.host).inspect(vipNeighbourCommand(vip).argv, {timeoutMs: 5000}, signal),
+    context.inspector(owner).inspect(addressesCommand.argv, {timeoutMs: 5000}, signal),
   ]);
   const believed = parseNeighbour(entry.stdout, vip, context.host).neighbourMac;
   const {mac} = parseAddresses(addresses.stdout, {vip, own: vip}, owner);

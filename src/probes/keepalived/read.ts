@@ -2,16 +2,16 @@
 
 import * as z from 'zod';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {isRunning} from '../../core/service.ts';
-import type {HostReader, LookResult} from '../../transport/host.ts';
+import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {defineLook, linesByFile} from '../read-kit.ts';
-import {parseUnitShow, unitShowLook} from '../units.ts';
+import {defineCommand, linesByFile} from '../read-kit.ts';
+import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {daemonSettings, keepalivedConfPath, keepalivedInclude, parseSetup} from './conf.ts';
 
 // What may be asked about the VIP and keepalived; the kernel's word first, the daemon's own files second (docs/services.md#vip-ownership).
@@ -30,24 +30,24 @@ export const vrrpMaintenancePath = '/run/hpcha/vrrp.maint';
 export const vrrpMaintenanceNotePath = '/run/hpcha/vrrp.maint.json';
 export const vrrpChecksPath = '/run/hpcha/check';
 
-export const keepalivedUnitLook: Look = unitShowLook('keepalived-unit', [keepalivedUnit]);
+export const keepalivedUnitCommand: ReadCommand = unitShowCommand('keepalived-unit', [keepalivedUnit]);
 
 /** All addresses with the interfaces' MACs; `-4` would leave the MACs out. */
-export const addressesLook: Look = defineLook('ip-addresses', ['ip', '-j', 'addr', 'show']);
+export const addressesCommand: ReadCommand = defineCommand('ip-addresses', ['ip', '-j', 'addr', 'show']);
 
-export function vipNeighbourLook(vip: string): Look {
-  return defineLook('vip-neighbour', ['ip', '-j', 'neigh', 'show', vip]);
+export function vipNeighbourCommand(vip: string): ReadCommand {
+  return defineCommand('vip-neighbour', ['ip', '-j', 'neigh', 'show', vip]);
 }
 
 /** `path:line` for each line. Exit 1: nothing in them; 2: some are not there, which stderr tells from an unreadable one. */
-export const vrrpMarksLook: Look = defineLook(
+export const vrrpMarksCommand: ReadCommand = defineCommand(
   'vrrp-marks',
   ['grep', '-rH', '', vrrpStatePath, vrrpMaintenancePath, vrrpMaintenanceNotePath, vrrpChecksPath],
   {answers: [0, 1, 2], privileged: true},
 );
 
 /** Exit 1: there is no event log. */
-export const vrrpEventsLook: Look = defineLook('vrrp-events', ['tail', '-n', '200', vrrpEventsPath], {
+export const vrrpEventsCommand: ReadCommand = defineCommand('vrrp-events', ['tail', '-n', '200', vrrpEventsPath], {
   answers: [0, 1],
   privileged: true,
 });
@@ -58,7 +58,7 @@ export const keepalivedFolder = '/etc/keepalived';
  * The words of the configuration that decide when the address moves, and of the check scripts beside it: words that only see a
  * process, words that ask a service something. `-o` leaves everything else on a line, such as the password, where it is.
  */
-export const keepalivedSetupLook: Look = defineLook(
+export const keepalivedSetupCommand: ReadCommand = defineCommand(
   'keepalived-setup',
   [
     'grep',
@@ -80,16 +80,18 @@ export const keepalivedSetupLook: Look = defineLook(
 );
 
 /** Every line but those with a password; of the daemon's own settings for the name that `@` lines are compared with. */
-export function keepalivedConfLook(targets: readonly string[] = [keepalivedConfPath, ...daemonSettings]): Look {
+export function keepalivedConfCommand(
+  targets: readonly string[] = [keepalivedConfPath, ...daemonSettings],
+): ReadCommand {
   const unwanted = 'auth_pass|^[[:space:]]*([#!]|[$][a-z0-9_]*(pass|secret|auth|pw))';
-  return defineLook('keepalived-conf', ['grep', '-RHasviE', unwanted, ...targets], {
+  return defineCommand('keepalived-conf', ['grep', '-RHasviE', unwanted, ...targets], {
     answers: [0, 1, 2],
     privileged: true,
   });
 }
 
 /** A keepalived that was not set up by phase 5 tells its transitions only there. */
-export const vrrpJournalLook: Look = defineLook(
+export const vrrpJournalCommand: ReadCommand = defineCommand(
   'vrrp-journal',
   [
     'journalctl',
@@ -104,7 +106,7 @@ export const vrrpJournalLook: Look = defineLook(
   {answers: [0, 1], privileged: true},
 );
 
-export const keepalivedClockLook: Look = defineLook('keepalived-clock', ['date', '+%s.%N']);
+export const keepalivedClockCommand: ReadCommand = defineCommand('keepalived-clock', ['date', '+%s.%N']);
 
 // Reads `ip -j`, and the files that keepalived's scripts keep: state, events, maintenance, check results.
 
@@ -256,15 +258,15 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
   async read(reader, {config, controller}, signal) {
     const {vip} = config.network;
     const looks = [
-      keepalivedUnitLook,
-      addressesLook,
-      vipNeighbourLook(vip),
-      vrrpMarksLook,
-      vrrpEventsLook,
-      keepalivedClockLook,
-      keepalivedSetupLook,
+      keepalivedUnitCommand,
+      addressesCommand,
+      vipNeighbourCommand(vip),
+      vrrpMarksCommand,
+      vrrpEventsCommand,
+      keepalivedClockCommand,
+      keepalivedSetupCommand,
     ];
-    const [conf, ...results] = await reader.lookAll([keepalivedConfLook(), ...looks], signal);
+    const [conf, ...results] = await reader.readAll([keepalivedConfCommand(), ...looks], signal);
     // All of it is local and quick: whatever fails here leaves no picture that could be trusted, so it fails as a whole.
     const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
@@ -273,7 +275,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const files = await withIncludes(
       reader,
       wholeText(conf) ?? '',
-      {includeOf: keepalivedInclude, look: keepalivedConfLook},
+      {includeOf: keepalivedInclude, look: keepalivedConfCommand},
       signal,
     );
     const setup =
@@ -284,7 +286,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const own = notesOf(must(marks, where), must(events, where).stdout, now, where);
     const journal =
       own.vrrpState === null && isRunning(daemon)
-        ? wholeText((await reader.lookAll([vrrpJournalLook], signal))[0])
+        ? wholeText((await reader.readAll([vrrpJournalCommand], signal))[0])
         : null;
     const facts = {
       unit: daemon,
@@ -299,9 +301,9 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
   },
 };
 
-type Output = Extract<LookResult, {kind: 'output'}>['output'];
+type Output = Extract<ReadResult, {kind: 'output'}>['output'];
 
-function outputOf(result: LookResult): Output {
+function outputOf(result: ReadResult): Output {
   if (result.kind === 'error') throw result.error;
   return result.output;
 }
@@ -338,16 +340,16 @@ function notesOf(marks: Output, events: string, now: number, where: string): Not
   };
 }
 
-export function keepalivedLooks(config: ClusterConfig): readonly Look[] {
+export function keepalivedCommands(config: ClusterConfig): readonly ReadCommand[] {
   return [
-    keepalivedUnitLook,
-    addressesLook,
-    vipNeighbourLook(config.network.vip),
-    vrrpMarksLook,
-    vrrpEventsLook,
-    keepalivedClockLook,
-    keepalivedSetupLook,
-    keepalivedConfLook(),
-    vrrpJournalLook,
+    keepalivedUnitCommand,
+    addressesCommand,
+    vipNeighbourCommand(config.network.vip),
+    vrrpMarksCommand,
+    vrrpEventsCommand,
+    keepalivedClockCommand,
+    keepalivedSetupCommand,
+    keepalivedConfCommand(),
+    vrrpJournalCommand,
   ];
 }

@@ -7,11 +7,11 @@ import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../c
 import {lookAt} from '../host/checks.ts';
 import {
   datadir,
-  galeraFilesLook,
-  galeraProcessesLook,
-  galeraRecordsLook,
-  galeraRecordTimesLook,
-  galeraStateLook,
+  galeraFilesCommand,
+  galeraProcessesCommand,
+  galeraRecordsCommand,
+  galeraRecordTimesCommand,
+  galeraStateCommand,
   galeraStatusQuery,
 } from './commands.ts';
 import {parseDatadir, parseGrastate} from './read.ts';
@@ -102,7 +102,7 @@ export const galeraChecks: CheckGroup = {
 
   /** No server process, no state transfer, and systemd does not hold it for running. */
   'galera-at-rest': async (context, _args, signal) => {
-    const processes = await lookAt(context, galeraProcessesLook().argv, signal);
+    const processes = await lookAt(context, galeraProcessesCommand().argv, signal);
     if (processes.exitCode === 0) return no(`runs: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
     if (processes.exitCode !== 1) return unknown('the process table cannot be read');
     const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', 'mariadb.service'] as const;
@@ -147,8 +147,8 @@ export const galeraChecks: CheckGroup = {
 
 async function recorded(context: CheckContext, signal: AbortSignal): Promise<CheckResult> {
   const [records, times] = await Promise.all([
-    lookAt(context, galeraRecordsLook().argv, signal),
-    lookAt(context, galeraRecordTimesLook().argv, signal),
+    lookAt(context, galeraRecordsCommand().argv, signal),
+    lookAt(context, galeraRecordTimesCommand().argv, signal),
   ]);
   const {recovered} = parseGaleraRecords(records.stdout, times.stdout);
   if (recovered === null) return no('no position was recorded');
@@ -158,8 +158,8 @@ async function recorded(context: CheckContext, signal: AbortSignal): Promise<Che
 
 async function files(context: CheckContext, signal: AbortSignal) {
   const [listing, state] = await Promise.all([
-    lookAt(context, galeraFilesLook().argv, signal),
-    lookAt(context, galeraStateLook().argv, signal),
+    lookAt(context, galeraFilesCommand().argv, signal),
+    lookAt(context, galeraStateCommand().argv, signal),
   ]);
   const {databases, files: names} = parseDatadir(listing, context.host);
   const prefix = `${datadir}/grastate.dat:`;

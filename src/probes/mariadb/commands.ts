@@ -1,10 +1,10 @@
 // What may be asked about MariaDB with Galera: its units, files and status, and the records that a recovery rests on.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {nowFile} from '../glusterfs/commands.ts';
-import {defineLook, managerLook} from '../read-kit.ts';
-import {unitShowLook} from '../units.ts';
+import {defineCommand, managerCommand} from '../read-kit.ts';
+import {unitShowCommand} from '../units.ts';
 
 export const datadir = '/var/lib/mysql';
 export const bootstrapFlag = '/run/mariadb-wsrep-new-cluster';
@@ -14,28 +14,28 @@ export const arbitratorUnit = 'garb.service';
 export const galeraUnits = [serverUnit, arbitratorUnit] as const;
 
 /** The server and, on a controller without one, the arbitrator. */
-export function galeraUnitsLook(): Look {
-  return unitShowLook('galera-units', galeraUnits);
+export function galeraUnitsCommand(): ReadCommand {
+  return unitShowCommand('galera-units', galeraUnits);
 }
 
 /** By command name, never by arguments: those may hold what nobody should see, and would match the look itself. */
-export function galeraProcessesLook(): Look {
+export function galeraProcessesCommand(): ReadCommand {
   const names = 'mariadbd|mysqld|wsrep_sst_.*|mariabackup|mariadb-backup|mbstream';
-  return defineLook('galera-processes', ['pgrep', '-l', '-x', names], {answers: [0, 1]});
+  return defineCommand('galera-processes', ['pgrep', '-l', '-x', names], {answers: [0, 1]});
 }
 
 /** Type, size and name of what lies in the data directory, and the flag that makes a start a bootstrap. */
-export function galeraFilesLook(): Look {
+export function galeraFilesCommand(): ReadCommand {
   const argv = ['find', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
-  return defineLook('galera-files', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
 }
 
 /** grastate.dat, and of the option files only the lines that are safe to see; they also hold what is secret. */
-export function galeraLinesLook(): Look {
+export function galeraLinesCommand(): ReadCommand {
   const settings = '[[:space:]]*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster)[[:space:]]*(=|$)';
   const keys = `^(${settings}|[[:space:]]*(uuid|seqno|safe_to_bootstrap)[[:space:]]*:)`;
   const files = [`${datadir}/grastate.dat`, '/etc/mysql/my.cnf', '/etc/mysql/conf.d', '/etc/mysql/mariadb.conf.d'];
-  return defineLook('galera-lines', ['grep', '-rHsE', keys, ...files], {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-lines', ['grep', '-rHsE', keys, ...files], {privileged: true, answers: [0, 1, 2]});
 }
 
 /** Where 10.11.18 keeps what `galera_new_cluster` asks for. */
@@ -43,29 +43,29 @@ export const bootstrapEnvironment = '/run/mysqld/wsrep-new-cluster';
 export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootstrapEnvironment] as const;
 
 /** Groups, includes and the few options that matter, of those files and folders. */
-export function galeraOptionsLook(paths: readonly string[] = optionRoots): Look {
+export function galeraOptionsCommand(paths: readonly string[] = optionRoots): ReadCommand {
   const keys =
     '^[[:space:]]*([[]|!include|datadir|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
-  return defineLook('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
 }
 
 /** The saved state alone: what a check asks before and after a start. */
-export function galeraStateLook(): Look {
-  return defineLook('galera-state', ['grep', '-Hs', '', `${datadir}/grastate.dat`], {
+export function galeraStateCommand(): ReadCommand {
+  return defineCommand('galera-state', ['grep', '-Hs', '', `${datadir}/grastate.dat`], {
     privileged: true,
     answers: [0, 1, 2],
   });
 }
 
 /** What one reading asks, beside SQL. */
-export function galeraLooks(): readonly Look[] {
+export function galeraCommands(): readonly ReadCommand[] {
   return [
-    galeraUnitsLook(),
-    galeraProcessesLook(),
-    galeraFilesLook(),
-    galeraLinesLook(),
-    galeraOptionsLook(),
-    managerLook(),
+    galeraUnitsCommand(),
+    galeraProcessesCommand(),
+    galeraFilesCommand(),
+    galeraLinesCommand(),
+    galeraOptionsCommand(),
+    managerCommand(),
   ];
 }
 
@@ -112,19 +112,19 @@ export const lastOutFile = '/var/lib/hpcha/galera-last-out';
 /** Written by every start of the server; what was recovered before that is no evidence any more. */
 export const redoLogFile = `${datadir}/ib_logfile0`;
 
-export function galeraRecordsLook(): Look {
+export function galeraRecordsCommand(): ReadCommand {
   const argv = ['grep', '-Hs', '', recoveredFile, waitedFile, viewTriedFile, savedViewFile, lastOutFile] as const;
-  return defineLook('galera-records', argv, {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-records', argv, {privileged: true, answers: [0, 1, 2]});
 }
 
 /** Times of the records and of what would make them worthless; the last file is made by asking, so its time is now. */
-export function galeraRecordTimesLook(): Look {
+export function galeraRecordTimesCommand(): ReadCommand {
   const argv = ['stat', '-c', '%n %.9Y', recoveredFile, waitedFile, redoLogFile, nowFile] as const;
-  return defineLook('galera-record-times', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-record-times', argv, {privileged: true, answers: [0, 1]});
 }
 
 /** Ends well also where the server refuses the login: then it is alive (mariadb-admin(1), ping). Exit code 1: nobody answers. */
-export function galeraPeerLook(address: string): Look {
+export function galeraPeerCommand(address: string): ReadCommand {
   const argv = [
     'mariadb-admin',
     `--host=${address}`,
@@ -133,20 +133,20 @@ export function galeraPeerLook(address: string): Look {
     '--user=hpcha_probe',
     'ping',
   ];
-  return defineLook(`galera-peer-${address}`, ['timeout', '4', ...argv], {answers: [0, 1, 124], timeoutMs: 5_000});
+  return defineCommand(`galera-peer-${address}`, ['timeout', '4', ...argv], {answers: [0, 1, 124], timeoutMs: 5_000});
 }
 
 /** A server that waits for its component or receives a copy opens no SQL port, and is alive all the same. */
-export function galeraGroupLook(address: string): Look {
+export function galeraGroupCommand(address: string): ReadCommand {
   const argv = ['timeout', '2', 'bash', '-c', ': <"/dev/tcp/$0/4567"', address] as const;
-  return defineLook(`galera-group-${address}`, argv, {answers: [0, 1, 124]});
+  return defineCommand(`galera-group-${address}`, argv, {answers: [0, 1, 124]});
 }
 
-export function galeraRecoveryLooks(config: ClusterConfig): readonly Look[] {
+export function galeraRecoveryCommands(config: ClusterConfig): readonly ReadCommand[] {
   const peers = config.nodes.controllers.filter(({services}) => services.mariadb);
   return [
-    galeraRecordsLook(),
-    galeraRecordTimesLook(),
-    ...peers.flatMap(({ip_address}) => [galeraPeerLook(ip_address), galeraGroupLook(ip_address)]),
+    galeraRecordsCommand(),
+    galeraRecordTimesCommand(),
+    ...peers.flatMap(({ip_address}) => [galeraPeerCommand(ip_address), galeraGroupCommand(ip_address)]),
   ];
 }

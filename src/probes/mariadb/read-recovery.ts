@@ -3,7 +3,7 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
 import type {HostName} from '../../core/service.ts';
-import type {HostReader, LookResult} from '../../transport/host.ts';
+import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {answersOf, linesByFile, mustHave} from '../read-kit.ts';
@@ -68,9 +68,9 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   intervalMs: 0,
   timeoutMs: 10_000,
   read: async (reader, {config, controller}, signal) => {
-    const looks = [catalogue.galeraRecordsLook(), catalogue.galeraRecordTimesLook()];
+    const looks = [catalogue.galeraRecordsCommand(), catalogue.galeraRecordTimesCommand()];
     const [records, answers] = await Promise.all([
-      reader.lookAll(looks, signal).then(answersOf),
+      reader.readAll(looks, signal).then(answersOf),
       askPeers(reader, controller.hostname, config, signal),
     ]);
     const texts = looks.map((look) => mustHave(records, look, reader.host).stdout);
@@ -85,8 +85,11 @@ async function askPeers(
   signal: AbortSignal,
 ): Promise<GaleraRecoveryFacts['answers']> {
   const peers = config.nodes.controllers.filter(({hostname, services}) => services.mariadb && hostname !== own);
-  const results = await reader.lookAll(
-    peers.flatMap(({ip_address}) => [catalogue.galeraPeerLook(ip_address), catalogue.galeraGroupLook(ip_address)]),
+  const results = await reader.readAll(
+    peers.flatMap(({ip_address}) => [
+      catalogue.galeraPeerCommand(ip_address),
+      catalogue.galeraGroupCommand(ip_address),
+    ]),
     signal,
   );
   return Object.fromEntries(
@@ -101,7 +104,7 @@ async function askPeers(
  * "Can't connect" (error 2002, 2003) is the only proof that nothing listens there; a server that hangs, or a probe that
  * failed, is not known to be down.
  */
-function answerOf(result: LookResult | undefined): boolean | null {
+function answerOf(result: ReadResult | undefined): boolean | null {
   if (result?.kind !== 'output') return null;
   const {exitCode, stdout, stderr} = result.output;
   if (exitCode === 0) return true;

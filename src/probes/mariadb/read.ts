@@ -12,7 +12,7 @@ import type {HostReader, Output} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
 import {inReadingOrder, type OptionFiles, type OptionLine, wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, linesByFile, managerLook, mustHave} from '../read-kit.ts';
+import {type Answers, answersOf, linesByFile, managerCommand, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
@@ -106,22 +106,25 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
-    const [results, sql] = await Promise.all([reader.lookAll(catalogue.galeraLooks(), signal), askSql(reader, signal)]);
+    const [results, sql] = await Promise.all([
+      reader.readAll(catalogue.galeraCommands(), signal),
+      askSql(reader, signal),
+    ]);
     const answers = answersOf(results);
-    const show = mustHave(answers, catalogue.galeraUnitsLook(), reader.host).stdout;
+    const show = mustHave(answers, catalogue.galeraUnitsCommand(), reader.host).stdout;
     const units = parseUnitShow(show, catalogue.galeraUnits, reader.host);
     const unit = existing(units, catalogue.serverUnit);
     const arbitrator = existing(units, catalogue.arbitratorUnit);
-    const listing = parseDatadir(mustHave(answers, catalogue.galeraFilesLook(), reader.host), reader.host);
+    const listing = parseDatadir(mustHave(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
-    const first = wholeText(answers.get(catalogue.galeraOptionsLook().name)) ?? '';
-    const fetching = {includeOf: mariadbInclude, look: catalogue.galeraOptionsLook, covered: catalogue.optionRoots};
+    const first = wholeText(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
+    const fetching = {includeOf: mariadbInclude, look: catalogue.galeraOptionsCommand, covered: catalogue.optionRoots};
     const options = first === '' ? null : await withIncludes(reader, first, fetching, signal);
     const facts = {
       unit,
       arbitrator: arbitrator.active === 'not-found' ? null : arbitrator,
       process: processOf(
-        mustHave(answers, catalogue.galeraProcessesLook(), reader.host).stdout,
+        mustHave(answers, catalogue.galeraProcessesCommand(), reader.host).stdout,
         unit,
         sql.error === null,
       ),
@@ -208,13 +211,13 @@ function fileFacts(
   | 'datadir'
   | 'databases'
 > {
-  const text = mustHave(answers, catalogue.galeraLinesLook(), reader.host).stdout;
+  const text = mustHave(answers, catalogue.galeraLinesCommand(), reader.host).stdout;
   const lines =
     linesByFile(text).get(`${catalogue.datadir}/grastate.dat`) ?? (listing.files.has('grastate.dat') ? [] : null);
   const grastate = parseGrastate(lines);
   const settings = options === null ? parseGaleraConfig(text) : galeraSettings(options, version);
   const asked = options?.get(catalogue.bootstrapEnvironment)?.some((line) => line.includes('new-cluster')) === true;
-  const environment = mustHave(answers, managerLook(), reader.host).stdout;
+  const environment = mustHave(answers, managerCommand(), reader.host).stdout;
   const joined = grastate === 'malformed' || (grastate !== null && grastate.uuid !== zeroUuid);
   return {
     grastate,

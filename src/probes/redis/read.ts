@@ -2,7 +2,7 @@
 
 import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {
@@ -16,7 +16,7 @@ import {isRunning} from '../../core/service.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {parseUnitShow, unitShowLook} from '../units.ts';
+import {parseUnitShow, unitShowCommand} from '../units.ts';
 
 // What may be asked of Redis and its sentinels: one look and a closed list of commands that only read.
 
@@ -60,8 +60,8 @@ export function redisUnits(config: ClusterConfig): readonly [string, ...string[]
   return [redisServerUnit, config.redis.mode === 'cluster' ? redisSecondUnit : redisSentinelUnit];
 }
 
-export function redisUnitsLook(config: ClusterConfig): Look {
-  return unitShowLook('redis-units', redisUnits(config));
+export function redisUnitsCommand(config: ClusterConfig): ReadCommand {
+  return unitShowCommand('redis-units', redisUnits(config));
 }
 
 // Reads what Redis and its sentinels answer: INFO text, maps as flat arrays, CLUSTER NODES lines.
@@ -218,7 +218,7 @@ async function readUnits(
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, UnitFacts>> {
-  const output = await reader.look(redisUnitsLook(config), signal);
+  const output = await reader.look(redisUnitsCommand(config), signal);
   return parseUnitShow(output.stdout, redisUnits(config), reader.host);
 }
 

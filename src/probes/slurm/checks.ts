@@ -2,10 +2,11 @@
 
 import {type Argv, script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
+import {isRunning} from '../../core/service.ts';
 import {expandHosts, pingConfPath} from '../../core/slurm-conf.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
-import {parseUnitShow, unitShowLook} from '../units.ts';
+import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {parsePing} from './read.ts';
 
 type Args = Check['args'];
@@ -45,9 +46,9 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
 /** The unit runs, and accounting answers from here (through the active slurmdbd, wherever that is). */
 async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const units = ['slurmdbd.service'] as const;
-  const shown = await context.reader(context.host).look(unitShowLook('slurmdbd-unit', units), signal);
+  const shown = await context.reader(context.host).look(unitShowCommand('slurmdbd-unit', units), signal);
   const unit = parseUnitShow(shown.stdout, units, context.host).get('slurmdbd.service');
-  if (unit?.active !== 'active') return no(`slurmdbd is ${unit?.active ?? 'unknown'}`);
+  if (!isRunning(unit)) return no(`slurmdbd is ${unit?.active ?? 'unknown'}`);
   const sacctmgr = `${textArg(args, 'bin')}sacctmgr`;
   const output = await inspect(
     context,

@@ -2,12 +2,12 @@
 
 import {slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {includedPath, slurmFolder} from '../../core/written-files.ts';
 import {grepTargets} from '../option-files.ts';
-import {defineLook} from '../read-kit.ts';
-import {unitShowLook} from '../units.ts';
+import {defineCommand} from '../read-kit.ts';
+import {unitShowCommand} from '../units.ts';
 import {slurmInclude} from './conf.ts';
 
 type SlurmPlace = Pick<ClusterConfig['slurm'], 'prefix'>;
@@ -26,13 +26,13 @@ export function slurmConfPath(slurm: SlurmPlace): string {
 
 export const mungeKeyPath = '/etc/munge/munge.key';
 
-export const slurmUnitsLook: Look = unitShowLook('slurm-units', slurmUnits);
+export const slurmUnitsCommand: ReadCommand = unitShowCommand('slurm-units', slurmUnits);
 
 /**
  * What slurmctld's unit waits for, from its files. ExecStart is asked for too: without it nothing was read, which is not the same
  * as waiting for nothing.
  */
-export const slurmctldFilesLook: Look = defineLook(
+export const slurmctldFilesCommand: ReadCommand = defineCommand(
   'slurmctld-files',
   [
     'grep',
@@ -47,17 +47,17 @@ export const slurmctldFilesLook: Look = defineLook(
 );
 
 /** All but comments, passwords and the lines of nodes, of which there may be thousands. Exit 1, 2: nothing, no file. */
-export function slurmConfLook(slurm: SlurmPlace, targets: readonly string[] = [slurmConfPath(slurm)]): Look {
+export function slurmConfCommand(slurm: SlurmPlace, targets: readonly string[] = [slurmConfPath(slurm)]): ReadCommand {
   const unwanted = '^[[:space:]]*(#|$|(NodeName|PartitionName|NodeSet|DownNodes)[[:space:]]*=)|Pass[[:space:]]*=';
-  return defineLook('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {answers: [0, 1, 2]});
+  return defineCommand('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {answers: [0, 1, 2]});
 }
 
-export function slurmConfDigestLook(slurm: SlurmPlace): Look {
-  return defineLook('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
+export function slurmConfDigestCommand(slurm: SlurmPlace): ReadCommand {
+  return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
 }
 
 /** Only ever the digest: the key itself never leaves the machine. */
-export const mungeKeyDigestLook: Look = defineLook('munge-key-digest', ['sha256sum', mungeKeyPath], {
+export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-digest', ['sha256sum', mungeKeyPath], {
   privileged: true,
   answers: [0, 1],
 });
@@ -67,13 +67,13 @@ export const mungeKeyDigestLook: Look = defineLook('munge-key-digest', ['sha256s
  * waits ten seconds for a controller that accepts but cannot answer (munge stopped there), so it is ended before that (124),
  * and writes line by line, so that what it has learned by then is not lost.
  */
-export function slurmPingLook(slurm: SlurmPlace): Look {
+export function slurmPingCommand(slurm: SlurmPlace): ReadCommand {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
-  return defineLook('slurm-ping', argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 4000});
+  return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 4000});
 }
 
 /** One controller alone. Where phase 4 wrote no such file, it says nothing. */
-export function slurmOwnPingLook(slurm: SlurmPlace, address: string): Look {
+export function slurmOwnPingCommand(slurm: SlurmPlace, address: string): ReadCommand {
   const argv = [
     'timeout',
     '2.5',
@@ -82,11 +82,11 @@ export function slurmOwnPingLook(slurm: SlurmPlace, address: string): Look {
     slurmProgram(slurm, 'scontrol'),
     'ping',
   ] as const;
-  return defineLook(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 2700});
+  return defineCommand(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 2700});
 }
 
 /** Only asked of a slurmctld that has failed: its last words. */
-export const slurmctldLogLook: Look = defineLook(
+export const slurmctldLogCommand: ReadCommand = defineCommand(
   'slurmctld-log',
   ['journalctl', '-q', '-b', '-u', 'slurmctld.service', '-o', 'cat', '-n', '30'],
   {privileged: true},
@@ -96,52 +96,52 @@ export const slurmctldLogLook: Look = defineLook(
 export const olderSlurmConfPath = '/etc/slurm-llnl/slurm.conf';
 
 /** Of `auth/slurm`, which needs no munge: slurm.jwks where there is one, else slurm.key. */
-export function slurmKeyDigestLook(slurm: SlurmPlace): Look {
+export function slurmKeyDigestCommand(slurm: SlurmPlace): ReadCommand {
   const files = ['jwks', 'key'].map((ending) => slurmConfPath(slurm).replace(/conf$/, ending));
-  return defineLook('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
+  return defineCommand('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
 }
 
 /** Exit code of timeout(1). */
 export const slurmPingCutOff = 124;
 
-export function slurmVersionLook(slurm: SlurmPlace): Look {
-  return defineLook('slurm-version', [slurmProgram(slurm, 'scontrol'), '--version']);
+export function slurmVersionCommand(slurm: SlurmPlace): ReadCommand {
+  return defineCommand('slurm-version', [slurmProgram(slurm, 'scontrol'), '--version']);
 }
 
 /** Which file system holds a path is read off the mount table: asking the path itself could hang with the mount. */
-export const slurmMountsLook: Look = defineLook('slurm-mounts', ['cat', '/proc/self/mounts']);
+export const slurmMountsCommand: ReadCommand = defineCommand('slurm-mounts', ['cat', '/proc/self/mounts']);
 
 /**
  * 16 bytes, big-endian: time and index (Slurm's heartbeat.c). Alone in its look, because the mount below it may hang: after a
  * power failure for network.ping-timeout (3 s by default) even where all is well again afterwards.
  */
-export function slurmHeartbeatLook(stateSaveLocation: string): Look {
+export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
   const argv = ['od', '-An', '-v', '-tx1', '-N16', `${stateSaveLocation}/heartbeat`] as const;
-  return defineLook('slurm-heartbeat', argv, {privileged: true, answers: [0, 1], timeoutMs: 3500});
+  return defineCommand('slurm-heartbeat', argv, {privileged: true, answers: [0, 1], timeoutMs: 3500});
 }
 
-export const slurmClockLook: Look = defineLook('slurm-clock', ['date', '+%s.%N']);
+export const slurmClockCommand: ReadCommand = defineCommand('slurm-clock', ['date', '+%s.%N']);
 
 /** Nodes grouped by state and reason: as many lines as there are groups, whatever the number of nodes. */
-export function slurmNodesLook(slurm: SlurmPlace): Look {
+export function slurmNodesCommand(slurm: SlurmPlace): ReadCommand {
   const argv = [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-o', '%T|%D|%N|%E'] as const;
-  return defineLook('slurm-nodes', argv, {timeoutMs: 3500});
+  return defineCommand('slurm-nodes', argv, {timeoutMs: 3500});
 }
 
-export function slurmPartitionsLook(slurm: SlurmPlace): Look {
+export function slurmPartitionsCommand(slurm: SlurmPlace): ReadCommand {
   const argv = [slurmProgram(slurm, 'scontrol'), '-a', '-o', 'show', 'partition'] as const;
-  return defineLook('slurm-partitions', argv, {timeoutMs: 3500});
+  return defineCommand('slurm-partitions', argv, {timeoutMs: 3500});
 }
 
 /** Job counts (slurmctld counts them anew every half minute) and queues; squeue would ship every job to count them. */
-export function slurmLoadLook(slurm: SlurmPlace): Look {
-  return defineLook('slurm-load', [slurmProgram(slurm, 'sdiag')], {timeoutMs: 3500});
+export function slurmLoadCommand(slurm: SlurmPlace): ReadCommand {
+  return defineCommand('slurm-load', [slurmProgram(slurm, 'sdiag')], {timeoutMs: 3500});
 }
 
 /** Exit code 1: slurmdbd does not answer. */
-export function slurmAccountingLook(slurm: SlurmPlace): Look {
+export function slurmAccountingCommand(slurm: SlurmPlace): ReadCommand {
   const argv = [slurmProgram(slurm, 'sacctmgr'), '-n', '-P', 'show', 'cluster', 'format=Cluster,ControlHost'] as const;
-  return defineLook('slurm-accounting', argv, {answers: [0, 1], timeoutMs: 3500});
+  return defineCommand('slurm-accounting', argv, {answers: [0, 1], timeoutMs: 3500});
 }
 
 /**
@@ -156,68 +156,72 @@ export const slurmJobsWidths = {state: 14, name: 19} as const;
  * that the answer fits for some twenty thousand jobs; beyond that it is cut, and `slurm-begun-jobs` is asked instead. Asked by one controller
  * at a time, for job events; nothing is judged by it.
  */
-export function slurmJobsLook(slurm: SlurmPlace): Look {
-  return jobsLook(slurm, 'slurm-jobs', 'all');
+export function slurmJobsCommand(slurm: SlurmPlace): ReadCommand {
+  return jobsCommand(slurm, 'slurm-jobs', 'all');
 }
 
 /** The same without the jobs that wait: of a long queue nearly all do. squeue takes these names in every version since 20.11. */
-export function slurmBegunJobsLook(slurm: SlurmPlace): Look {
+export function slurmBegunJobsCommand(slurm: SlurmPlace): ReadCommand {
   const begun = 'RUNNING,COMPLETING,CONFIGURING,SUSPENDED,STOPPED';
   const ended = 'COMPLETED,FAILED,CANCELLED,TIMEOUT,NODE_FAIL,PREEMPTED,BOOT_FAIL,DEADLINE,OUT_OF_MEMORY';
-  return jobsLook(slurm, 'slurm-begun-jobs', `${begun},${ended}`);
+  return jobsCommand(slurm, 'slurm-begun-jobs', `${begun},${ended}`);
 }
 
-function jobsLook(slurm: SlurmPlace, look: string, states: string): Look {
+function jobsCommand(slurm: SlurmPlace, look: string, states: string): ReadCommand {
   const {state, name} = slurmJobsWidths;
   const format = `%i|%.${state}T|%u|%.${name}j`;
   const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', states, '-o', format] as const;
-  return defineLook(look, argv, {timeoutMs: 10_000});
+  return defineCommand(look, argv, {timeoutMs: 10_000});
 }
 
 /** Nodes that have and use the same are one line. */
-export function slurmGpusLook(slurm: SlurmPlace): Look {
-  return defineLook('slurm-gpus', [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-e', '-O', 'Nodes:|,Gres:|,GresUsed:|'], {
-    timeoutMs: 3500,
-  });
+export function slurmGpusCommand(slurm: SlurmPlace): ReadCommand {
+  return defineCommand(
+    'slurm-gpus',
+    [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-e', '-O', 'Nodes:|,Gres:|,GresUsed:|'],
+    {
+      timeoutMs: 3500,
+    },
+  );
 }
 
 /** In the order of the scheduler; without names, which users choose. */
-export function slurmQueueLook(slurm: SlurmPlace): Look {
+export function slurmQueueCommand(slurm: SlurmPlace): ReadCommand {
   const columns = 'JobArrayID:|,UserName:|,State:|,StartTime:|,tres-alloc:|,Reason:|';
-  return defineLook('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
+  return defineCommand('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
     timeoutMs: 3500,
   });
 }
 
 /** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
-export function slurmLooks(config: ClusterConfig): readonly Look[] {
+export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
   const place = config.slurm;
   return [
-    slurmUnitsLook,
-    slurmConfLook(place),
+    slurmUnitsCommand,
+    slurmConfCommand(place),
     ...slurmIncludes(config).map((path, index) => ({
-      ...slurmConfLook(place, grepTargets(path)),
+      ...slurmConfCommand(place, grepTargets(path)),
       name: `slurm-include-${index}`,
     })),
-    slurmConfDigestLook(place),
-    mungeKeyDigestLook,
-    slurmPingLook(place),
-    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingLook(place, ip_address)),
-    slurmctldLogLook,
-    slurmKeyDigestLook(place),
-    slurmVersionLook(place),
-    slurmMountsLook,
-    slurmHeartbeatLook(`${config.storage.gluster.mount_point}/slurm/state`),
-    slurmClockLook,
-    slurmctldFilesLook,
-    slurmNodesLook(place),
-    slurmPartitionsLook(place),
-    slurmLoadLook(place),
-    slurmGpusLook(place),
-    slurmQueueLook(place),
-    slurmAccountingLook(place),
-    slurmJobsLook(place),
-    slurmBegunJobsLook(place),
+    slurmConfDigestCommand(place),
+    mungeKeyDigestCommand,
+    slurmPingCommand(place),
+    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(place, ip_address)),
+    slurmctldLogCommand,
+    slurmKeyDigestCommand(place),
+    slurmVersionCommand(place),
+    slurmMountsCommand,
+    slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
+    slurmClockCommand,
+    slurmctldFilesCommand,
+    slurmNodesCommand(place),
+    slurmPartitionsCommand(place),
+    slurmLoadCommand(place),
+    slurmGpusCommand(place),
+    slurmQueueCommand(place),
+    slurmAccountingCommand(place),
+    slurmJobsCommand(place),
+    slurmBegunJobsCommand(place),
   ];
 }
 

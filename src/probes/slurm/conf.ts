@@ -1,7 +1,7 @@
 // Reads slurm.conf as Slurm does (src/common/parse_config.c): includes, continued lines, several settings a line, quotes, old names.
 
 import {posix} from 'node:path';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import type {SlurmConfFacts} from '../../core/facts/services.ts';
 import {unquoted, withoutComment} from '../../core/quoting.ts';
 import {slurmLines} from '../../core/slurm-conf.ts';
@@ -28,7 +28,7 @@ export async function wholeSlurmConf(
   reader: HostReader,
   path: string,
   first: string,
-  look: (targets: readonly string[]) => Look,
+  look: (targets: readonly string[]) => ReadCommand,
   signal: AbortSignal,
 ): Promise<string | null> {
   const includeOf = slurmInclude(

@@ -3,7 +3,7 @@
 import {slurmView} from '../../cluster/slurm.ts';
 import {controllersOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {SlurmClusterFacts} from '../../core/facts/services.ts';
 import type {Instant} from '../../core/reading.ts';
@@ -11,16 +11,16 @@ import type {HostName} from '../../core/service.ts';
 import {parseGpus} from '../../core/slurm-conf.ts';
 import {usageOf} from '../../core/slurm-job.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {HostReader, LookResult} from '../../transport/host.ts';
+import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {wholeText} from '../option-files.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {
-  slurmAccountingLook,
-  slurmGpusLook,
-  slurmLoadLook,
-  slurmNodesLook,
-  slurmPartitionsLook,
-  slurmQueueLook,
+  slurmAccountingCommand,
+  slurmGpusCommand,
+  slurmLoadCommand,
+  slurmNodesCommand,
+  slurmPartitionsCommand,
+  slurmQueueCommand,
 } from './commands.ts';
 
 // Reads Slurm's summaries: nodes by state and reason, partitions, slurmctld's own counters.
@@ -159,11 +159,11 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
   vantages,
   async read(reader, {config, now, before}, signal) {
     const {slurm} = config;
-    const looks = [slurmNodesLook(slurm), slurmPartitionsLook(slurm), slurmLoadLook(slurm)] as const;
+    const looks = [slurmNodesCommand(slurm), slurmPartitionsCommand(slurm), slurmLoadCommand(slurm)] as const;
     const known = slurm.accounting ? answeredJustNow(before, reader.host, now()) : null;
-    const accounting = slurm.accounting && known === null ? [slurmAccountingLook(slurm)] : [];
+    const accounting = slurm.accounting && known === null ? [slurmAccountingCommand(slurm)] : [];
     const [[nodes, partitions, load, dbd], usage] = await Promise.all([
-      reader.lookAll([...looks, ...accounting], signal),
+      reader.readAll([...looks, ...accounting], signal),
       readUsage(reader, config, before, signal),
     ]);
     if (isMissing(nodes)) return 'not-deployed';
@@ -194,11 +194,11 @@ function vantages(snapshot: Snapshot, config: ClusterConfig): readonly HostName[
   return [...names].sort((a, b) => rank(a) - rank(b));
 }
 
-function isMissing(result: LookResult | undefined): boolean {
+function isMissing(result: ReadResult | undefined): boolean {
   return result?.kind === 'error' && result.error.code === 'missing';
 }
 
-function textOf(result: LookResult | undefined, look: Look, where: string): string {
+function textOf(result: ReadResult | undefined, look: ReadCommand, where: string): string {
   if (result === undefined) throw new HpchaError({code: 'bug', where, what: `${look.name} was not asked`});
   if (result.kind === 'error') throw result.error;
   const {stdout, truncated} = result.output;
@@ -222,7 +222,7 @@ function answeredJustNow(before: SlurmClusterFacts | null, vantage: HostName, no
 }
 
 /** slurmdbd that cannot be reached is an answer about slurmdbd; the rest of the reading stands without it. */
-function accountingOf(config: ClusterConfig, result: LookResult | undefined, now: Instant): Accounting {
+function accountingOf(config: ClusterConfig, result: ReadResult | undefined, now: Instant): Accounting {
   if (result === undefined) return {dbdAnswers: null, dbdControlHost: null};
   // A slurmdbd that serves a cluster lists it.
   if (result.kind === 'error' || result.output.exitCode !== 0 || !result.output.stdout.endsWith('\n'))
@@ -244,14 +244,14 @@ async function readUsage(
   before: SlurmClusterFacts | null,
   signal: AbortSignal,
 ): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
-  const rows = async (look: Look) =>
-    wholeText((await reader.lookAll([look], signal))[0])
+  const rows = async (look: ReadCommand) =>
+    wholeText((await reader.readAll([look], signal))[0])
       ?.split('\n')
       .map((line) => line.split('|').map((word) => word.trim()));
   const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
   const [groups, queue] = await Promise.all([
-    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusLook(slurm)) : undefined,
-    before !== null && jobs <= mostJobs ? rows(slurmQueueLook(slurm)) : undefined,
+    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm)) : undefined,
+    before !== null && jobs <= mostJobs ? rows(slurmQueueCommand(slurm)) : undefined,
   ]);
   const gpus = (column: number): number =>
     (groups ?? [])

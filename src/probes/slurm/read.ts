@@ -1,35 +1,35 @@
 // Asks one controller about Slurm: its daemons, its files, whom it can ping, and the heartbeat on the shared state directory.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Look} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/argv.ts';
 import {can} from '../../core/capabilities.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
-import type {HostReader, LookResult} from '../../transport/host.ts';
+import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
 import {wholeText} from '../option-files.ts';
 import {type PerHostProbeDefinition, pause} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
 import {
-  mungeKeyDigestLook,
+  mungeKeyDigestCommand,
   olderSlurmConfPath,
-  slurmClockLook,
-  slurmConfDigestLook,
-  slurmConfLook,
+  slurmClockCommand,
+  slurmConfCommand,
+  slurmConfDigestCommand,
   slurmConfPath,
-  slurmctldFilesLook,
-  slurmctldLogLook,
-  slurmHeartbeatLook,
-  slurmKeyDigestLook,
-  slurmMountsLook,
-  slurmOwnPingLook,
+  slurmctldFilesCommand,
+  slurmctldLogCommand,
+  slurmHeartbeatCommand,
+  slurmKeyDigestCommand,
+  slurmMountsCommand,
+  slurmOwnPingCommand,
+  slurmPingCommand,
   slurmPingCutOff,
-  slurmPingLook,
   slurmUnits,
-  slurmUnitsLook,
-  slurmVersionLook,
+  slurmUnitsCommand,
+  slurmVersionCommand,
 } from './commands.ts';
 import {parseSlurmConf, wholeSlurmConf} from './conf.ts';
 
@@ -118,16 +118,16 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   async read(reader, {config}, signal) {
     const {slurm} = config;
     const looks = {
-      units: slurmUnitsLook,
-      conf: slurmConfLook(slurm),
-      confDigest: slurmConfDigestLook(slurm),
-      mungeDigest: mungeKeyDigestLook,
-      version: slurmVersionLook(slurm),
-      mounts: slurmMountsLook,
-      files: slurmctldFilesLook,
+      units: slurmUnitsCommand,
+      conf: slurmConfCommand(slurm),
+      confDigest: slurmConfDigestCommand(slurm),
+      mungeDigest: mungeKeyDigestCommand,
+      version: slurmVersionCommand(slurm),
+      mounts: slurmMountsCommand,
+      files: slurmctldFilesCommand,
     };
     // The ping may wait for a controller that is gone; nothing else here depends on it.
-    const pinging = answersOf(reader, [slurmPingLook(slurm)], signal);
+    const pinging = answersOf(reader, [slurmPingCommand(slurm)], signal);
     pinging.catch(() => undefined);
     const answers = await answersOf(reader, Object.values(looks), signal);
     const units = unitsOf(reader, answers);
@@ -144,16 +144,16 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const [heartbeat, pinged] = await Promise.all([readHeartbeat(reader, state, signal), pinging]);
     const isCutOff =
       can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
-      pinged.part(slurmPingLook(slurm), ({exitCode}) => exitCode === slurmPingCutOff);
+      pinged.part(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingCutOff);
     const pings = isCutOff
       ? await ownPing(reader, slurm, conf, signal)
-      : pinged.part(slurmPingLook(slurm), (output) => pingOf(output, conf, reader.host));
+      : pinged.part(slurmPingCommand(slurm), (output) => pingOf(output, conf, reader.host));
     return {
       ...units,
       version,
       ...(await lastFatal(reader, units.slurmctld, signal)),
       mungeKeyDigest: conf?.withoutMunge
-        ? parseDigest(await textOf(reader, slurmKeyDigestLook(slurm), signal))
+        ? parseDigest(await textOf(reader, slurmKeyDigestCommand(slurm), signal))
         : answers.part(looks.mungeDigest, (output) => digestOf(output, reader.host)),
       configDigest: answers.part(looks.confDigest, (output) => digestOf(output, reader.host)),
       conf,
@@ -171,20 +171,20 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   },
 };
 
-type Output = Extract<LookResult, {kind: 'output'}>['output'];
+type Output = Extract<ReadResult, {kind: 'output'}>['output'];
 
 type Answers = {
   /** The parsed answer, or null with the reason noted: each part fails for itself. */
-  part<T>(look: Look, parse: (output: Output) => T): T | null;
+  part<T>(look: ReadCommand, parse: (output: Output) => T): T | null;
   /** The answer itself; what failed is thrown. */
-  must(look: Look): Output;
+  must(look: ReadCommand): Output;
   readonly problems: readonly string[];
 };
 
-async function answersOf(reader: HostReader, looks: readonly Look[], signal: AbortSignal): Promise<Answers> {
-  const results = await reader.lookAll(looks, signal);
+async function answersOf(reader: HostReader, looks: readonly ReadCommand[], signal: AbortSignal): Promise<Answers> {
+  const results = await reader.readAll(looks, signal);
   const problems: string[] = [];
-  const resultOf = (look: Look): LookResult => {
+  const resultOf = (look: ReadCommand): ReadResult => {
     const result = results[looks.findIndex((each) => each.name === look.name)];
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: reader.host, what: `${look.name} was not asked`});
@@ -215,7 +215,7 @@ async function answersOf(reader: HostReader, looks: readonly Look[], signal: Abo
 }
 
 function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmctld' | 'slurmdbd' | 'munge'> {
-  const units = parseUnitShow(answers.must(slurmUnitsLook).stdout, slurmUnits, reader.host);
+  const units = parseUnitShow(answers.must(slurmUnitsCommand).stdout, slurmUnits, reader.host);
   const [slurmctld, slurmdbd, munge] = slurmUnits.map((name) => units.get(name));
   if (slurmctld === undefined || slurmdbd === undefined || munge === undefined) {
     throw new HpchaError({code: 'parse', where: reader.host, what: 'systemctl show left out a unit of Slurm'});
@@ -224,8 +224,8 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
 }
 
 /** Of a look that only adds to the picture; empty where it failed. */
-async function textOf(reader: HostReader, look: Look, signal: AbortSignal): Promise<string> {
-  return wholeText((await reader.lookAll([look], signal))[0]) ?? '';
+async function textOf(reader: HostReader, look: ReadCommand, signal: AbortSignal): Promise<string> {
+  return wholeText((await reader.readAll([look], signal))[0]) ?? '';
 }
 
 async function readConf(
@@ -234,8 +234,8 @@ async function readConf(
   answers: Answers,
   signal: AbortSignal,
 ): Promise<string | null> {
-  const look = (targets: readonly string[]): Look => slurmConfLook(slurm, targets);
-  const usual = answers.part(slurmConfLook(slurm), (output) => confText(output, reader.host));
+  const look = (targets: readonly string[]): ReadCommand => slurmConfCommand(slurm, targets);
+  const usual = answers.part(slurmConfCommand(slurm), (output) => confText(output, reader.host));
   if (usual !== null) return wholeSlurmConf(reader, slurmConfPath(slurm), usual, look, signal);
   const older = await textOf(reader, look([olderSlurmConfPath]), signal);
   return older === '' ? null : wholeSlurmConf(reader, olderSlurmConfPath, older, look, signal);
@@ -248,7 +248,7 @@ async function ownPing(
   conf: SlurmConfFacts | null,
   signal: AbortSignal,
 ): Promise<SlurmFacts['ping']> {
-  const word = / is (UP|DOWN)/.exec(await textOf(reader, slurmOwnPingLook(slurm, reader.address), signal))?.[1];
+  const word = / is (UP|DOWN)/.exec(await textOf(reader, slurmOwnPingCommand(slurm, reader.address), signal))?.[1];
   const index = conf?.controllers.indexOf(reader.host) ?? 0;
   return word === undefined
     ? null
@@ -257,7 +257,7 @@ async function ownPing(
 
 async function lastFatal(reader: HostReader, unit: UnitFacts, signal: AbortSignal): Promise<Pick<SlurmFacts, 'fatal'>> {
   if (unit.active !== 'failed' && !unit.sub.startsWith('auto-restart')) return {};
-  const fatal = [...(await textOf(reader, slurmctldLogLook, signal)).matchAll(/fatal: (.*)/g)].at(-1)?.[1];
+  const fatal = [...(await textOf(reader, slurmctldLogCommand, signal)).matchAll(/fatal: (.*)/g)].at(-1)?.[1];
   return fatal === undefined ? {} : {fatal: fatal.slice(0, 300)};
 }
 
@@ -327,7 +327,7 @@ async function lookForHeartbeat(
   state: string,
   signal: AbortSignal,
 ): Promise<HeartbeatFacts & {readonly again: boolean}> {
-  const [file, clock] = await reader.lookAll([slurmHeartbeatLook(state), slurmClockLook], signal);
+  const [file, clock] = await reader.readAll([slurmHeartbeatCommand(state), slurmClockCommand], signal);
   if (file === undefined || clock === undefined) {
     throw new HpchaError({code: 'bug', where: reader.host, what: 'two looks gave fewer answers'});
   }

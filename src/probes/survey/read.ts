@@ -3,13 +3,13 @@
 import {basename} from 'node:path';
 import {userNames} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv, Look} from '../../core/argv.ts';
+import type {Argv, ReadCommand} from '../../core/argv.ts';
 import type {GrafanaStanding, SurveyFacts} from '../../core/facts/host.ts';
 import {editableFiles, underWayFolder, writtenFolder} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {countCpus, parseMemory, parseOsRelease, parseTables} from '../host/read.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, defineLook, linesByFile, mayLack, mustHave} from '../read-kit.ts';
+import {type Answers, answersOf, defineCommand, linesByFile, mayLack, mustHave} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 import * as parse from './parse.ts';
 
@@ -22,8 +22,8 @@ export const surveyProbe: PerHostProbeDefinition<'survey'> = {
   read: async (reader, {config}, signal) => {
     const [site, results, slurmState] = await Promise.all([
       readSite(reader, config, signal),
-      reader.lookAll(catalogue.surveyLocalLooks(config), signal),
-      reader.look(catalogue.surveySlurmStateLook(config), signal),
+      reader.readAll(catalogue.surveyLocalCommands(config), signal),
+      reader.look(catalogue.surveySlurmStateCommand(config), signal),
     ]);
     const answers = answersOf(results);
     return {
@@ -63,33 +63,33 @@ function machineFacts(answers: Answers, reader: HostReader): MachineFacts {
     const answer = answers.get(look.name);
     return answer?.kind === 'output' ? answer.output.stdout : '';
   };
-  const files = linesByFile(text(catalogue.surveyFilesLook()));
+  const files = linesByFile(text(catalogue.surveyFilesCommand()));
   const {id, version, codename} = parseOsRelease(files.get('/etc/os-release') ?? []);
   const controllers = (files.get('/sys/fs/cgroup/cgroup.controllers')?.[0] ?? '').split(' ');
   // RHEL-like systems have no dpkg.
-  const packages = parse.parsePackages(mayLack(answers, catalogue.surveyPackagesLook(), reader.host)?.stdout ?? '');
-  const ufw = packages['ufw'] !== undefined && may(catalogue.surveyUfwLook).trim() !== '';
-  const firewalld = may(catalogue.surveyFirewalldLook).trim() === 'active';
-  const tables = mayLack(answers, catalogue.surveyTablesLook(), reader.host);
+  const packages = parse.parsePackages(mayLack(answers, catalogue.surveyPackagesCommand(), reader.host)?.stdout ?? '');
+  const ufw = packages['ufw'] !== undefined && may(catalogue.surveyUfwCommand).trim() !== '';
+  const firewalld = may(catalogue.surveyFirewalldCommand).trim() === 'active';
+  const tables = mayLack(answers, catalogue.surveyTablesCommand(), reader.host);
   return {
     hostname: files.get('/proc/sys/kernel/hostname')?.[0] ?? null,
     os: {id, version, codename},
-    architecture: text(catalogue.surveyMachineLook()).trim(),
+    architecture: text(catalogue.surveyMachineCommand()).trim(),
     cpus: countCpus(files.get('/sys/devices/system/cpu/online')?.[0] ?? ''),
     memoryBytes: parseMemory(files.get('/proc/meminfo') ?? [], reader.host).totalBytes,
-    rootDiskBytes: Number(text(catalogue.surveyDiskLook()).trim().split(/\s+/).at(-1)) || 0,
-    virtualisation: text(catalogue.surveyVirtualisationLook()).trim(),
+    rootDiskBytes: Number(text(catalogue.surveyDiskCommand()).trim().split(/\s+/).at(-1)) || 0,
+    virtualisation: text(catalogue.surveyVirtualisationCommand()).trim(),
     packages,
     ...(ufw ? {firewall: 'ufw'} : firewalld ? {firewall: 'firewalld'} : {}),
-    offered: parse.parseOffered(may(catalogue.surveyOfferedLook())),
-    groupWritable: may(catalogue.surveyWritableLook())
+    offered: parse.parseOffered(may(catalogue.surveyOfferedCommand())),
+    groupWritable: may(catalogue.surveyWritableCommand())
       .split('\n')
       .filter((line) => line !== ''),
-    accounts: parse.parseAccounts(may(catalogue.surveyAccountsLook()), may(catalogue.surveyGroupsLook())),
+    accounts: parse.parseAccounts(may(catalogue.surveyAccountsCommand()), may(catalogue.surveyGroupsCommand())),
     interfaces: parse.parseAddresses(
-      text(catalogue.surveyAddressesLook()),
+      text(catalogue.surveyAddressesCommand()),
       reader.host,
-      parse.parseNetworkFiles(may(catalogue.surveyLinksLook())),
+      parse.parseNetworkFiles(may(catalogue.surveyLinksCommand())),
     ),
     cgroupControllersDelegated: ['cpu', 'memory', 'pids'].every((name) => controllers.includes(name)),
     firewallForeignTables: tables === null ? [] : parseTables(tables.stdout).filter((table) => !/ hpcha/.test(table)),
@@ -109,34 +109,34 @@ type DataFacts = Pick<
 
 function dataFacts(answers: Answers, reader: HostReader, config: ClusterConfig): DataFacts {
   const output = (look: {readonly name: string}) => mustHave(answers, look, reader.host);
-  const gluster = output(catalogue.surveyVolumesLook()).stdout;
-  const brick = output(catalogue.surveyBrickLook(config));
-  const mark = mayLack(answers, catalogue.surveyBrickMarkLook(config), reader.host);
-  const redisFiles = output(catalogue.surveyRedisFilesLook());
+  const gluster = output(catalogue.surveyVolumesCommand()).stdout;
+  const brick = output(catalogue.surveyBrickCommand(config));
+  const mark = mayLack(answers, catalogue.surveyBrickMarkCommand(config), reader.host);
+  const redisFiles = output(catalogue.surveyRedisFilesCommand());
   parse.refuseDenied(redisFiles, reader.host);
   return {
     glusterVolumes: parse.parseVolumeFiles(gluster),
     glusterPeers: parse.parsePeerFiles(gluster),
     brick: parse.brickOf(brick, mark, config.storage.gluster.brick_path, reader.host),
-    mungeKeyDigest: parse.digestOf(output(catalogue.surveyMungeKeyLook()).stdout),
+    mungeKeyDigest: parse.digestOf(output(catalogue.surveyMungeKeyCommand()).stdout),
     slurmPrefixVersion: prefixVersion(answers, reader, config),
     redisData: redisFiles.stdout.trim() !== '',
-    redisClusterEnabled: /cluster-enabled\s+["']?yes/.test(output(catalogue.surveyRedisConfigLook()).stdout),
+    redisClusterEnabled: /cluster-enabled\s+["']?yes/.test(output(catalogue.surveyRedisConfigCommand()).stdout),
   };
 }
 
 /** Sources that cannot be asked make no survey fail: Grafana is an addition, and `unread` is told as what it is. */
 function grafanaStanding(answers: Answers, reader: HostReader, config: ClusterConfig): GrafanaStanding | null {
   if (!catalogue.wantsGrafana(config)) return null;
-  const policy = answers.get(catalogue.surveyGrafanaLook().name);
-  const dropIn = mustHave(answers, catalogue.surveyGrafanaDropInLook(), reader.host).stdout;
-  const enabled = mustHave(answers, catalogue.surveyGrafanaUnitLook(), reader.host).stdout;
+  const policy = answers.get(catalogue.surveyGrafanaCommand().name);
+  const dropIn = mustHave(answers, catalogue.surveyGrafanaDropInCommand(), reader.host).stdout;
+  const enabled = mustHave(answers, catalogue.surveyGrafanaUnitCommand(), reader.host).stdout;
   return parse.grafanaOf(policy?.kind === 'output' ? policy.output.stdout : '', dropIn, enabled);
 }
 
 function prefixVersion(answers: Answers, reader: HostReader, config: ClusterConfig): string | null {
   if (config.slurm.prefix === undefined) return null;
-  const output = mayLack(answers, catalogue.surveySlurmPrefixLook(config.slurm.prefix), reader.host);
+  const output = mayLack(answers, catalogue.surveySlurmPrefixCommand(config.slurm.prefix), reader.host);
   return output === null ? null : (/slurm\S* (\S+)/.exec(output.stdout)?.[1] ?? null);
 }
 
@@ -149,8 +149,8 @@ const glusterInfo = '/var/lib/glusterd/glusterd.info';
 const passwords = '^[[:space:]]*[a-z_-]*(pass|password|_auth)[[:space:]]*=';
 
 /** In no sudoers file: only who may change a machine needs it. */
-export function siteFilesLook({slurm}: ClusterConfig): Look {
-  return defineLook(
+export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
+  return defineCommand(
     'survey-site-files',
     [
       'find',
@@ -168,8 +168,8 @@ export function siteFilesLook({slurm}: ClusterConfig): Look {
 }
 
 /** Exit 2: the file is not there, or its copy is not. */
-function addedLinesLook(path: string): Look {
-  return defineLook('survey-added-lines', ['grep', '-avxFf', `${writtenFolder}/${basename(path)}`, path], {
+function addedLinesCommand(path: string): ReadCommand {
+  return defineCommand('survey-added-lines', ['grep', '-avxFf', `${writtenFolder}/${basename(path)}`, path], {
     privileged: true,
     answers: [0, 1, 2],
   });
@@ -178,17 +178,17 @@ function addedLinesLook(path: string): Look {
 /** Rejects where a file cannot be read: a plan would overwrite what nobody has seen. */
 async function readSite(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<SiteFacts> {
   const ask = async (name: string, ...argv: Argv): Promise<string> =>
-    (await reader.look(defineLook(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
+    (await reader.look(defineCommand(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
   const files = editableFiles(config.slurm.prefix);
   const names = userNames(config);
-  const there = (await reader.look(siteFilesLook(config), signal)).stdout.split('\n');
+  const there = (await reader.look(siteFilesCommand(config), signal)).stdout.split('\n');
   const edited = await Promise.all(
     files
       .filter((path) => there.includes(path))
       .map(async (path) => {
         const isCompared = there.includes(`${writtenFolder}/${basename(path)}`);
         const text = isCompared
-          ? (await reader.look(addedLinesLook(path), signal)).stdout
+          ? (await reader.look(addedLinesCommand(path), signal)).stdout
           : await ask('whole-file', 'grep', '-aviE', passwords, path);
         const lines = text.split('\n').filter((line) => !/^\s*(#|$|[\w-]*(pass|password|_auth)\s*=)/i.test(line));
         return lines.length === 0 ? [] : [{path, isCompared, text: lines.join('\n')}];

@@ -2,15 +2,15 @@
 
 import {X509Certificate} from 'node:crypto';
 import * as z from 'zod';
-import type {Argv, Look} from '../../core/argv.ts';
+import type {Argv, ReadCommand} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {CertificateFacts, WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
 import {type WebService, type WebServiceName, webServices} from '../../core/web/services.ts';
-import type {LookResult} from '../../transport/host.ts';
+import type {ReadResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {defineLook} from '../read-kit.ts';
-import {parseUnitShow, unitShowLook} from '../units.ts';
+import {defineCommand} from '../read-kit.ts';
+import {parseUnitShow, unitShowCommand} from '../units.ts';
 
 // What may be asked of a controller about its web services: their units, their own word at their ports, nginx, the certificate.
 
@@ -22,7 +22,7 @@ export function webUnit(name: WebServiceName): string {
 
 export const webUnits: readonly [string, ...string[]] = [proxyUnit, ...webServices.map(({name}) => webUnit(name))];
 
-export const webUnitsLook: Look = unitShowLook('web-units', webUnits);
+export const webUnitsCommand: ReadCommand = unitShowCommand('web-units', webUnits);
 
 /** Ends each answer: address, HTTP status (000: none), seconds, curl's own exit code. */
 const written = '\\nhpcha %{url_effective} %{http_code} %{time_total} %{exitcode}\\n';
@@ -46,18 +46,31 @@ export const webFrontArgv: Argv = [
   'https://127.0.0.1/hpcha-ca.crt',
 ];
 
-export const webHealthLook: Look = defineLook('web-health', webHealthArgv(webServices.map(({port}) => port)), {
-  answers: curlAnswers,
-});
+export const webHealthCommand: ReadCommand = defineCommand(
+  'web-health',
+  webHealthArgv(webServices.map(({port}) => port)),
+  {
+    answers: curlAnswers,
+  },
+);
 
-export const webFrontLook: Look = defineLook('web-front', webFrontArgv, {answers: curlAnswers});
+export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {answers: curlAnswers});
 
 /** The certificate is public; its key is not asked for. Exit 1: there is none. */
-export const webCertificateLook: Look = defineLook('web-certificate', ['cat', '/etc/hpcha/web/tls/server.crt'], {
-  answers: [0, 1],
-});
+export const webCertificateCommand: ReadCommand = defineCommand(
+  'web-certificate',
+  ['cat', '/etc/hpcha/web/tls/server.crt'],
+  {
+    answers: [0, 1],
+  },
+);
 
-export const webLooks: readonly Look[] = [webUnitsLook, webHealthLook, webFrontLook, webCertificateLook];
+export const webCommands: readonly ReadCommand[] = [
+  webUnitsCommand,
+  webHealthCommand,
+  webFrontCommand,
+  webCertificateCommand,
+];
 
 // Reads what curl brought of the web services, and what a certificate says of itself.
 
@@ -179,8 +192,8 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
   watchedMs: 10_000,
   timeoutMs: 6000,
   async read(reader, _context, signal) {
-    const looks = [webUnitsLook, webHealthLook, webFrontLook, webCertificateLook];
-    const [units, health, front, certificate] = await reader.lookAll(looks, signal);
+    const looks = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand];
+    const [units, health, front, certificate] = await reader.readAll(looks, signal);
     const where = reader.host;
     const states = parseUnitShow(textOf(units, where), webUnits, where);
     const unitOf = (name: string): UnitFacts => states.get(name) ?? missingUnit(name, where);
@@ -221,7 +234,7 @@ function frontFacts(said: string): Omit<WebFacts['proxy'], 'unit'> {
   };
 }
 
-function textOf(result: LookResult | undefined, where: string): string {
+function textOf(result: ReadResult | undefined, where: string): string {
   if (result === undefined) throw new HpchaError({code: 'bug', where, what: 'a look was not answered'});
   if (result.kind === 'error') throw result.error;
   return result.output.stdout;

@@ -91,7 +91,7 @@ type Watched = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['
 
 export type Seen = {readonly code: string; readonly where: string; readonly at: number};
 
-export class Harm {
+export class Impact {
   readonly #deps: Watched;
   readonly #now: () => number;
   readonly #seen = new Map<string, Seen>();
@@ -209,7 +209,7 @@ export type Healed = {
 export async function waitUntilHealed(
   spec: DrillSpec,
   deps: DrillDeps,
-  harm: Harm,
+  harm: Impact,
   now: () => number,
   signal: AbortSignal,
 ): Promise<Healed> {

@@ -8,17 +8,17 @@ import {type DrillReport, isFailed, reportFindings, reportTimeline, serviceRepor
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {type Finding, sortFindings} from '../../core/finding.ts';
 import {clearPlaces, makePlaces, readPlaces} from './canary-places.ts';
-import {checkPreflight, checkRefusals, Harm, waitUntilHealed} from './cluster-checks.ts';
+import {checkPreflight, checkRefusals, Impact, waitUntilHealed} from './cluster-checks.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {attemptsPath, makeDrillDirectory} from './drill-store.ts';
 import {type Armed, arm, clearHost, inject, restore} from './fault.ts';
-import {type ControllerVantage, watchFromConsole, watchFromController} from './observers.ts';
+import {type ControllerObserver, watchFromConsole, watchFromController} from './observers.ts';
 import {redisPlaces} from './redis-canary.ts';
 import {pause} from './stream.ts';
 import {Steady, Watch} from './watch.ts';
 
 /** A look costs the controllers processor time that the measured recovery needs: none before this. */
-const firstLookMs = 8_000;
+const firstReadMs = 8_000;
 const lookEveryMs = 8_000;
 /** How long canaries go on after restore. */
 const returnMs = {least: 12_000, most: 40_000} as const;
@@ -37,12 +37,12 @@ class Drill {
   readonly #signal: AbortSignal;
   readonly #startedAt: string;
   readonly #states: {state: DrillState; at: number}[] = [];
-  readonly #harm: Harm;
+  readonly #harm: Impact;
   readonly #steady: Steady;
   readonly #findings: Finding[] = [];
   readonly #stopWatching = new AbortController();
   #watching: Promise<void> = Promise.resolve();
-  #vantage: ControllerVantage = {why: 'not begun', stop: async () => undefined, offset: () => null};
+  #vantage: ControllerObserver = {why: 'not begun', stop: async () => undefined, offset: () => null};
   #armed: Armed | null = null;
   #injectAt: number | null = null;
   #restoreAt: number | null = null;
@@ -57,7 +57,7 @@ class Drill {
     this.#watch = watch;
     this.#signal = signal;
     this.#steady = new Steady(spec, watch, deps);
-    this.#harm = new Harm(deps, () => watch.now());
+    this.#harm = new Impact(deps, () => watch.now());
     this.#startedAt = new Date(deps.clock.now()).toISOString();
   }
 
@@ -138,7 +138,7 @@ class Drill {
 
   async #observe(injectAt: number): Promise<void> {
     const {waits} = this.#spec;
-    let lookAt = injectAt + firstLookMs;
+    let lookAt = injectAt + firstReadMs;
     let looking: Promise<void> | null = null;
     for (;;) {
       await pause(250, this.#signal);

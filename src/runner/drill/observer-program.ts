@@ -18,12 +18,12 @@ import {redisCanary} from './redis-canary.ts';
 import {type Canary, type Recorded, runKnocks, runStream, runVisits} from './stream.ts';
 
 /** Both sides come from one build; a watcher of another build is not used. */
-export const vantageVersion = 1;
+export const observerVersion = 1;
 
 const wayKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
 
 const orderSchema = z.object({
-  version: z.literal(vantageVersion),
+  version: z.literal(observerVersion),
   run: z.string(),
   vip: z.string(),
   streams: z.array(z.object({index: z.number(), kind: z.enum(wayKinds), periodMs: z.number(), timeoutMs: z.number()})),
@@ -43,7 +43,7 @@ const orderSchema = z.object({
   mostMs: z.number(),
 });
 
-export type VantageOrder = z.output<typeof orderSchema>;
+export type ObserverOrder = z.output<typeof orderSchema>;
 
 /** One line: an attempt of stream `i`; times on the watcher's monotonic clock. */
 const lineSchema = z.object({
@@ -55,10 +55,10 @@ const lineSchema = z.object({
   w: z.string().optional(),
 });
 
-export type VantageLine = z.output<typeof lineSchema>;
+export type ObserverLine = z.output<typeof lineSchema>;
 
 /** null: not a line of ours. */
-export function parseLine(text: string): VantageLine | null {
+export function parseLine(text: string): ObserverLine | null {
   try {
     const parsed = lineSchema.safeParse(JSON.parse(text));
     return parsed.success ? parsed.data : null;
@@ -112,14 +112,14 @@ export class NetworkLink implements Link {
 }
 
 /** Reads its order from `text` and watches until `stop` aborts or its time is over. Every attempt is in its journal before it is told. */
-export async function runVantage(text: string, tell: (line: string) => void, stop: AbortSignal): Promise<void> {
+export async function runObserver(text: string, tell: (line: string) => void, stop: AbortSignal): Promise<void> {
   const order = orderSchema.parse(JSON.parse(text));
   await mkdir(dirname(order.journal), {recursive: true, mode: 0o700});
   const journal = openSync(order.journal, 'a', 0o600);
   const sync = setInterval(() => fdatasyncSync(journal), 1_000);
   const ending = AbortSignal.any([stop, AbortSignal.timeout(order.mostMs)]);
   const say = (index: number, {seq, from, to, result, why}: Recorded): void => {
-    const line: VantageLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
+    const line: ObserverLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
     const words = JSON.stringify(line);
     writeSync(journal, `${words}\n`);
     tell(`${words}\n`);
@@ -135,10 +135,10 @@ export async function runVantage(text: string, tell: (line: string) => void, sto
   }
 }
 
-type OrderedStream = VantageOrder['streams'][number];
+type OrderedStream = ObserverOrder['streams'][number];
 
 async function watchOne(
-  order: VantageOrder,
+  order: ObserverOrder,
   stream: OrderedStream,
   record: (attempt: Recorded) => void,
   stop: AbortSignal,
@@ -148,7 +148,7 @@ async function watchOne(
   return runStream(await canaryOf(order, stream), stream, record, stop);
 }
 
-async function canaryOf(order: VantageOrder, {kind, index, timeoutMs}: OrderedStream): Promise<Canary> {
+async function canaryOf(order: ObserverOrder, {kind, index, timeoutMs}: OrderedStream): Promise<Canary> {
   switch (kind) {
     case 'sql':
       return sqlCanary(
@@ -194,7 +194,7 @@ function sqlCanary(client: SqlClient, run: string, index: number, timeoutMs: num
   };
 }
 
-function directRedis({redis, run}: VantageOrder, index: number, timeoutMs: number): Canary {
+function directRedis({redis, run}: ObserverOrder, index: number, timeoutMs: number): Canary {
   const clients = new Map<string, RedisClient>();
   const password = redis.password === null ? undefined : new Secret(redis.password);
   const clientOf = (host: string, port: number): RedisClient => {

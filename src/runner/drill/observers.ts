@@ -8,7 +8,7 @@ import {commandFailed} from '../operations/contract.ts';
 import {digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {parseLine, type VantageLine, type VantageOrder, vantageVersion} from './observer-program.ts';
+import {type ObserverLine, type ObserverOrder, observerVersion, parseLine} from './observer-program.ts';
 import {type RedisPlaces, redisCanary} from './redis-canary.ts';
 import {type Canary, runKnocks, runStream, runVisits} from './stream.ts';
 import type {Watch} from './watch.ts';
@@ -41,7 +41,7 @@ export async function bringProgram(
   return path;
 }
 
-export type ControllerVantage = {
+export type ControllerObserver = {
   /** null: it watches. Otherwise why it does not. */
   readonly why: string | null;
   /** Ends the watcher and waits for its last line. */
@@ -50,7 +50,7 @@ export type ControllerVantage = {
   offset(): number | null;
 };
 
-export type VantageWish = {
+export type ObserverWish = {
   readonly host: HostName;
   readonly password: string;
   readonly places: RedisPlaces;
@@ -59,11 +59,11 @@ export type VantageWish = {
 
 /** Never rejects: a drill with one vantage is a drill, and its report says why there was one. */
 export async function watchFromController(
-  wish: VantageWish,
+  wish: ObserverWish,
   watch: Watch,
   deps: DrillDeps,
   signal: AbortSignal,
-): Promise<ControllerVantage> {
+): Promise<ControllerObserver> {
   const program = deps.support.program();
   if (program.path === null) return none(program.why);
   try {
@@ -74,11 +74,17 @@ export async function watchFromController(
   }
 }
 
-function none(why: string): ControllerVantage {
+function none(why: string): ControllerObserver {
   return {why, stop: async () => undefined, offset: () => null};
 }
 
-function start(path: string, wish: VantageWish, watch: Watch, deps: DrillDeps, signal: AbortSignal): ControllerVantage {
+function start(
+  path: string,
+  wish: ObserverWish,
+  watch: Watch,
+  deps: DrillDeps,
+  signal: AbortSignal,
+): ControllerObserver {
   const {host, mostMs} = wish;
   const unit = `hpcha-drill-${deps.runId}-watch`;
   const seconds = Math.ceil(mostMs / 1000) + 10;
@@ -110,11 +116,11 @@ function start(path: string, wish: VantageWish, watch: Watch, deps: DrillDeps, s
   };
 }
 
-function orderOf({host, password, places, mostMs}: VantageWish, watch: Watch, deps: DrillDeps): VantageOrder {
+function orderOf({host, password, places, mostMs}: ObserverWish, watch: Watch, deps: DrillDeps): ObserverOrder {
   const {config} = deps.support;
   const secret = deps.secrets.get('redis.password');
   return {
-    version: vantageVersion,
+    version: observerVersion,
     run: deps.runId,
     vip: config.network.vip,
     streams: watch.streams.flatMap(({vantage, way, periodMs, timeoutMs}, index) =>
@@ -136,7 +142,7 @@ function orderOf({host, password, places, mostMs}: VantageWish, watch: Watch, de
 export class ClockMap {
   offset: number | null = null;
 
-  bring({n, a, b, r, w}: VantageLine, arrivedAt = performance.now()) {
+  bring({n, a, b, r, w}: ObserverLine, arrivedAt = performance.now()) {
     const seen = arrivedAt - b;
     this.offset = this.offset === null ? seen : Math.min(this.offset, seen);
     const shift = this.offset;

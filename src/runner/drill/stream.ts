@@ -86,11 +86,11 @@ export function pause(ms: number, signal: AbortSignal): Promise<void> {
 export type Ending = {readonly result: AttemptResult; readonly why?: string};
 
 /** Begins one attempt; `end` counts once, and the attempt is over with it. Returns what gives it up. */
-export type Knock = (end: (ending: Ending) => void) => () => void;
+export type Connect = (end: (ending: Ending) => void) => () => void;
 
 /** Resolves when `stop` aborts; what is open then ends within the pace's time-out. At most `timeoutMs / periodMs` are open at once. */
 async function runOverlapping(
-  knock: Knock,
+  knock: Connect,
   {periodMs, timeoutMs}: Pace,
   record: (attempt: Recorded) => void,
   stop: AbortSignal,
@@ -102,7 +102,7 @@ async function runOverlapping(
   }
 }
 
-function overlappingAttempt(knock: Knock, timeoutMs: number, tell: (ending: Ending, from: number) => void): void {
+function overlappingAttempt(knock: Connect, timeoutMs: number, tell: (ending: Ending, from: number) => void): void {
   const from = performance.now();
   let open = true;
   const end = (ending: Ending): void => {

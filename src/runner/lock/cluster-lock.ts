@@ -15,10 +15,10 @@ import {actorText, currentActor} from '../run-request.ts';
 import type {StopReasons} from '../stop-reasons.ts';
 import {
   acquireScript,
-  beatScript,
   clearScript,
   commitScript,
   type Holder,
+  heartbeatScript,
   holders,
   holderText,
   lockedError,
@@ -189,7 +189,12 @@ async function beatOn(
   const options = {stdin: `${doing}\n`, timeoutMs};
   const signal = AbortSignal.timeout(timeoutMs + 500);
   try {
-    const output = await connection.writer.run(script('hpcha-lock-beat', beatScript, opId), permit, options, signal);
+    const output = await connection.writer.run(
+      script('hpcha-lock-beat', heartbeatScript, opId),
+      permit,
+      options,
+      signal,
+    );
     const said = output.stdout.trim();
     return said === 'held' || said === 'gone' || said === 'stolen' ? said : 'silent';
   } catch (thrown) {
@@ -221,20 +226,20 @@ const goodForMs = (silentAfterSeconds - 10) * 1_000;
 const patience = {onward: 600, back: 15} as const;
 
 /** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
-export type LockSign = {
+export type LockHeartbeat = {
   /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
-  untilSure(say: (line: string) => void): Promise<void>;
+  untilConfirmed(say: (line: string) => void): Promise<void>;
   /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
   isTaken(): Promise<boolean>;
 };
 
 /** Begins at once; `stop` resolves when no sign is on its way any more. */
-export function keepSign(
+export function keepHeartbeat(
   lock: ClusterLock,
   clock: Clock,
   doing: () => string,
   stops: Pick<StopReasons, 'lockLost' | 'reason'>,
-): LockSign & {stop(): Promise<void>} {
+): LockHeartbeat & {stop(): Promise<void>} {
   const ending = new AbortController();
   let heldAt = clock.now();
   let taken = false;
@@ -261,7 +266,7 @@ export function keepSign(
   let doubt: Promise<void> | null = null;
   const running = loop();
   return {
-    async untilSure(say) {
+    async untilConfirmed(say) {
       if (isSure()) return;
       say('waiting until a majority of the controllers confirms the lock');
       await wait(patience.onward, () => stops.reason() !== null);

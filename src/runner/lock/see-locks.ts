@@ -87,7 +87,7 @@ export const acquireScript = programText('lock/acquire.sh');
 
 export const commitScript = programText('lock/commit.sh');
 
-export const beatScript = programText('lock/beat.sh');
+export const heartbeatScript = programText('lock/beat.sh');
 
 /** See src/core/order.ts. */
 const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;

@@ -39,7 +39,7 @@ export const refusals = {
 export type RefusalCode = keyof typeof refusals;
 
 /** What the client is told: the status, and the sentences in its language. */
-export function refusalWords(
+export function refusalSentence(
   code: RefusalCode,
   params: FindingParams,
   language: Language,

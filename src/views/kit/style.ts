@@ -5,7 +5,7 @@ import type {CellLevel, Finding, FindingLevel} from '../../core/finding.ts';
 import type {Language, Message, ParamsOf} from '../../core/message.ts';
 import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
-import {planWords} from '../../text/plans.ts';
+import {translateStored} from '../../text/plans.ts';
 import {type Theme, themes} from './theme.ts';
 
 // The signs on the screen, in Unicode and in ASCII for locales that have nothing else. All are one cell wide.
@@ -122,7 +122,7 @@ export function makeStyle(options: StyleOptions): Style {
     language,
     say: (id, ...[params]) => written(uiText(language, id, params)),
     read: (text) => written(text[language]),
-    words: (text) => written(planWords(text, language)),
+    words: (text) => written(translateStored(text, language)),
     tell: (finding) => written(findingText(finding, language)),
   };
 }

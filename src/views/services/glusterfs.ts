@@ -4,6 +4,7 @@ import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../co
 import {entryOf} from '../../core/gluster-peer.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {readingItem} from '../../state/reduce-pages.ts';
 import {trendOf} from '../../state/series.ts';
@@ -197,8 +198,7 @@ function sight(context: SectionContext, from: HostName, to: HostName): TableCell
   const seen = sightOf(context, value, to);
   // What it saw before it fell silent is no sight of now.
   if (reading.kind === 'lost') return {text: `${level.unknown} ${seen.word}`, tone: 'dim'};
-  if (value.unit.active !== 'active')
-    return {text: `${level.unknown} ${style.say('gluster.unheard')}`, tone: 'unknown'};
+  if (!isRunning(value.unit)) return {text: `${level.unknown} ${style.say('gluster.unheard')}`, tone: 'unknown'};
   return {text: `${level[seen.level]} ${seen.word}`, tone: seen.level === 'ok' ? 'plain' : seen.level};
 }
 

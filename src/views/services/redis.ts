@@ -3,6 +3,7 @@
 import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/services.ts';
 import {formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {readingItem} from '../../state/reduce-pages.ts';
 import {type Line, type Section, type TableCell, tableLines} from '../kit/sections.ts';
@@ -63,7 +64,7 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
   if (sentinel === null) return [dash];
   const {master, tilt, quorumCheck, unit: facts, error} = sentinel;
   if (master === null) {
-    const word = facts.active === 'active' ? (error ?? style.say('redis.unknown-master')) : facts.active;
+    const word = isRunning(facts) ? (error ?? style.say('redis.unknown-master')) : facts.active;
     return [{text: word, tone: 'warning'}];
   }
   const flags = (master['flags'] ?? '').split(',').filter((flag) => flag !== 'master' && flag !== '');

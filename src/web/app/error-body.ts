@@ -4,7 +4,7 @@ import type {FastifyError, FastifyReply, FastifyRequest} from 'fastify';
 import {type ErrorCode, isHpchaError} from '../../core/error.ts';
 import type {Language} from '../../core/message.ts';
 import {ruleText} from '../../text/web/field-rules.ts';
-import {refusalWords} from '../../text/web/refusals.ts';
+import {refusalSentence} from '../../text/web/refusals.ts';
 import {errorFields, type WebLog} from './web-log.ts';
 import {WebRefusal} from './web-refusal.ts';
 
@@ -81,7 +81,7 @@ function sendRefusal(refusal: WebRefusal, service: string, request: FastifyReque
 
 /** The body of a refusal; also for frames of a WebSocket, which have no status. */
 export function errorBody(refusal: WebRefusal, service: string, language: Language): ErrorBody {
-  const {what, hint} = refusalWords(refusal.refusal, refusal.params, language);
+  const {what, hint} = refusalSentence(refusal.refusal, refusal.params, language);
   const where = refusal.where === 'web' ? service : refusal.where;
   const {field} = refusal.params;
   const expected = refusal.refusal === 'input-invalid' ? ruleText(refusal.params, language) : undefined;

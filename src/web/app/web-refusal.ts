@@ -4,7 +4,7 @@ import type * as z from 'zod';
 import {type ErrorCode, HpchaError} from '../../core/error.ts';
 import type {FindingParams} from '../../core/finding.ts';
 import {type FieldRule, ruleIn} from '../../text/web/field-rules.ts';
-import {type RefusalCode, refusalWords} from '../../text/web/refusals.ts';
+import {type RefusalCode, refusalSentence} from '../../text/web/refusals.ts';
 import type {RefusalStatus} from '../../text/web/session-refusals.ts';
 
 export type RefusalOptions = {
@@ -38,7 +38,7 @@ export class WebRefusal extends HpchaError {
   readonly retryAfterSeconds: number | undefined;
 
   constructor(refusal: RefusalCode, params: FindingParams = {}, options: RefusalOptions = {}) {
-    const {status, what, hint} = refusalWords(refusal, params, 'en');
+    const {status, what, hint} = refusalSentence(refusal, params, 'en');
     super({
       code: kinds[status],
       where: options.where ?? 'web',

@@ -13,7 +13,7 @@ import {sbatch} from '../helpers/as/jobs.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import type {SubmitOptions} from '../jobs/job.ts';
 import {runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
-import {submitWords} from '../jobs/sbatch-options.ts';
+import {submitArgs} from '../jobs/sbatch-options.ts';
 import {ifAbsent, namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
 import {scriptOf, slurmOptionsOf, titleOf, type Values, valuesOf} from './form.ts';
 import type {AppRequest, AppUser} from './requests.ts';
@@ -117,7 +117,7 @@ async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<
     return asked.dryRun ? {} : startSession(user, session, script, null);
   const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
   const where = await placementWords(user, app, values, asked.partition ?? options.partition);
-  const wordsWith = (more: SubmitOptions) => [...submitWords({...options, ...more}, script, user.home), ...where];
+  const wordsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
   // sbatch itself takes a job that can never run, such as one over its partition's time.
   const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...wordsWith({})], {stdin: Buffer.from(script)});
   if (trial.code !== 0) throw slurmRefusal(trial);

@@ -107,24 +107,24 @@ export async function passwordFromStdin(): Promise<Secret> {
 
 // What phase 6 asks of Auth once and not of its routes: the tables, and the first administrator. Every errand may be run again.
 
-export type AuthErrand =
+export type AuthTask =
   | {readonly kind: 'migrate'}
   | {readonly kind: 'any-admin'}
   /** The password is the first line of stdin: never in argv, which every user of the controller can read. */
   | {readonly kind: 'first-admin'; readonly name: string};
 
-export type ErrandIo = {
+export type TaskIo = {
   readonly stdout: (text: string) => void;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly readStdin: () => Promise<string>;
 };
 
 /** Resolves to 0, printing `changed` or `unchanged`, or `yes` or `no`. Rejects where the database cannot be asked. */
-export async function runAuthErrand(
+export async function runAuthTask(
   service: string,
-  errand: AuthErrand,
+  errand: AuthTask,
   settingsFile: string,
-  io: ErrandIo,
+  io: TaskIo,
 ): Promise<number> {
   if (service !== 'auth') {
     throw new HpchaError({code: 'usage', where: `serve ${service}`, what: 'only auth has tables and administrators'});
@@ -142,7 +142,7 @@ export async function runAuthErrand(
   }
 }
 
-async function answer(galera: GaleraPool, errand: AuthErrand, io: ErrandIo): Promise<string> {
+async function answer(galera: GaleraPool, errand: AuthTask, io: TaskIo): Promise<string> {
   switch (errand.kind) {
     case 'migrate':
       return (await ensureSchema(galera)) ? 'changed' : 'unchanged';

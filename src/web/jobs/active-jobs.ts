@@ -37,7 +37,7 @@ const columns = [
 ] as const;
 
 /** Words after `squeue`. All states, because slurmctld keeps ended jobs for MinJobAge; newest first, because an answer may be cut. */
-export function activeJobsWords(
+export function activeJobsArgs(
   mark: string,
   only: {readonly user?: string | null; readonly job?: string; readonly partition?: string | null},
 ): readonly string[] {
@@ -122,7 +122,7 @@ export type JobStatistics = z.output<typeof statisticsSchema>;
 const countedColumns = ['UserName', 'State', 'NumCPUs'] as const;
 
 /** Words after `squeue`. Arrays that wait are one row a task, so that a job counts what it is. */
-export function statisticsWords(mark: string): readonly string[] {
+export function statisticsArgs(mark: string): readonly string[] {
   const format = countedColumns.map((column) => `${column}:${mark}`).join(',');
   return ['--noheader', '--states=all', '--array', `--Format=${format}`];
 }

@@ -4,8 +4,8 @@ import * as z from 'zod';
 import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf} from '../../core/slurm-job.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {activeJobsWords, countJobs, type JobCounts, readActiveJobs, statisticsWords} from './active-jobs.ts';
-import {type ActiveAndEnded, type EndedJobs, endedJobsWords, type KeptEnded, readEndedJobs} from './ended-jobs.ts';
+import {activeJobsArgs, countJobs, type JobCounts, readActiveJobs, statisticsArgs} from './active-jobs.ts';
+import {type ActiveAndEnded, type EndedJobs, endedJobsArgs, type KeptEnded, readEndedJobs} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
 import {makeMark, readMarkedRows, runSlurm, type SlurmRun, secondsOf, slurmRefusal} from './run-slurm.ts';
 
@@ -15,9 +15,9 @@ const anyDays = 90;
 /** `isCut`: there are more jobs than one answer holds, and the oldest are missing. */
 export type ActiveJobs = {readonly jobs: readonly Job[]; readonly isCut: boolean};
 
-export async function askActive(run: SlurmRun, only: Parameters<typeof activeJobsWords>[1]): Promise<ActiveJobs> {
+export async function askActive(run: SlurmRun, only: Parameters<typeof activeJobsArgs>[1]): Promise<ActiveJobs> {
   const mark = makeMark();
-  const words = activeJobsWords(mark, only);
+  const words = activeJobsArgs(mark, only);
   const output = await runSlurm(run, 'squeue', words, {mayBeCut: true});
   if (output.code === 0) return {jobs: readActiveJobs(output.stdout, mark, output.isCut), isCut: output.isCut};
   // squeue says so with exit code 1 where slurmctld has forgotten the job already.
@@ -29,13 +29,13 @@ export async function askActive(run: SlurmRun, only: Parameters<typeof activeJob
 const withoutOutputs = new Set<string>();
 const withoutSubmitLine = new Set<string>();
 
-type EndedQuestion = Omit<Parameters<typeof endedJobsWords>[1], 'hasOutputs'>;
+type EndedQuestion = Omit<Parameters<typeof endedJobsArgs>[1], 'hasOutputs'>;
 
 export async function askEnded(run: SlurmRun, only: EndedQuestion): Promise<readonly Job[]> {
   const mark = makeMark();
   const hasOutputs = !withoutOutputs.has(run.bin);
   const lacksSubmitLine = withoutSubmitLine.has(run.bin);
-  const words = endedJobsWords(mark, {...only, hasOutputs, lacksSubmitLine});
+  const words = endedJobsArgs(mark, {...only, hasOutputs, lacksSubmitLine});
   const output = await runSlurm(run, 'sacct', words);
   if (output.code === 0) return readEndedJobs(output.stdout, mark, hasOutputs);
   if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
@@ -57,7 +57,7 @@ async function askEndedDays(run: SlurmRun, {user, partition, days: wanted}: JobF
 }
 
 export function askStatistics(run: SlurmRun): Promise<JobCounts> {
-  return askRows(run, 'squeue', statisticsWords, countJobs);
+  return askRows(run, 'squeue', statisticsArgs, countJobs);
 }
 
 export function askUsage(run: SlurmRun): Promise<readonly Usage[]> {
@@ -76,7 +76,7 @@ export function askUsage(run: SlurmRun): Promise<readonly Usage[]> {
 }
 
 export function askPartitions(run: SlurmRun): Promise<readonly Partition[]> {
-  return askRows(run, 'sinfo', partitionWords, readPartitions);
+  return askRows(run, 'sinfo', partitionArgs, readPartitions);
 }
 
 async function askRows<T>(
@@ -222,7 +222,7 @@ export type Partition = z.output<typeof partitionSchema>;
 const columns = ['PartitionName', 'Partition', 'Available', 'Time', 'NodeAIOT', 'CPUsState'] as const;
 
 /** Words after `sinfo`: one row a partition, however many nodes it has. */
-function partitionWords(mark: string): readonly string[] {
+function partitionArgs(mark: string): readonly string[] {
   return ['--noheader', '--summarize', `--Format=${columns.map((column) => `${column}:${mark}`).join(',')}`];
 }
 

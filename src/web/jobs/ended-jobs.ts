@@ -34,7 +34,7 @@ const outputColumns = ['StdOut', 'StdErr'] as const;
 const columnsOf = (hasOutputs: boolean) => (hasOutputs ? [...columns, ...outputColumns] : columns);
 
 /** Words after `sacct`: whole jobs only, not their steps. */
-export function endedJobsWords(
+export function endedJobsArgs(
   mark: string,
   only: {
     readonly user?: string | null;

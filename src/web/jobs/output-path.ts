@@ -40,7 +40,7 @@ export function outputsOfLine(submitLine: string, job: NamedJob): Outputs {
   return outputsNamed(stdout, error, job);
 }
 
-/** The line has no quotes; what `submitWords` made can be read all the same, because it ends in the folder, which is known, and the output. */
+/** The line has no quotes; what `submitArgs` made can be read all the same, because it ends in the folder, which is known, and the output. */
 function ownOptions(line: string, workDir: string | null): Pick<SbatchOptions, 'output' | 'error'> | null {
   const folder = ` --chdir=${workDir}`;
   const at = line.lastIndexOf(folder);

@@ -23,7 +23,7 @@ import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
 // One look for everybody who asks: its answer is used again for a moment, renewed beside it, and never older than who asks can bear.
 
-export type SharedLookOptions<T> = {
+export type SharedReadOptions<T> = {
   readonly look: () => Promise<T>;
   /** Milliseconds, never going back. */
   readonly now: () => number;
@@ -40,13 +40,13 @@ const longestRestMs = 10_000;
 
 type Running<T> = {readonly begunAt: number; readonly answer: Promise<T>};
 
-export class SharedLook<T> {
-  readonly #options: SharedLookOptions<T>;
+export class SharedRead<T> {
+  readonly #options: SharedReadOptions<T>;
   #last: {readonly begunAt: number; readonly tookMs: number; readonly value: T} | undefined;
   #running: Running<T> | undefined;
   #next: Promise<T> | undefined;
 
-  constructor(options: SharedLookOptions<T>) {
+  constructor(options: SharedReadOptions<T>) {
     this.#options = options;
   }
 
@@ -120,18 +120,18 @@ export class Queue {
   readonly #options: QueueOptions;
   readonly #kept: KeptEnded;
   /** By user; '' is everybody. */
-  readonly #looks = new Map<string, SharedLook<ActiveJobs>>();
-  readonly #counts: SharedLook<JobCounts>;
-  readonly #partitions: SharedLook<readonly Partition[]>;
-  readonly #privacy: SharedLook<boolean>;
+  readonly #looks = new Map<string, SharedRead<ActiveJobs>>();
+  readonly #counts: SharedRead<JobCounts>;
+  readonly #partitions: SharedRead<readonly Partition[]>;
+  readonly #privacy: SharedRead<boolean>;
   #manyUntil = Number.NEGATIVE_INFINITY;
   #changedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: QueueOptions) {
     this.#options = options;
     this.#kept = new KeptEnded(options.now, keptLimits);
-    const shared = <T>(freshMs: number, look: (run: SlurmRun) => Promise<T>): SharedLook<T> =>
-      new SharedLook({look: async () => look(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
+    const shared = <T>(freshMs: number, look: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
+      new SharedRead({look: async () => look(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
     this.#counts = shared(5000, askStatistics);
     this.#partitions = shared(5000, askPartitions);
     this.#privacy = shared(privacyMs, askPrivacy);
@@ -200,12 +200,12 @@ export class Queue {
     return all.isCut ? this.#look(user).ask(notBefore) : {...all, jobs: all.jobs.filter((job) => job.user === user)};
   }
 
-  #look(user: string): SharedLook<ActiveJobs> {
+  #look(user: string): SharedRead<ActiveJobs> {
     const known = this.#looks.get(user);
     if (known !== undefined) return known;
     const {now} = this.#options;
     const look = async () => askActive(this.#run(), user === '' ? {} : {user});
-    const made = new SharedLook({look, now, freshMs: 1000, usableMs: 5000});
+    const made = new SharedRead({look, now, freshMs: 1000, usableMs: 5000});
     this.#looks.set(user, made);
     const [oldest] = this.#looks.keys();
     if (this.#looks.size > mostLooks && oldest !== undefined) this.#looks.delete(oldest);

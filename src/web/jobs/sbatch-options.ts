@@ -122,7 +122,7 @@ const words: readonly Word[] = [
  * Words after `sbatch`; the script follows on its stdin. `workDir` is the user's first root where the request names none: it is the one
  * place that every controller has. Limits are those of the nodes (`--propagate=NONE`), not those of the helper's unit.
  */
-export function submitWords(options: SubmitOptions, script: string, defaultDir: string): readonly string[] {
+export function submitArgs(options: SubmitOptions, script: string, defaultDir: string): readonly string[] {
   const given = words.flatMap(([key, option]) => {
     const value = options[key];
     return value === undefined ? [] : [`${option}=${value}`];

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import {publicConfigText, secretValues} from '../../config/public-config.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {logLook, parseLogLine} from '../../probes/streams.ts';
+import {logCommand, parseLogLine} from '../../probes/streams.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
@@ -152,7 +152,7 @@ export function serveInside(
 
 async function ownJournal(reader: HostReader, node: string, query: LogQuery): Promise<Journal> {
   const {span, unit, priority, text} = query;
-  const output = await reader.look(logLook(span, false), AbortSignal.timeout(logMs));
+  const output = await reader.look(logCommand(span, false), AbortSignal.timeout(logMs));
   const wanted = text?.toLowerCase();
   const lines = output.stdout.split('\n').flatMap((raw) => {
     const line = parseLogLine(raw, node)?.line;

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Language} from '../../core/message.ts';
-import {auditTailLook} from '../../probes/host/commands.ts';
+import {auditTailCommand} from '../../probes/host/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
 import {findingText} from '../../text/findings.ts';
 import {offerOf, offers} from '../../text/offers.ts';
@@ -77,7 +77,7 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     const {token} = askerOf(request);
     const [answer, audit] = await Promise.all([
       act({ask: 'runs', token}),
-      reader.look(auditTailLook, AbortSignal.timeout(8_000)),
+      reader.look(auditTailCommand, AbortSignal.timeout(8_000)),
     ]);
     if (answer.kind !== 'runs') throw unexpected();
     return {runs: answer.runs, audit: auditEntries(audit.stdout)};

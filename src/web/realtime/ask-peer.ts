@@ -5,7 +5,7 @@ import {Agent, request} from 'node:http';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {decodeOffer, type Heard} from './offered-readings.ts';
+import {decodeUpdate, type Heard} from './offered-readings.ts';
 
 // Proof that a question between controllers, and its answer, come from who knows the cluster's key: HMAC, a time and a nonce.
 
@@ -151,7 +151,7 @@ export class AskPeer {
       if (status !== 200)
         throw this.#error(status === 401 ? 'auth' : 'command', `it answered ${status}: ${body.slice(0, 200)}`);
       checkAnswer(key, headers[signatureHeaders.nonce], body, signature, this.peer.hostname);
-      const offer = decodeOffer(body);
+      const offer = decodeUpdate(body);
       if (offer === undefined || offer.node !== this.peer.hostname)
         throw this.#error('parse', 'its readings cannot be read: another version?');
       this.#boot = offer.boot;

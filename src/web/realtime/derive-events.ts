@@ -6,8 +6,8 @@ import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {isAlarming} from '../../core/incident.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import {auditTailLook, operationLockLook} from '../../probes/host/commands.ts';
-import {slurmBegunJobsLook, slurmJobsLook, slurmJobsWidths} from '../../probes/slurm/commands.ts';
+import {auditTailCommand, operationLockCommand} from '../../probes/host/commands.ts';
+import {slurmBegunJobsCommand, slurmJobsCommand, slurmJobsWidths} from '../../probes/slurm/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
 import {parseLock} from '../../runner/lock/see-locks.ts';
 import {findingText} from '../../text/findings.ts';
@@ -206,12 +206,12 @@ export function watchJobs(
   let last: {readonly at: number; readonly seen: SeenQueue} | null = null;
   return async (signal) => {
     if (now() >= longUntil) {
-      const all = await reader.look(slurmJobsLook(slurm), signal);
+      const all = await reader.look(slurmJobsCommand(slurm), signal);
       if (!all.truncated) return queueOf(all.stdout, true);
       longUntil = now() + longQueueMs;
     }
     if (last !== null && now() - last.at < restMs) return last.seen;
-    const begun = await reader.look(slurmBegunJobsLook(slurm), signal);
+    const begun = await reader.look(slurmBegunJobsCommand(slurm), signal);
     if (begun.truncated) {
       const what = 'there are more jobs than one answer of squeue holds: job events are not told';
       throw new HpchaError({code: 'parse', where: reader.host, what});
@@ -223,7 +223,10 @@ export function watchJobs(
 
 /** Operations of any console or page: each controller that took part has its lock and its line of the audit journal. */
 export async function lookAtRuns(reader: HostReader, signal: AbortSignal): Promise<readonly SeenRun[]> {
-  const [lock, audit] = await Promise.all([reader.look(operationLockLook, signal), reader.look(auditTailLook, signal)]);
+  const [lock, audit] = await Promise.all([
+    reader.look(operationLockCommand, signal),
+    reader.look(auditTailCommand, signal),
+  ]);
   const ended = audit.stdout.split('\n').flatMap((line): readonly SeenRun[] => {
     const entry = parseAuditLine(line);
     if (entry === null) return [];

@@ -16,7 +16,7 @@ import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import type {AskPeer} from './ask-peer.ts';
-import {ageOut, foldOffer, foldSilence, type Offer, OfferedReadings} from './offered-readings.ts';
+import {ageOut, foldSilence, foldUpdate, OfferedReadings, type PeerUpdate} from './offered-readings.ts';
 
 // Questions about the cluster as a whole: asked by one controller, the first that is reached; the others take its answer.
 
@@ -92,7 +92,7 @@ export type LiveClusterDeps = {
 };
 
 export type LiveCluster = {
-  offer(boot: string, after: number): Offer;
+  offer(boot: string, after: number): PeerUpdate;
   stop(): void;
 };
 
@@ -186,7 +186,7 @@ function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onCha
         if (changes !== undefined && heard.offer.changes !== changes) onChange();
         notifier?.hear(heard.offer.notices ?? []);
         changes = heard.offer.changes;
-        return {answered: true, fold: (latest) => foldOffer(latest, hostname, heard)};
+        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, heard)};
       } catch (thrown) {
         const error = toHpchaError(thrown, hostname);
         const asked = (id: Parameters<typeof asksOn>[0]): boolean =>

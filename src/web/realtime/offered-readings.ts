@@ -20,7 +20,7 @@ import type {Notice} from '../alerts/notifier.ts';
 export type OwnReadings = {readonly [P in PerHostProbe]?: Reading<PerHostFacts[P]>};
 export type SharedReadings = {readonly [P in PerClusterProbe]?: Reading<PerClusterFacts[P]>};
 
-export type Offer = {
+export type PeerUpdate = {
   readonly node: HostName;
   /** Another one after every start: numbers of before mean nothing then. */
   readonly boot: string;
@@ -63,7 +63,7 @@ export class OfferedReadings {
   }
 
   /** What has changed after that revision of that boot; everything where the boot is another. */
-  since(boot: string, revision: number, now: Instant, changes: number): Offer {
+  since(boot: string, revision: number, now: Instant, changes: number): PeerUpdate {
     const after = boot === this.#boot ? revision : -1;
     const isAfter = (id: string): boolean => (this.#changedAt.get(id) ?? -1) > after;
     let own: OwnReadings = {};
@@ -90,12 +90,12 @@ export class OfferedReadings {
   }
 }
 
-export function encodeOffer(offer: Offer): string {
+export function encodeUpdate(offer: PeerUpdate): string {
   return encodeValue(offer);
 }
 
 /** Undefined where it is none. Its signature was checked before: who wrote it is this very program on a peer. */
-export function decodeOffer(text: string): Offer | undefined {
+export function decodeUpdate(text: string): PeerUpdate | undefined {
   try {
     const value = decodeValue(text);
     return isOffer(value) ? value : undefined;
@@ -105,9 +105,9 @@ export function decodeOffer(text: string): Offer | undefined {
   }
 }
 
-function isOffer(value: unknown): value is Offer {
+function isOffer(value: unknown): value is PeerUpdate {
   if (typeof value !== 'object' || value === null) return false;
-  const one: Partial<Record<keyof Offer, unknown>> = value;
+  const one: Partial<Record<keyof PeerUpdate, unknown>> = value;
   const numbers = [one.revision, one.now, one.changes].every((each) => typeof each === 'number');
   const texts = [one.node, one.boot].every((each) => typeof each === 'string');
   return numbers && texts && isReadings(one.own) && isReadings(one.shared);
@@ -126,10 +126,10 @@ function isReadings(value: unknown): boolean {
 /** Longer than the slowest interval and timeout together: whoever has said nothing newer is not being asked any more. */
 export const freshMs = 60_000;
 
-export type Heard = {readonly offer: Offer; readonly rttMs: number; readonly at: Instant};
+export type Heard = {readonly offer: PeerUpdate; readonly rttMs: number; readonly at: Instant};
 
 /** `asked`: probes that are enabled on that controller; the others stay `none`. */
-export function foldOffer(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}: Heard): Snapshot {
+export function foldUpdate(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}: Heard): Snapshot {
   // The answer was written half a round trip ago.
   const shift = at - rttMs / 2 - offer.now;
   let folded = snapshot;

@@ -10,7 +10,7 @@ import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type QuestionCheck, readingsPath, signAnswer, signatureHeaders} from './ask-peer.ts';
 import type {LiveCluster} from './live-cluster.ts';
-import {encodeOffer} from './offered-readings.ts';
+import {encodeUpdate} from './offered-readings.ts';
 
 export const snapshotPath = '/internal/snapshot';
 
@@ -49,7 +49,7 @@ export function serveReadings(context: WebContext, live: LiveCluster, key: Secre
         });
         throw new WebRefusal('not-signed-in', {}, {cause: thrown});
       }
-      const body = encodeOffer(live.offer(request.query.boot, request.query.after));
+      const body = encodeUpdate(live.offer(request.query.boot, request.query.after));
       return reply
         .header(signatureHeaders.signature, signAnswer(key, nonce, body))
         .header('content-type', 'application/json')

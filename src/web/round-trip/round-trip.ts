@@ -28,7 +28,7 @@ export type PartResult = {
 };
 
 /** What the one who signs in does as a Unix account. */
-export type Errand = {
+export type Task = {
   readonly account: string;
   /** Name of a folder that nobody else has. */
   readonly folder: string;
@@ -41,7 +41,7 @@ export type RoundTripDeps = {
   /** Makes the user that signs in; whoever calls takes it away. */
   readonly user: () => Promise<ThrowawayUser>;
   /** null: the user has no Unix account, and jobs and files must refuse. */
-  readonly errand: Errand | null;
+  readonly errand: Task | null;
   /** Told once somebody is signed in, so that the session is ended also where signing out is not reached. */
   readonly onSession: (sid: string) => void;
   readonly now: () => number;
@@ -132,7 +132,7 @@ async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]>
 }
 
 /** As a Unix account: files and a job in a folder of their own, which is deleted through the site as well. */
-async function workParts(deps: RoundTripDeps, visitor: Visitor, errand: Errand): Promise<readonly PartResult[]> {
+async function workParts(deps: RoundTripDeps, visitor: Visitor, errand: Task): Promise<readonly PartResult[]> {
   const {site, signal} = deps;
   const {account, job} = errand;
   let folder = '';

@@ -10,7 +10,7 @@ import {redisSessionStore} from '../auth/session-store.ts';
 import {lookUpAccount} from '../helpers/as/unix-account.ts';
 import {serviceRedis, untilRedisAnswers} from '../redis.ts';
 import {loadWebSettings, readCredentialsFrom, type WebSettings} from '../settings.ts';
-import {type Errand, type PartResult, roundTrip} from './round-trip.ts';
+import {type PartResult, roundTrip, type Task} from './round-trip.ts';
 import {
   ensureTestAccount,
   isTestAccountThere,
@@ -56,7 +56,7 @@ export async function runRoundTrip(wish: RoundTripWish, through: string, io: Adm
       const onSession = (id: string): void => {
         sid = id;
       };
-      const errand = errandOf(wish, settings);
+      const errand = taskOf(wish, settings);
       return told(await roundTrip({site, user, errand, onSession, now: () => Date.now(), signal}), io);
     } finally {
       for (const {id} of made) await users.remove(id, sid);
@@ -64,7 +64,7 @@ export async function runRoundTrip(wish: RoundTripWish, through: string, io: Adm
   });
 }
 
-function errandOf({account, partition}: RoundTripWish, {node}: WebSettings): Errand | null {
+function taskOf({account, partition}: RoundTripWish, {node}: WebSettings): Task | null {
   if (account === null) return null;
   const folder = `${testWorkPrefix}${node}-${randomBytes(5).toString('hex')}`;
   return {account, folder, job: partition === null ? null : {name: testJobName(node), partition}};

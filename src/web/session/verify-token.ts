@@ -124,8 +124,8 @@ export async function verifyOperator(token: string, settingsFile = settingsPath)
 // Whether a session was ended: asked of Redis, trusted for five seconds, never guessed (docs/architecture.md#tokens).
 
 /** `unknown`: Redis did not answer in time. */
-export type Standing = 'valid' | 'ended' | 'unknown';
-export type AskStanding = (claims: Claims) => Promise<Standing>;
+export type Presence = 'valid' | 'ended' | 'unknown';
+export type AskStanding = (claims: Claims) => Promise<Presence>;
 
 const trustMs = 5000;
 /** Sessions whose standing is kept in memory; the oldest goes first. */
@@ -152,14 +152,14 @@ export function trustedStanding(
   onFailure: (error: unknown) => void = () => undefined,
 ): AskStanding {
   const kept = new Map<string, {readonly standing: 'valid' | 'ended'; readonly until: number}>();
-  const asking = new Map<string, Promise<Standing>>();
+  const asking = new Map<string, Promise<Presence>>();
   const keep = (id: string, claims: Claims, standing: 'valid' | 'ended'): void => {
     kept.delete(id);
     kept.set(id, {standing, until: standing === 'ended' ? claims.exp * 1000 : now() + trustMs});
     const [oldest] = kept.keys();
     if (kept.size > mostSessionsKept && oldest !== undefined) kept.delete(oldest);
   };
-  const askNow = async (id: string, claims: Claims): Promise<Standing> => {
+  const askNow = async (id: string, claims: Claims): Promise<Presence> => {
     try {
       const standing = await ask(claims);
       keep(id, claims, standing);

@@ -1,12 +1,12 @@
 // The conversation behind a reading: as sent and as answered, bounded, failures too, and replaced as a whole.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import {ExchangeLog} from '../../../src/monitor/exchange-log.ts';
 import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
 
-const look: Look = {name: 'peers', argv: ['gluster', 'peer', "it's"], privileged: true, timeoutMs: 1000};
+const look: ReadCommand = {name: 'peers', argv: ['gluster', 'peer', "it's"], privileged: true, timeoutMs: 1000};
 const signal = new AbortController().signal;
 
 function readerOf(answer: string): HostReader {
@@ -15,7 +15,7 @@ function readerOf(answer: string): HostReader {
     host: 'server1',
     address: '10.0.0.1',
     look: () => Promise.resolve(output),
-    lookAll: (looks) => Promise.resolve(looks.map((each) => ({kind: 'output', look: each, output}))),
+    readAll: (looks) => Promise.resolve(looks.map((each) => ({kind: 'output', look: each, output}))),
     query: () =>
       Promise.resolve([
         {Variable_name: 'wsrep_ready', Value: 'ON'},
@@ -30,7 +30,7 @@ describe('the log of exchanges', () => {
   it('keeps commands as a shell would take them, answers as they came, and how long they took', async () => {
     const log = new ExchangeLog(() => 1000);
     const talk = log.begin('glusterfs', 'server1', readerOf('Peer in Cluster\n'));
-    await talk.reader.lookAll([look], signal);
+    await talk.reader.readAll([look], signal);
     await talk.reader.query('SHOW STATUS', signal);
     await expect(talk.reader.redis(6379, ['INFO'], signal)).rejects.toThrow(/no answer/);
     expect(log.recall('glusterfs', 'server1')).toEqual([]);

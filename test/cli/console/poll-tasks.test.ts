@@ -27,7 +27,7 @@ function readerOf(name: string, ping: () => Promise<{rttMs: number; clockOffsetM
     host: name,
     address: '10.0.0.1',
     look: hang('look'),
-    lookAll: hang('lookAll'),
+    readAll: hang('readAll'),
     query: hang('query'),
     redis: hang('redis'),
     ping,

@@ -6,7 +6,7 @@ import {nextWords} from '../../../src/cli/completion.ts';
 import {type Meaning, oldScripts, oldWords} from '../../../src/cli/old-lines/aliases.ts';
 import {translateLine} from '../../../src/cli/old-lines/translate.ts';
 import {buildProgram, runProgram} from '../../../src/cli/program.ts';
-import {planWords} from '../../../src/text/plans.ts';
+import {translateStored} from '../../../src/text/plans.ts';
 import {fakeIo} from '../fake-io.ts';
 import {rows} from './rows.ts';
 
@@ -88,7 +88,7 @@ describe('the table of old words', () => {
   it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(text)))(
     'says in Korean: %s',
     (text) => {
-      expect(planWords(text, 'ko')).toMatch(/[가-힣]/);
+      expect(translateStored(text, 'ko')).toMatch(/[가-힣]/);
     },
   );
 

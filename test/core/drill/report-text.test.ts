@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
 import {reportMarkdown} from '../../../src/text/drills.ts';
-import {planWords} from '../../../src/text/plans.ts';
+import {translateStored} from '../../../src/text/plans.ts';
 
 const moments = {injectAt: 5_000, restoreAt: 12_000, greenAt: 15_000, endAt: 20_000};
 const report: DrillReport = {
@@ -68,12 +68,12 @@ describe('the report of a drill', () => {
 describe('the one line of a drill that ended', () => {
   it('is read in Korean, service by service', () => {
     expect(
-      planWords(
+      translateStored(
         'D08 passed: redis 2.40 s, lost 1 of 30; mariadb 0.00 s, lost 0 of 40; green 3.0 s after restore',
         'ko',
       ),
     ).toBe('D08 통과: redis 2.40 s, 유실 1/30; mariadb 0.00 s, 유실 0/40; 복원 3.0초 후 정상');
-    expect(planWords('D14 failed: keepalived did not come back; not green again', 'ko')).toBe(
+    expect(translateStored('D14 failed: keepalived did not come back; not green again', 'ko')).toBe(
       'D14 실패: keepalived 돌아오지 않음; 다시 정상이 되지 않음',
     );
   });

@@ -3,9 +3,9 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Look} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
 import {patterns} from '../../../src/probes/catalogue.ts';
-import type {HostReader, LookResult, Transport} from '../../../src/transport/host.ts';
+import type {HostReader, ReadResult, Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 
@@ -25,14 +25,14 @@ beforeAll(async () => {
 afterAll(async () => transport?.close());
 
 /** What changes from one moment to the next, and what only looks different: order, padding, flags beside a process's state. */
-function steady(look: Look, result: LookResult | undefined): string {
+function steady(look: ReadCommand, result: ReadResult | undefined): string {
   if (result?.kind !== 'output') return `${result?.error.code}`;
   const {exitCode, stdout, stderr} = result.output;
   const lines = stdout.split('\n').map((line) => line.replace(/\s+/g, ' ').trim());
   return [exitCode, ...lines.map((line) => unchanging(look, line)).sort(), stderr.trim()].join('\n');
 }
 
-function unchanging(look: Look, line: string): string {
+function unchanging(look: ReadCommand, line: string): string {
   if (look.argv[0] === 'ps') return line.replace(/^\S+ /, '');
   // Whose first word is when the controller last wrote to its volume.
   if (look.name === 'gluster-write-check') return line.replace(/^\d+/, '#');
@@ -60,9 +60,9 @@ describe('the program that answers looks', () => {
     expect(looks.length).toBeGreaterThan(20);
     const differing: string[] = [];
     for (const look of looks) {
-      const asked = (): Promise<string> => reader.lookAll([look], never).then(([result]) => steady(look, result));
+      const asked = (): Promise<string> => reader.readAll([look], never).then(([result]) => steady(look, result));
       const started = (): Promise<string> =>
-        reader.lookAll([{...look, argv: ['env', ...look.argv]}], never).then(([result]) => steady(look, result));
+        reader.readAll([{...look, argv: ['env', ...look.argv]}], never).then(([result]) => steady(look, result));
       // The cluster lives meanwhile: what changed between the two questions is asked once more.
       const [first, again] = [await asked(), await started()];
       if (first !== again && (await asked()) !== (await started()))
@@ -80,10 +80,10 @@ describe('the program that answers looks', () => {
       '--',
       ...units,
     ] as const;
-    const look: Look = {name: 'units', argv, privileged: false, timeoutMs: 5000};
-    const [own] = await reader.lookAll([look], never);
-    const [real] = await reader.lookAll([{...look, argv: ['env', ...argv]}], never);
-    const blocks = (result: LookResult | undefined): readonly string[] =>
+    const look: ReadCommand = {name: 'units', argv, privileged: false, timeoutMs: 5000};
+    const [own] = await reader.readAll([look], never);
+    const [real] = await reader.readAll([{...look, argv: ['env', ...argv]}], never);
+    const blocks = (result: ReadResult | undefined): readonly string[] =>
       result?.kind === 'output'
         ? result.output.stdout
             .trim()

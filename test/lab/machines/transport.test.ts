@@ -8,12 +8,12 @@ import {join, resolve} from 'node:path';
 import {afterEach, beforeAll, describe, expect, it} from 'vitest';
 import {type LoadedConfig, loadConfig} from '../../../src/config/load.ts';
 import type {SshConfig} from '../../../src/config/schema.ts';
-import type {Argv, Look} from '../../../src/core/argv.ts';
+import type {Argv, ReadCommand} from '../../../src/core/argv.ts';
 import {type HpchaError, isHpchaError} from '../../../src/core/error.ts';
 import {Permit} from '../../../src/core/operation.ts';
 import {Secret} from '../../../src/core/secret.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import type {HostConnection, LookResult} from '../../../src/transport/host.ts';
+import type {HostConnection, ReadResult} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {bareMachines} from '../support/machines.ts';
 
@@ -54,7 +54,7 @@ function connect(ssh: Partial<SshConfig> = {}, asked: Asked = {count: 0}, passwo
   closing.push(() => transport.close());
   return transport.connection('server1');
 }
-const look = (argv: Argv, more: Partial<Look> = {}): Look => ({
+const look = (argv: Argv, more: Partial<ReadCommand> = {}): ReadCommand => ({
   name: argv[0],
   argv,
   privileged: true,
@@ -70,7 +70,7 @@ async function failure(work: Promise<unknown>): Promise<HpchaError> {
   if (!isHpchaError(error)) throw new Error(`expected an HpchaError, got ${String(error)}`);
   return error;
 }
-const stdout = (result: LookResult | undefined): string =>
+const stdout = (result: ReadResult | undefined): string =>
   result?.kind === 'output' ? result.output.stdout.trim() : `${result?.error.code}: ${result?.error.what}`;
 const median = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
@@ -81,7 +81,7 @@ async function timed<T>(work: () => Promise<T>): Promise<{value: T; ms: number}>
 }
 
 describe('as root', () => {
-  const eight: readonly Look[] = [
+  const eight: readonly ReadCommand[] = [
     look(['cat', '/proc/loadavg', '/proc/meminfo']),
     look(['ip', '-j', 'addr']),
     look(['df', '-P', '/data']),
@@ -95,20 +95,20 @@ describe('as root', () => {
   it('answers eight looks at once, on a new connection and on a kept one (figures are printed)', async () => {
     const colds: number[] = [];
     for (let round = 0; round < 3; round += 1) {
-      const cold = await timed(() => connect().reader.lookAll(eight, never));
+      const cold = await timed(() => connect().reader.readAll(eight, never));
       expect(cold.value.map((result) => result.kind)).toEqual(eight.map(() => 'output'));
       colds.push(cold.ms);
     }
     const {reader} = connect();
     await reader.ping(never);
     const warm: number[] = [];
-    for (let round = 0; round < 15; round += 1) warm.push((await timed(() => reader.lookAll(eight, never))).ms);
+    for (let round = 0; round < 15; round += 1) warm.push((await timed(() => reader.readAll(eight, never))).ms);
     console.log(
       `eight looks: cold median ${median(colds).toFixed(0)} ms, warm median ${median(warm).toFixed(0)} ms, best ${Math.min(...warm).toFixed(0)} ms`,
     );
     // A fixed wait or a question after the other would show against one look of the same kind, however busy the machine is.
     const one = await Promise.all(
-      [0, 1, 2].map(async () => (await timed(() => reader.lookAll(eight.slice(0, 1), never))).ms),
+      [0, 1, 2].map(async () => (await timed(() => reader.readAll(eight.slice(0, 1), never))).ms),
     );
     expect(Math.min(...warm)).toBeLessThan(12 * Math.max(...one));
   });
@@ -281,7 +281,7 @@ describe.each([
     const {reader, inspector, writer} = connect({user}, asked);
     const looks = [look(['id', '-un']), look(['id', '-un'], {privileged: false}), look(['cat', '/etc/shadow'])];
     for (let round = 0; round < 2; round += 1) {
-      const results = await reader.lookAll(looks, never);
+      const results = await reader.readAll(looks, never);
       expect(results.map(stdout)).toEqual(['root', user, expect.stringContaining('root:')]);
     }
     const file = {path: `/etc/hpcha-${user}`, content: 'first line\nä\n', mode: '0600', owner: 'root', group: 'root'};
@@ -370,7 +370,7 @@ describe('secrets', () => {
     ].join(' && ');
     expect(await lab.ssh('server1', script)).toMatchObject({exitCode: 0});
     const {reader} = connect({user: 'operator3'}, {count: 0}, new Secret('it has none'));
-    const results = await reader.lookAll(
+    const results = await reader.readAll(
       [look(['cat', '/etc/shadow']), look(['cat', '/etc/sudoers']), look(['id', '-un'], {privileged: false})],
       never,
     );
@@ -454,7 +454,7 @@ describe('a host that goes away', () => {
     await reader.ping(never);
     await lab.poweroff('server1');
     for (let round = 0; round < 3; round += 1) {
-      const {value, ms} = await timed(() => reader.lookAll([look(['hostname']), look(['id'])], never));
+      const {value, ms} = await timed(() => reader.readAll([look(['hostname']), look(['id'])], never));
       expect(value.map((result) => result.kind === 'error' && result.error.code)).toEqual([
         'unreachable',
         'unreachable',

@@ -8,17 +8,17 @@ import type {Browser, Page} from 'playwright-core';
 import {
   certutilPath,
   chromiumPath,
-  type Looks,
   type OpenPage,
   openBrowser,
   openPage,
+  type Reads,
 } from '../../web-ui/browser/open-browser.ts';
 
 export type SiteBrowser = {
   /** `https://` and the virtual address. */
   readonly origin: string;
   /** A page with nothing kept from others. */
-  readonly page: (looks?: Looks) => Promise<OpenPage>;
+  readonly page: (looks?: Reads) => Promise<OpenPage>;
   readonly close: () => Promise<void>;
 };
 

@@ -1,15 +1,15 @@
 // What the product promises about looking: in parallel, each question under its own timeout, silence is `lost`.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import {collect} from '../../../src/monitor/collect.ts';
-import {glusterLooks} from '../../../src/probes/glusterfs/commands.ts';
-import {hostLooks} from '../../../src/probes/host/commands.ts';
-import {galeraLooks} from '../../../src/probes/mariadb/commands.ts';
-import {surveyLooks} from '../../../src/probes/survey/commands.ts';
-import {siteFilesLook} from '../../../src/probes/survey/read.ts';
-import type {HostConnection, HostReader, LookResult, Output, Transport} from '../../../src/transport/host.ts';
+import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
+import {hostCommands} from '../../../src/probes/host/commands.ts';
+import {galeraCommands} from '../../../src/probes/mariadb/commands.ts';
+import {surveyCommands} from '../../../src/probes/survey/commands.ts';
+import {siteFilesCommand} from '../../../src/probes/survey/read.ts';
+import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/transport/host.ts';
 import {configOf} from '../support/readings.ts';
 
 const config = configOf();
@@ -17,15 +17,15 @@ const never = new Promise<never>(() => undefined);
 const notHere = (host: string): HpchaError => new HpchaError({code: 'missing', where: host, what: 'no such program'});
 const blocks = 'Id=x\nLoadState=not-found\nActiveState=inactive\nSubState=dead\n';
 
-type Fake = Partial<Pick<HostReader, 'ping' | 'look' | 'lookAll' | 'query'>>;
+type Fake = Partial<Pick<HostReader, 'ping' | 'look' | 'readAll' | 'query'>>;
 
 /** A bare host: nothing is installed. `over` replaces single faces of one host. */
-function fakeTransport(over: Readonly<Record<string, Fake>>, asked: Look[] = []): Pick<Transport, 'connection'> {
+function fakeTransport(over: Readonly<Record<string, Fake>>, asked: ReadCommand[] = []): Pick<Transport, 'connection'> {
   return {connection: (host) => withReader(host, bareReader(host, asked, over[host] ?? {}))};
 }
 
-function bareReader(host: string, asked: Look[], over: Fake): HostReader {
-  const answer = (look: Look): LookResult => {
+function bareReader(host: string, asked: ReadCommand[], over: Fake): HostReader {
+  const answer = (look: ReadCommand): ReadResult => {
     asked.push(look);
     if (look.argv[0] !== 'systemctl' || look.argv[1] !== 'show') return {kind: 'output', look, output: output('')};
     const units = look.argv.filter((word) => /^[\w@-]+\.service$/.test(word)).length;
@@ -39,7 +39,7 @@ function bareReader(host: string, asked: Look[], over: Fake): HostReader {
       asked.push(look);
       throw notHere(host);
     },
-    lookAll: async (looks) => looks.map(answer),
+    readAll: async (looks) => looks.map(answer),
     query: async () => Promise.reject(notHere(host)),
     redis: async () => Promise.reject(notHere(host)),
     ...over,
@@ -79,7 +79,7 @@ const signal = (): AbortSignal => new AbortController().signal;
 
 describe('collecting', () => {
   it('a hung question is lost after its own timeout and delays no other', async () => {
-    const transport = fakeTransport({server2: {query: () => never, lookAll: () => never}});
+    const transport = fakeTransport({server2: {query: () => never, readAll: () => never}});
     const started = performance.now();
     const {hosts} = await collect(['reach', 'mariadb'], deps(transport), signal());
     expect(performance.now() - started).toBeLessThan(1000);
@@ -91,7 +91,7 @@ describe('collecting', () => {
   it('a host that cannot be reached loses everything at once, with one error', async () => {
     const gone = new HpchaError({code: 'unreachable', where: 'server3', what: 'no route to host'});
     const transport = fakeTransport({
-      server3: {ping: () => Promise.reject(gone), look: () => never, lookAll: () => never, query: () => never},
+      server3: {ping: () => Promise.reject(gone), look: () => never, readAll: () => never, query: () => never},
     });
     const started = performance.now();
     const {hosts} = await collect(['reach', 'host', 'glusterfs', 'mariadb'], deps(transport, 5000), signal());
@@ -106,7 +106,7 @@ describe('collecting', () => {
 
   it('once a host is lost, the others have only a moment left', async () => {
     const gone = new HpchaError({code: 'unreachable', where: 'server3', what: 'no route to host'});
-    const slow: Fake = {lookAll: () => never, query: () => never};
+    const slow: Fake = {readAll: () => never, query: () => never};
     const transport = fakeTransport({
       server1: slow,
       server3: {...slow, look: () => never, ping: () => Promise.reject(gone)},
@@ -118,10 +118,10 @@ describe('collecting', () => {
   });
 
   it('peers are asked whether a silent controller still answers their pings, and silence for all ends the waiting', async () => {
-    const asked: Look[] = [];
-    const silent: Fake = {ping: () => never, look: () => never, lookAll: () => never, query: () => never};
+    const asked: ReadCommand[] = [];
+    const silent: Fake = {ping: () => never, look: () => never, readAll: () => never, query: () => never};
     const hearing: Fake = {
-      lookAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: {...output(''), exitCode: 1}})),
+      readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: {...output(''), exitCode: 1}})),
     };
     const transport = fakeTransport({server1: hearing, server2: hearing, server3: silent}, asked);
     const started = performance.now();
@@ -137,10 +137,10 @@ describe('collecting', () => {
   it('a cluster question moves on to the next controller when one fails', async () => {
     const volumes = '<cliOutput><opRet>0</opRet><volInfo><volumes><count>0</count></volumes></volInfo></cliOutput>';
     const failing: Fake = {
-      lookAll: () => Promise.reject(new HpchaError({code: 'command', where: 'server1', what: 'no glusterd'})),
+      readAll: () => Promise.reject(new HpchaError({code: 'command', where: 'server1', what: 'no glusterd'})),
     };
     const telling: Fake = {
-      lookAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: output(volumes)})),
+      readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: output(volumes)})),
     };
     const {shared} = await collect(
       ['reach', 'glusterVolume'],
@@ -156,7 +156,7 @@ describe('collecting', () => {
     const volumes = '<cliOutput><opRet>0</opRet><volInfo><volumes><count>0</count></volumes></volInfo></cliOutput>';
     let times = 0;
     const once: Fake = {
-      lookAll: async (looks) => {
+      readAll: async (looks) => {
         times++;
         return looks.map((look) => ({kind: 'output', look, output: output(times === 1 ? busy : volumes)}));
       },
@@ -191,7 +191,7 @@ describe('collecting', () => {
   });
 
   it('every command that is sent stands in the closed catalogue', async () => {
-    const asked: Look[] = [];
+    const asked: ReadCommand[] = [];
     await collect(
       ['reach', 'host', 'glusterfs', 'glusterVolume', 'mariadb', 'survey'],
       deps(fakeTransport({}, asked), 2000),
@@ -199,11 +199,11 @@ describe('collecting', () => {
     );
     const catalogue = new Set(
       [
-        ...hostLooks(config),
-        ...glusterLooks(config),
-        ...galeraLooks(),
-        ...surveyLooks(config),
-        siteFilesLook(config),
+        ...hostCommands(config),
+        ...glusterCommands(config),
+        ...galeraCommands(),
+        ...surveyCommands(config),
+        siteFilesCommand(config),
       ].map((look) => look.argv.join(' ')),
     );
     expect(asked.length).toBeGreaterThan(20);

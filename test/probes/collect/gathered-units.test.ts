@@ -1,24 +1,24 @@
 // The service manager is asked once for what several probes want at the same moment, and each gets its own units.
 
 import {describe, expect, it} from 'vitest';
-import type {Look} from '../../../src/core/argv.ts';
-import {defineLook} from '../../../src/probes/read-kit.ts';
-import {gatherUnits, parseUnitShow, unitShowLook} from '../../../src/probes/units.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
+import {defineCommand} from '../../../src/probes/read-kit.ts';
+import {gatherUnits, parseUnitShow, unitShowCommand} from '../../../src/probes/units.ts';
 import type {HostReader} from '../../../src/transport/host.ts';
 
-const one = unitShowLook('one', ['a.service', 'b.service']);
-const two = unitShowLook('two', ['b.service', 'c.service']);
-const other = defineLook('other', ['date']);
+const one = unitShowCommand('one', ['a.service', 'b.service']);
+const two = unitShowCommand('two', ['b.service', 'c.service']);
+const other = defineCommand('other', ['date']);
 const signal = new AbortController().signal;
 
-function readerThat(answer: (look: Look) => string, asked: string[]): HostReader {
-  const output = (look: Look) => ({exitCode: 0, stdout: answer(look), stderr: '', tookMs: 1, truncated: false});
+function readerThat(answer: (look: ReadCommand) => string, asked: string[]): HostReader {
+  const output = (look: ReadCommand) => ({exitCode: 0, stdout: answer(look), stderr: '', tookMs: 1, truncated: false});
   const refuse = async () => Promise.reject(new Error('not asked here'));
   return {
     host: 'server1',
     address: 'server1',
     look: async (look) => output(look),
-    lookAll: async (looks) => {
+    readAll: async (looks) => {
       asked.push(looks.map((look) => look.argv.slice(look.argv.indexOf('--') + 1).join(' ')).join(' | '));
       return looks.map((look) => ({kind: 'output', look, output: output(look)}));
     },
@@ -34,7 +34,7 @@ const states: Readonly<Record<string, string>> = {
   'c.service': 'inactive',
 };
 
-function show(look: Look): string {
+function show(look: ReadCommand): string {
   const units = look.argv.slice(look.argv.indexOf('--') + 1);
   return units.map((unit) => `Id=${unit}\nLoadState=loaded\nActiveState=${states[unit] ?? 'x'}\n`).join('\n');
 }
@@ -43,7 +43,7 @@ describe('gathered units', () => {
   it('become one command, and every look is answered with its own units in its own order', async () => {
     const asked: string[] = [];
     const reader = gatherUnits(readerThat(show, asked), signal);
-    const [first, second] = await Promise.all([reader.lookAll([one, other], signal), reader.lookAll([two], signal)]);
+    const [first, second] = await Promise.all([reader.readAll([one, other], signal), reader.readAll([two], signal)]);
     expect(asked.sort()).toEqual(['a.service b.service c.service', 'date']);
     const states = [first[0], second[0]].map((result) =>
       result?.kind === 'output'
@@ -68,7 +68,7 @@ describe('gathered units', () => {
       readerThat(() => 'Id=a.service\nActiveState=active\n', []),
       signal,
     );
-    const [result] = await reader.lookAll([one], signal);
+    const [result] = await reader.readAll([one], signal);
     expect(result).toMatchObject({kind: 'error', error: {code: 'parse'}});
   });
 });

@@ -6,8 +6,8 @@ import {keepalivedConfPath, keepalivedInclude, parseSetup} from '../../../src/pr
 import {judgeSetup} from '../../../src/probes/keepalived/judge.ts';
 import {
   eventsOfJournal,
-  keepalivedConfLook,
-  keepalivedSetupLook,
+  keepalivedConfCommand,
+  keepalivedSetupCommand,
   parseEvents,
 } from '../../../src/probes/keepalived/read.ts';
 import {withIncludes} from '../../../src/probes/option-files.ts';
@@ -23,14 +23,14 @@ const checked = (weight: number, body = '', tracked = 'chk') =>
 async function read(conf: string, others: Record<string, string> = {}) {
   const reader = fileHost({[keepalivedConfPath]: conf, ...others});
   const [first, scripts] = await Promise.all([
-    reader.look(keepalivedConfLook(), signal),
-    reader.look(keepalivedSetupLook, signal),
+    reader.look(keepalivedConfCommand(), signal),
+    reader.look(keepalivedSetupCommand, signal),
   ]);
   expect(first.stdout + scripts.stdout).not.toContain('s3cret');
   const files = await withIncludes(
     reader,
     first.stdout,
-    {includeOf: keepalivedInclude, look: keepalivedConfLook},
+    {includeOf: keepalivedInclude, look: keepalivedConfCommand},
     signal,
   );
   return parseSetup(files ?? new Map(), {vip: '10.0.0.5', host: 'server1.example.org'}, linesByFile(scripts.stdout));

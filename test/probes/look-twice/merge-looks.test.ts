@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import type {ReachFacts} from '../../../src/core/facts/host.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {mergeLooks} from '../../../src/monitor/read-twice.ts';
+import {mergeReadings} from '../../../src/monitor/read-twice.ts';
 import {at, configOf, galera, galeraStatus, healthy, lost, seen, withHost} from '../support/readings.ts';
 
 const config = configOf();
@@ -19,7 +19,7 @@ describe('merging two looks', () => {
       server1: two,
       server3: lost('no route to host'),
     });
-    const merged = mergeLooks(first, second);
+    const merged = mergeReadings(first, second);
     expect(merged.hosts.mariadb['server1']).toBe(two);
     expect(merged.hosts.mariadb['server3']).toMatchObject({kind: 'lost', error: {what: 'no route to host'}});
     expect(merged.hosts.mariadb['server2']).toBe(first.hosts.mariadb['server2']);
@@ -32,7 +32,7 @@ describe('merging two looks', () => {
     const second = withHost(withHost(emptySnapshot('test', at), 'mariadb', {server1: ranOut}), 'redis', {
       server1: ranOut,
     });
-    const merged = mergeLooks(first, second);
+    const merged = mergeReadings(first, second);
     expect(merged.hosts.mariadb['server1']).toBe(first.hosts.mariadb['server1']);
     expect(merged.hosts.redis['server1']).toBe(none);
   });
@@ -41,7 +41,7 @@ describe('merging two looks', () => {
     const facts: ReachFacts = {user: 'root', root: true, rttMs: 1};
     const first = withHost(healthy(config), 'reach', {server1: seen({...facts, hears: {server3: false}})});
     const second = withHost(emptySnapshot('test', at), 'reach', {server1: seen(facts, at + 1000)});
-    expect(mergeLooks(first, second).hosts.reach['server1']).toMatchObject({
+    expect(mergeReadings(first, second).hosts.reach['server1']).toMatchObject({
       at: at + 1000,
       value: {hears: {server3: false}},
     });

@@ -3,7 +3,7 @@
 import {spawnSync} from 'node:child_process';
 import {hostname} from 'node:os';
 import {expect, it} from 'vitest';
-import type {Look} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
 import {surveyProbe} from '../../../src/probes/survey/read.ts';
 import type {HostReader, Output} from '../../../src/transport/host.ts';
 import {configOf} from '../../actions/support/cluster.ts';
@@ -15,7 +15,7 @@ const bare: Readonly<Record<string, string>> = {
   'survey-addresses': '[]',
 };
 
-function answer({name, argv}: Look): Output {
+function answer({name, argv}: ReadCommand): Output {
   const rest = {tookMs: 1, truncated: false};
   if (name !== 'survey-files') return {exitCode: 0, stdout: bare[name] ?? '', stderr: '', ...rest};
   const [program, ...words] = argv;
@@ -31,7 +31,7 @@ const reader: HostReader = {
   host: 'node001',
   address: '10.0.0.201',
   look: async (look) => answer(look),
-  lookAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
+  readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
   query: notAsked,
   redis: notAsked,
   ping: notAsked,

@@ -2,14 +2,14 @@
 
 import {expect, it} from 'vitest';
 import type {Finding} from '../../../src/core/finding.ts';
-import {Harm} from '../../../src/runner/drill/cluster-checks.ts';
+import {Impact} from '../../../src/runner/drill/cluster-checks.ts';
 
 const finding = (code: string, level: Finding['level']): Finding => ({code, level, where: 'server2', params: {}});
 
 function harmOf(look: () => Promise<readonly Finding[]>) {
   const told: string[] = [];
   const support = {look: async () => ({level: 'critical' as const, findings: await look()})};
-  return {harm: new Harm({support, progress: (line) => told.push(line)}, () => 1_234), told};
+  return {harm: new Impact({support, progress: (line) => told.push(line)}, () => 1_234), told};
 }
 
 it('ends a drill for two in control at once, not for the node that the drill itself has stopped', async () => {

@@ -39,7 +39,7 @@ export async function openBrowser(executablePath: string, home?: string): Promis
   });
 }
 
-export type Looks = {
+export type Reads = {
   readonly width?: number;
   readonly height?: number;
   readonly scheme?: 'dark' | 'light';
@@ -51,7 +51,7 @@ export type Looks = {
 export type OpenPage = {readonly page: Page; readonly context: BrowserContext; readonly complaints: string[]};
 
 /** A page of its own with nothing kept from others; `complaints` collects what the browser's console has to say. */
-export async function openPage(browser: Browser, looks: Looks = {}): Promise<OpenPage> {
+export async function openPage(browser: Browser, looks: Reads = {}): Promise<OpenPage> {
   const context = await browser.newContext({
     viewport: {width: looks.width ?? 1440, height: looks.height ?? 900},
     colorScheme: looks.scheme ?? 'dark',

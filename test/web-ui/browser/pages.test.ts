@@ -5,7 +5,7 @@ import {createRequire} from 'node:module';
 import type {Page} from 'playwright-core';
 import {describe, expect, it} from 'vitest';
 import {everyPage} from './every-page.ts';
-import type {Looks} from './open-browser.ts';
+import type {Reads} from './open-browser.ts';
 import {onceGiven} from './site/people.ts';
 import {canBrowse, useSite} from './use-site.ts';
 
@@ -221,7 +221,7 @@ describe.runIf(canBrowse)('the pages', () => {
     await page.getByRole('dialog').getByText('Keyboard shortcuts').waitFor();
   });
 
-  const looks: readonly Looks[] = [
+  const looks: readonly Reads[] = [
     {scheme: 'dark', language: 'en'},
     {scheme: 'light', language: 'ko', width: 375, height: 812},
   ];

@@ -3,7 +3,7 @@
 import {spawnSync} from 'node:child_process';
 import type {Browser, BrowserContext, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, beforeEach, expect, vi} from 'vitest';
-import {chromiumPath, type Looks, type OpenPage, openBrowser, openPage, signIn} from './open-browser.ts';
+import {chromiumPath, type OpenPage, openBrowser, openPage, type Reads, signIn} from './open-browser.ts';
 import {openSite, type Site, type SiteOptions} from './site/open-site.ts';
 
 const program = process.getuid?.() === 0 ? chromiumPath() : undefined;
@@ -21,9 +21,9 @@ export type Visits = {
   /** The site of the test that runs now. */
   readonly site: Site;
   /** A browser of its own, signed in as that person and at that path. */
-  readonly visit: (name: string, path?: string, looks?: Looks) => Promise<OpenPage>;
+  readonly visit: (name: string, path?: string, looks?: Reads) => Promise<OpenPage>;
   /** A browser of its own where nobody is signed in yet. */
-  readonly open: (path?: string, looks?: Looks) => Promise<OpenPage>;
+  readonly open: (path?: string, looks?: Reads) => Promise<OpenPage>;
   /** One more tab of the same browser: it has the same cookies. */
   readonly tab: (context: BrowserContext, path?: string) => Promise<Page>;
   /** Replaces the test's site by one with other settings. */

@@ -3,9 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import {offerOf} from '../../../src/text/offers.ts';
 import {commandOf} from '../../../web/admin/actions/command-of.ts';
-import type {Offer, ShownPlan} from '../../../web/shared/api/actions.ts';
+import type {PeerUpdate, ShownPlan} from '../../../web/shared/api/actions.ts';
 
-function offer(id: string): Offer {
+function offer(id: string): PeerUpdate {
   const found = offerOf(id);
   if (found === undefined) throw new Error(`there is no action ${id}`);
   return {...found, fields: found.fields.map((field) => ({...field, choices: field.choices ?? null}))};

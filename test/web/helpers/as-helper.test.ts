@@ -218,25 +218,18 @@ describe.runIf(asRoot)('the helper that acts for users', () => {
   });
 
   it('cannot be looked into by other processes of the user: it is not dumpable', async () => {
+    const earlier = processesOf(61_001);
     const socket = connect({path: helper.socketPath});
     const wire = new Wire(socket);
     await wire.sendLine({token: await tokenOf('alice'), request: {kind: 'roots'}});
     await wire.line(9999);
-    // Helpers of earlier tests may still be ending.
-    await expect.poll(() => processesOf(61_001), {timeout: 20_000}).toHaveLength(1);
-    const pid = newestHelper(61_001);
+    const pid = processesOf(61_001).find((each) => !earlier.includes(each));
     // proc(5): the files of a process that is not dumpable belong to root, and ptrace(2) by its user is refused.
     expect(statSync(`/proc/${pid}/environ`).uid).toBe(0);
     expect(readFileSync(`/proc/${pid}/status`, 'utf8')).toMatch(/^Uid:\s+61001\s+61001\s+61001\s+61001$/m);
     wire.destroy();
   });
 });
-
-function newestHelper(uid: number): string {
-  const pid = processesOf(uid).at(-1);
-  if (pid === undefined) throw new Error('no helper of that uid runs');
-  return pid;
-}
 
 function processesOf(uid: number): readonly string[] {
   return readdirSync('/proc')

@@ -7,9 +7,9 @@ import {clusterSchema} from '../../../src/config/schema.ts';
 import {patterns} from '../../../src/probes/catalogue.ts';
 import {galeraStatusQuery} from '../../../src/probes/mariadb/commands.ts';
 import {grepTargets} from '../../../src/probes/option-files.ts';
-import {slurmConfLook} from '../../../src/probes/slurm/commands.ts';
-import {unitShowLook} from '../../../src/probes/units.ts';
-import {lookPolicy} from '../../../src/web/helpers/look/run-look-helper.ts';
+import {slurmConfCommand} from '../../../src/probes/slurm/commands.ts';
+import {unitShowCommand} from '../../../src/probes/units.ts';
+import {readPolicy} from '../../../src/web/helpers/look/run-look-helper.ts';
 
 const config = readPublicConfig(
   publicConfigText(
@@ -23,7 +23,7 @@ const config = readPublicConfig(
     ),
   ),
 );
-const policy = lookPolicy(config);
+const policy = readPolicy(config);
 
 describe('the look helper', () => {
   it('answers every look of the catalogue but the password of the monitoring account', () => {
@@ -40,10 +40,10 @@ describe('the look helper', () => {
   });
 
   it('takes units of the catalogue together, and no other unit with them', () => {
-    expect(policy.look([...unitShowLook('units', ['mariadb.service', 'redis-server.service']).argv]).name).toBe(
+    expect(policy.look([...unitShowCommand('units', ['mariadb.service', 'redis-server.service']).argv]).name).toBe(
       'units',
     );
-    const foreign = unitShowLook('units', ['mariadb.service', '--all']).argv;
+    const foreign = unitShowCommand('units', ['mariadb.service', '--all']).argv;
     expect(() => policy.look([...foreign])).toThrow(/no look/);
   });
 
@@ -80,7 +80,7 @@ it('lets the live view read what slurm.conf includes, and no other file', () => 
     cluster_name: 'Old',
     lines: ['Include nodes.conf', 'Include %c.conf'],
   };
-  const read = (path: string) => lookPolicy({...config, slurm}).look(slurmConfLook(slurm, grepTargets(path)).argv);
+  const read = (path: string) => readPolicy({...config, slurm}).look(slurmConfCommand(slurm, grepTargets(path)).argv);
   for (const name of ['site-our_qos.conf', 'nodes.conf', 'old.conf'])
     expect(read(`/etc/slurm/${name}`).argv).toContain(`/etc/slurm/${name}`);
   expect(() => read('/etc/slurm/slurmdbd.conf')).toThrow();

@@ -1,16 +1,16 @@
 // One look serves all who ask, and nobody is told what was before a change that they know of.
 
 import {beforeEach, expect, it} from 'vitest';
-import {SharedLook} from '../../../src/web/jobs/queue.ts';
+import {SharedRead} from '../../../src/web/jobs/queue.ts';
 
 let now: number;
 let begun: PromiseWithResolvers<string>[];
-let shared: SharedLook<string>;
+let shared: SharedRead<string>;
 
 beforeEach(() => {
   now = 1000;
   begun = [];
-  shared = new SharedLook({
+  shared = new SharedRead({
     look: () => {
       const answer = Promise.withResolvers<string>();
       begun.push(answer);

@@ -4,13 +4,13 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {activeJobsWords, countJobs, readActiveJobs, statisticsOf} from '../../../src/web/jobs/active-jobs.ts';
+import {activeJobsArgs, countJobs, readActiveJobs, statisticsOf} from '../../../src/web/jobs/active-jobs.ts';
 import {readPartitions} from '../../../src/web/jobs/ask-jobs.ts';
-import {endedJobsWords, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
+import {endedJobsArgs, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
 import {jobIdSchema, submitOptionsSchema} from '../../../src/web/jobs/job.ts';
 import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/web/jobs/output-path.ts';
 import {makeMark, readMarkedRows, secondsOf} from '../../../src/web/jobs/run-slurm.ts';
-import {checkScript, submittedId, submitWords} from '../../../src/web/jobs/sbatch-options.ts';
+import {checkScript, submitArgs, submittedId} from '../../../src/web/jobs/sbatch-options.ts';
 
 const mark = '~mark~';
 /** Recorded on a controller with Slurm 22.05.8; the mark was this one instead of a random one. */
@@ -111,10 +111,10 @@ describe('half an answer', () => {
 
 describe('words for Slurm', () => {
   it('ask for one user and one job, never with a word that could be an option', () => {
-    expect(activeJobsWords(mark, {user: 'alice', job: '12'})).toEqual(
+    expect(activeJobsArgs(mark, {user: 'alice', job: '12'})).toEqual(
       expect.arrayContaining(['--user=alice', '--jobs=12']),
     );
-    expect(endedJobsWords(mark, {user: null, days: 3, hasOutputs: false})).toEqual(
+    expect(endedJobsArgs(mark, {user: null, days: 3, hasOutputs: false})).toEqual(
       expect.arrayContaining(['--allusers', '--starttime=now-3days']),
     );
     for (const id of ['-1', '1;2', '1 2', '--all', '1,2', '', '0', '1_', '١']) {
@@ -123,7 +123,7 @@ describe('words for Slurm', () => {
   });
 
   it('submit with every value in one word with its option', () => {
-    const words = submitWords({name: '--wrap=evil x', tasks: 4, hold: true}, '#!/bin/sh\n', '/mnt/g/home/alice');
+    const words = submitArgs({name: '--wrap=evil x', tasks: 4, hold: true}, '#!/bin/sh\n', '/mnt/g/home/alice');
     expect(words).toEqual([
       '--parsable',
       '--propagate=NONE',
@@ -148,20 +148,20 @@ describe('words for Slurm', () => {
     ['#SBATCH -o "my runs/%j.out" -e \'a b\'', '--output=my runs/%j.out'],
     ['#SBATCH -o my\\ runs', '--output=my runs'],
   ])('repeat where the script puts the output, so that the accounting keeps it: %j', (lines, option) => {
-    expect(submitWords({}, `#!/bin/sh\n${lines}\n`, '/d').at(-1)).toBe(option);
+    expect(submitArgs({}, `#!/bin/sh\n${lines}\n`, '/d').at(-1)).toBe(option);
   });
 
   it('leave the output to a script of several components, and put nothing over the options of the form', () => {
-    const several = submitWords({}, '#!/bin/sh\n#SBATCH -o a\n#SBATCH hetjob\n#SBATCH -o b\n', '/d');
+    const several = submitArgs({}, '#!/bin/sh\n#SBATCH -o a\n#SBATCH hetjob\n#SBATCH -o b\n', '/d');
     expect(several.some((word) => word.startsWith('--output'))).toBe(false);
-    const words = submitWords({output: '/o', error: '/e'}, '#!/bin/sh\n#SBATCH -o x -e y\n', '/d');
+    const words = submitArgs({output: '/o', error: '/e'}, '#!/bin/sh\n#SBATCH -o x -e y\n', '/d');
     expect(words.filter((word) => /^--(output|error)/.test(word))).toEqual(['--error=/e', '--output=/o']);
-    expect(submitWords({}, '#!/bin/sh\n#SBATCH -e y\n', '/d')).toContain('--error=y');
+    expect(submitArgs({}, '#!/bin/sh\n#SBATCH -e y\n', '/d')).toContain('--error=y');
   });
 
   it('are found at once in a script that is made of spaces', () => {
     const begun = performance.now();
-    expect(submitWords({}, `#!/bin/sh\n#SBATCH${' '.repeat(100_000)}x`, '/d')).toContain('--output=/d/slurm-%j.out');
+    expect(submitArgs({}, `#!/bin/sh\n#SBATCH${' '.repeat(100_000)}x`, '/d')).toContain('--output=/d/slurm-%j.out');
     expect(performance.now() - begun).toBeLessThan(1000);
   });
 
@@ -250,7 +250,7 @@ describe('the output of a job', () => {
       {requiredKeys: ['workDir']},
     );
     const found = fc.property(options, (given) => {
-      const line = ['/usr/bin/sbatch', ...submitWords(given, '#!/bin/sh\n', '/home/alice')].join(' ');
+      const line = ['/usr/bin/sbatch', ...submitArgs(given, '#!/bin/sh\n', '/home/alice')].join(' ');
       const paths = outputsOfLine(line, {...single, workDir: given.workDir ?? null});
       const stdout = given.output ?? `${(given.workDir ?? '').replace(/\/$/, '')}/slurm-15.out`;
       expect(paths).toEqual({stdout, stderr: given.error ?? stdout});
@@ -259,7 +259,7 @@ describe('the output of a job', () => {
   });
 
   it('is not guessed where a script of ours has several components', () => {
-    const line = ['sbatch', ...submitWords({}, '#!/bin/sh\n#SBATCH hetjob\n', '/w d')].join(' ');
+    const line = ['sbatch', ...submitArgs({}, '#!/bin/sh\n#SBATCH hetjob\n', '/w d')].join(' ');
     expect(outputsOfLine(line, single).stdout).toBeNull();
   });
 

@@ -6,13 +6,13 @@ import type {Reading} from '../../../src/core/reading.ts';
 import {readingOf, type Snapshot, withHostReading} from '../../../src/core/snapshot.ts';
 import {
   ageOut,
-  decodeOffer,
-  encodeOffer,
-  foldOffer,
+  decodeUpdate,
+  encodeUpdate,
   foldSilence,
+  foldUpdate,
   freshMs,
-  type Offer,
   OfferedReadings,
+  type PeerUpdate,
 } from '../../../src/web/realtime/offered-readings.ts';
 import {bareSnapshot, configOf, lost, running, seen, withReadings} from '../../actions/support/cluster.ts';
 
@@ -28,8 +28,8 @@ function withMariadb(time: number, base: Snapshot = empty): Snapshot {
   return withHostReading(base, 'mariadb', 'server2', at(seen(running()), time));
 }
 
-function travel(offer: Offer): Offer {
-  const arrived = decodeOffer(encodeOffer(offer));
+function travel(offer: PeerUpdate): PeerUpdate {
+  const arrived = decodeUpdate(encodeUpdate(offer));
   if (arrived === undefined) throw new Error('it did not arrive');
   return arrived;
 }
@@ -68,19 +68,19 @@ describe('an offer', () => {
       '[]',
       '{"node":"a","boot":"b","revision":1,"now":1,"changes":0,"own":{"x":{}},"shared":{}}',
     ])
-      expect(decodeOffer(text)).toBeUndefined();
+      expect(decodeUpdate(text)).toBeUndefined();
   });
 });
 
 describe('folding it in', () => {
-  const offerOf = (snapshot: Snapshot, now: number): Offer => {
+  const offerOf = (snapshot: Snapshot, now: number): PeerUpdate => {
     const offered = new OfferedReadings('server2', 'boot1');
     offered.take(snapshot, new Set(['glusterVolume']));
     return travel(offered.since('', -1, now, 0));
   };
 
   it('puts the peer’s times on our clock: its own, half a round trip ago', () => {
-    const folded = foldOffer(empty, 'server2', {offer: offerOf(withMariadb(1_000), 1_500), rttMs: 40, at: 90_000});
+    const folded = foldUpdate(empty, 'server2', {offer: offerOf(withMariadb(1_000), 1_500), rttMs: 40, at: 90_000});
     expect(readingOf(folded, 'mariadb', 'server2')).toMatchObject({kind: 'seen', at: 90_000 - 20 - 500});
   });
 
@@ -92,8 +92,8 @@ describe('folding it in', () => {
     const volume = at(seen({askedOf: 'server1', volume: null, volumes: []}), 5_000);
     const failed = offerOf(shared(at(lost('no answer'), 9_000)), 9_000);
     const heard = {offer: failed, rttMs: 0, at: 9_000};
-    expect(foldOffer(shared(volume), 'server2', heard).shared.glusterVolume.kind).toBe('seen');
-    expect(foldOffer(empty, 'server2', heard).shared.glusterVolume.kind).toBe('lost');
+    expect(foldUpdate(shared(volume), 'server2', heard).shared.glusterVolume.kind).toBe('seen');
+    expect(foldUpdate(empty, 'server2', heard).shared.glusterVolume.kind).toBe('lost');
   });
 
   it('a silent peer is lost in all that is asked of it, with what was known last', () => {

@@ -1,7 +1,7 @@
 // The queue as job events are made of it: whole where one answer holds it, else without the jobs that wait, and less often.
 
 import {beforeEach, expect, it} from 'vitest';
-import type {Look} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/argv.ts';
 import {watchJobs} from '../../../src/web/realtime/derive-events.ts';
 
 const row = (job: string, state: string): string => `${job}|${state.padStart(14)}|kim|${'train'.padStart(19)}\n`;
@@ -13,7 +13,7 @@ let asked: string[];
 /** Cuts what is longer than an answer may be, as every transport does. */
 const reader = {
   host: 'server1',
-  look: async ({name, argv}: Look) => {
+  look: async ({name, argv}: ReadCommand) => {
     asked.push(name);
     const text = `${row('7', 'RUNNING')}${argv.includes('all') ? waiting : ''}`;
     return {exitCode: 0, stdout: text.slice(0, longest), stderr: '', truncated: text.length > longest, tookMs: 1};

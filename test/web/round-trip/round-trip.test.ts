@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, test} from 'vitest';
 import {Secret} from '../../../src/core/secret.ts';
-import {type Errand, jobScript, type PartResult, roundTrip} from '../../../src/web/round-trip/round-trip.ts';
+import {jobScript, type PartResult, roundTrip, type Task} from '../../../src/web/round-trip/round-trip.ts';
 import {told} from '../../../src/web/round-trip/run-round-trip.ts';
 import {kimsPassword} from '../support/test-auth.ts';
 import {testOrigin} from '../support/test-service.ts';
@@ -40,7 +40,7 @@ type Changed = {
   readonly password?: string;
   readonly authority?: string;
   readonly port?: number;
-  readonly errand?: Errand;
+  readonly errand?: Task;
 };
 
 function visit({port, certificate}: TestSite, changed: Changed = {}): Promise<readonly PartResult[]> {

@@ -8,7 +8,7 @@ import {type CredentialName, type WebServiceName, webServices} from '../../../sr
 import {buildApp} from '../../../src/web/app/build-app.ts';
 import type {AppDeps, RegisterService, WebApp} from '../../../src/web/app/web-app.ts';
 import {csrfTokenOf} from '../../../src/web/session/cookies.ts';
-import type {Claims, Standing} from '../../../src/web/session/verify-token.ts';
+import type {Claims, Presence} from '../../../src/web/session/verify-token.ts';
 import {type WebSettings, webSettingsSchema} from '../../../src/web/settings.ts';
 
 export const testNow = Date.UTC(2026, 0, 1);
@@ -80,7 +80,7 @@ export type TestService = {
 export type TestServiceOptions = {
   readonly name?: WebServiceName;
   readonly settings?: Partial<WebSettings>;
-  readonly standing?: (claims: Claims) => Standing | Promise<Standing>;
+  readonly standing?: (claims: Claims) => Presence | Promise<Presence>;
   readonly now?: () => number;
   readonly redis?: AppDeps['redis'];
   readonly credentials?: Readonly<Partial<Record<CredentialName, string>>>;

@@ -10,7 +10,7 @@ import {askActive, askJob, askOwnJob, askStatistics, jobsOf, listJobs, pickJob} 
 import {KeptEnded} from '../../jobs/ended-jobs.ts';
 import {type Job, longestScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
-import {checkScript, submittedId, submitWords} from '../../jobs/sbatch-options.ts';
+import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
 import {openFile} from './files/read-file.ts';
 import {errnoOf, type Place} from './files/walk.ts';
@@ -27,7 +27,7 @@ export async function submitJob(
   defaultDir: string,
 ): Promise<{id: string}> {
   const script = checkScript(await collect(body));
-  return sbatch(run, submitWords(options, script, defaultDir), script);
+  return sbatch(run, submitArgs(options, script, defaultDir), script);
 }
 
 export async function sbatch(run: SlurmRun, words: readonly string[], script: string): Promise<{id: string}> {

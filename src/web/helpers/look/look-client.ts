@@ -2,14 +2,14 @@
 
 import {connect, type Socket} from 'node:net';
 import * as z from 'zod';
-import type {Look} from '../../../core/argv.ts';
+import type {ReadCommand} from '../../../core/argv.ts';
 import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {HostName} from '../../../core/service.ts';
 import type {
   HostConnection,
   HostReader,
-  LookResult,
   Output,
+  ReadResult,
   RedisReply,
   SqlRow,
   StreamSink,
@@ -83,21 +83,21 @@ export function lookClient(host: HostName, address: string, socketPath: string):
 }
 
 function readerOf(host: HostName, address: string, helper: HelperLine): HostReader {
-  const look = async ({argv, timeoutMs}: Look, signal: AbortSignal): Promise<Output> => {
+  const look = async ({argv, timeoutMs}: ReadCommand, signal: AbortSignal): Promise<Output> => {
     const answer = await helper.ask({ask: 'look', argv: [...argv]}, timeoutMs, signal);
     if (answer.kind !== 'output') throw unexpected(host);
     return answer.output;
   };
-  const lookOne = (one: Look, signal: AbortSignal): Promise<LookResult> =>
+  const lookOne = (one: ReadCommand, signal: AbortSignal): Promise<ReadResult> =>
     look(one, signal).then(
-      (output): LookResult => ({kind: 'output', look: one, output}),
-      (thrown: unknown): LookResult => ({kind: 'error', look: one, error: toHpchaError(thrown, host)}),
+      (output): ReadResult => ({kind: 'output', look: one, output}),
+      (thrown: unknown): ReadResult => ({kind: 'error', look: one, error: toHpchaError(thrown, host)}),
     );
   return {
     host,
     address,
     look,
-    lookAll: (looks, signal) => Promise.all(looks.map((one) => lookOne(one, signal))),
+    readAll: (looks, signal) => Promise.all(looks.map((one) => lookOne(one, signal))),
     async query(sql, signal, options) {
       const answer = await helper.ask({ask: 'query', sql}, options?.timeoutMs ?? queryMs, signal);
       if (answer.kind !== 'rows') throw unexpected(host);
@@ -119,7 +119,7 @@ function readerOf(host: HostName, address: string, helper: HelperLine): HostRead
 }
 
 /** Until the signal aborts: begun again whenever the helper is lost, as any followed look. */
-async function follow(helper: HelperLine, look: Look, sink: StreamSink, signal: AbortSignal): Promise<void> {
+async function follow(helper: HelperLine, look: ReadCommand, sink: StreamSink, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     const error = await helper.stream({ask: 'follow', argv: [...look.argv]}, sink, signal);
     if (signal.aborted) return;

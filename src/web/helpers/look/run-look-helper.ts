@@ -2,11 +2,11 @@
 
 import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
-import type {Look} from '../../../core/argv.ts';
+import type {ReadCommand} from '../../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Secret} from '../../../core/secret.ts';
 import {patterns} from '../../../probes/catalogue.ts';
-import {peerPingLook} from '../../../probes/host/commands.ts';
+import {peerPingCommand} from '../../../probes/host/commands.ts';
 import {galeraStatusQuery, galeraVariablesQuery} from '../../../probes/mariadb/commands.ts';
 import {
   redisClusterInfoQuery,
@@ -20,7 +20,7 @@ import {
   sentinelPort,
   sentinelQuery,
 } from '../../../probes/redis/read.ts';
-import {unitShowLook, unitsOf} from '../../../probes/units.ts';
+import {unitShowCommand, unitsOf} from '../../../probes/units.ts';
 import type {HostConnection} from '../../../transport/host.ts';
 import {openFaces} from '../../../transport/host-connection.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
@@ -44,7 +44,7 @@ const mostAtOnce = 64;
 export async function serveLooks(
   stream: Duplex,
   connection: Pick<HostConnection, 'reader' | 'follow'>,
-  policy: LookPolicy,
+  policy: ReadPolicy,
 ): Promise<void> {
   const conversation = new Conversation(stream, connection, policy);
   const lines = new JsonLines(longestQuestion);
@@ -63,10 +63,10 @@ export async function serveLooks(
 class Conversation {
   readonly #stream: Duplex;
   readonly #connection: Pick<HostConnection, 'reader' | 'follow'>;
-  readonly #policy: LookPolicy;
+  readonly #policy: ReadPolicy;
   readonly #running = new Map<number, AbortController>();
 
-  constructor(stream: Duplex, connection: Pick<HostConnection, 'reader' | 'follow'>, policy: LookPolicy) {
+  constructor(stream: Duplex, connection: Pick<HostConnection, 'reader' | 'follow'>, policy: ReadPolicy) {
     this.#stream = stream;
     this.#connection = connection;
     this.#policy = policy;
@@ -164,9 +164,9 @@ function failureOf({code, where, what, hint}: HpchaError): LookFailure {
 
 // What the look helper lets through: the closed catalogue of this cluster's looks, queries and Redis commands, word for word.
 
-export type LookPolicy = {
+export type ReadPolicy = {
   /** The catalogue's own look with these words. Throws `refused` where there is none. */
-  look(argv: readonly [string, ...string[]]): Look;
+  look(argv: readonly [string, ...string[]]): ReadCommand;
   /** Throws `refused` for a query that no probe asks. */
   query(sql: string): void;
   redis(port: number, command: readonly [string, ...string[]]): void;
@@ -176,8 +176,8 @@ export type LookPolicy = {
 const withheld = 'monitor-secret';
 
 /** Made once a process: the catalogue depends on nothing but the configuration. */
-export function lookPolicy(config: ClusterConfig): LookPolicy {
-  const peers = config.nodes.controllers.map(({ip_address}) => peerPingLook(ip_address));
+export function readPolicy(config: ClusterConfig): ReadPolicy {
+  const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
   const looks = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
   const byWords = new Map(looks.map((look) => [keyOf(look.argv), look]));
   const units = new Set(looks.flatMap((look) => unitsOf(look) ?? []));
@@ -199,11 +199,11 @@ export function lookPolicy(config: ClusterConfig): LookPolicy {
 }
 
 /** Probes that ask at the same moment ask for their units in one command: any of the catalogue's units, and nothing else. */
-function unitsTogether(argv: readonly [string, ...string[]], known: ReadonlySet<string>): Look | undefined {
+function unitsTogether(argv: readonly [string, ...string[]], known: ReadonlySet<string>): ReadCommand | undefined {
   const asked = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
   const [first, ...more] = asked ?? [];
   if (first === undefined || asked === undefined || !asked.every((unit) => known.has(unit))) return undefined;
-  return unitShowLook('units', [first, ...more]);
+  return unitShowCommand('units', [first, ...more]);
 }
 
 function redisQuestions(config: ClusterConfig): readonly (readonly [number, readonly string[]])[] {
@@ -240,7 +240,7 @@ export async function runLookHelper(): Promise<number> {
   const rights = new RootRights(link, 'none', new SudoPasswords(undefined));
   const connection = openFaces(link, rights, await redisSecret(config));
   try {
-    await serveLooks(stdioStream(), connection, lookPolicy(config));
+    await serveLooks(stdioStream(), connection, readPolicy(config));
     return 0;
   } finally {
     await connection.close();

@@ -149,7 +149,7 @@ export function helperReader(host: string, slurm: Slurm): HostReader {
       if (program === 'tail') return output(`${JSON.stringify(audited())}\n`);
       return program === 'squeue' ? output(shortRows(slurm.jobs())) : output('', 1);
     },
-    lookAll: nothing,
+    readAll: nothing,
     query: nothing,
     redis: nothing,
     ping: nothing,
