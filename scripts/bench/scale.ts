@@ -19,6 +19,7 @@ import {executePlan} from '../../src/runner/execute-plan.ts';
 import {openJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
 import {readActiveJobs} from '../../src/web/jobs/active-jobs.ts';
+import {type ListedWith, listJobs} from '../../src/web/jobs/ask-jobs.ts';
 import {makeMark} from '../../src/web/jobs/run-slurm.ts';
 import {bareSnapshot, configOf, planOf} from '../../test/actions/support/cluster.ts';
 
@@ -100,12 +101,15 @@ const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs:
   'job list': (_nodes, _controllers, jobs) => {
     const mark = makeMark();
     const row = (id: number) =>
-      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 + id}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|\n`.replaceAll(
+      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 - (id >> 4)}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|\n`.replaceAll(
         '|',
         mark,
       );
     const text = Array.from({length: jobs}, (_, index) => row(index + 1)).join('');
-    return () => readActiveJobs(text, mark);
+    const filter = {phase: 'waiting', user: null, partition: null, name: null, days: 1, offset: 0, limit: 50} as const;
+    const active = async () => ({jobs: readActiveJobs(text, mark), isCut: false});
+    // Jobs that wait are not asked of the accounting.
+    return () => listJobs(filter, {active} as unknown as ListedWith);
   },
 };
 

@@ -50,3 +50,11 @@ export type Exchange = {
 export function script(name: string, body: string, ...args: readonly string[]): Argv {
   return ['sh', '-c', body, name, ...args];
 }
+
+/** Fills `@name@` in a program. Only for constants of the source: nothing is quoted, so values go as arguments. */
+export function withConstants(program: string, constants: Readonly<Record<string, string | number>>): string {
+  return Object.entries(constants).reduce(
+    (text, [name, value]) => text.split(`@${name}@`).join(String(value)),
+    program,
+  );
+}

@@ -2,6 +2,8 @@
 
 import {Buffer, isUtf8} from 'node:buffer';
 import {randomBytes} from 'node:crypto';
+import {programText} from '../assets.ts';
+import {withConstants} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
@@ -44,23 +46,10 @@ const factsBytes = 16 * 1024;
  * mode, owner, group, size. Then their contents. However many there are, two programs are started: processes are what a busy machine
  * is short of.
  */
-const readScript = `limit=$1; shift; seen=
-for file in "$@"; do
-  shift
-  if [ ! -e "$file" ]; then seen=$seen-
-  elif [ ! -f "$file" ]; then printf '%s' "$file"; exit ${scriptCodes.noFile}
-  else seen=$seen+; set -- "$@" "$file"; fi
-done
-echo "$seen"
-[ $# -gt 0 ] || exit 0
-facts=$(stat -L -c '%a %U %G %s' -- "$@") || exit 1
-sum=0
-while read -r mode owner group size; do sum=$((sum + size)); done <<END
-$facts
-END
-if [ "$sum" -gt "$limit" ]; then printf '%s' "$*"; exit ${scriptCodes.tooLong}; fi
-printf '%s\\n' "$facts"
-exec cat -- "$@"`;
+const readScript = withConstants(programText('transport/read-files.sh'), {
+  noFile: scriptCodes.noFile,
+  tooLong: scriptCodes.tooLong,
+});
 
 /**
  * The bytes as text, raw: they are compared with what should be there, so they must not be cleaned. Never show them unclean.
@@ -131,24 +120,7 @@ const writeMs = 30_000;
  * first byte (noclobber: whoever may write in that directory cannot have put a link there); owner and mode before the renames, on disk
  * before the renames, and the directories after them. Only when every file is there whole is the first one renamed.
  */
-const writeScript = `nonce=$1; shift
-beside() { run=$1; shift; n=$(($# / 5)); i=0
-  while [ $i -lt $n ]; do i=$((i + 1)); set -- "$@" "\${1%/*}/.hpcha.$nonce.$i"; shift 5; done; $run -- "$@"; }
-folders() { run=$1; shift; n=$(($# / 5)); i=0
-  while [ $i -lt $n ]; do i=$((i + 1)); set -- "$@" "\${1%/*}/"; shift 5; done; $run -- "$@"; }
-take() { i=0
-  while [ $# -gt 0 ]; do i=$((i + 1)); new=\${1%/*}/.hpcha.$nonce.$i
-    head -c "$5" > "$new" && chown -- "$3:$4" "$new" && chmod -- "$2" "$new" || return 1; shift 5; done
-  read -r end; [ "$end" = "$nonce" ] || return ${scriptCodes.cutOff}; }
-place() { i=0
-  while [ $# -gt 0 ]; do i=$((i + 1)); mv -fT -- "\${1%/*}/.hpcha.$nonce.$i" "$1" || return 1; shift 5; done; }
-umask 022; folders 'mkdir -p' "$@" || exit 1
-umask 077; set -C
-trap 'beside "rm -f" "$@"' EXIT
-take "$@" || exit $?
-beside sync "$@" && place "$@" || exit 1
-trap - EXIT
-folders sync "$@"`;
+const writeScript = withConstants(programText('transport/write-files.sh'), {cutOff: scriptCodes.cutOff});
 
 /**
  * Missing directories above a file are made, 0755. Throws `command` with what failed (a full disk says so): nothing is then changed,

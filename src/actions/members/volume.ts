@@ -98,6 +98,17 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
           .filter(({on}) => filled.includes(on))
           .map((each) => ({...each, before})),
       ),
+      // A glusterd that learnt of its brick before the folder was there calls the brick new (GlusterFS 10.3), until it starts again.
+      part(
+        'members-brick-path',
+        'let glusterd find its brick',
+        blank.map(({host: on}) => ({
+          on,
+          title: 'let glusterd find its brick',
+          ...everyTime(['systemctl', 'restart', 'glusterd.service']),
+          after: [check('gluster-volume-started', {volume: volume.name})],
+        })),
+      ),
       part('members-bricks', 'move the bricks', [
         optionStep('', helper, config),
         ...changes.map(([verb = '', ...words]) => ({

@@ -1,7 +1,9 @@
 // Leaving Slurm: all controllers, or one for a while, with the jobs that it runs and its way back.
 
+import {programText} from '../../assets.ts';
 import {controllersOf, isComputeNode} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {withConstants} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -50,15 +52,7 @@ export const leaveNodeStage: Stage = {id: 'leave-node', title: 'let its jobs end
 const patience = 600;
 
 /** The command that prints the ids of the jobs there. One that fails has not said that there are none. */
-const untilNone = `end=$(($(date +%s) + ${patience}))
-while :; do
-  left=$("$@") || exit 1
-  [ -n "$left" ] || exit 0
-  [ "$(date +%s)" -lt "$end" ] || break
-  sleep 5
-done
-echo "jobs still run there: "$left"; wait for them or cancel them, then run the same again" >&2
-exit 1`;
+const untilNone = withConstants(programText('slurm/await-no-jobs.sh'), {patience});
 
 /** Empty for a controller that is no compute node. Jobs would lose the volume and their daemon with the rest. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {

@@ -3,7 +3,8 @@
 import {randomBytes} from 'node:crypto';
 import {appendFile, mkdir, readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {script} from '../../core/argv.ts';
+import {programText} from '../../assets.ts';
+import {script, withConstants} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/operation.ts';
 import type {PastOperation} from '../../core/run-event.ts';
@@ -25,18 +26,7 @@ function lastHashIn(text: string): string | null {
  * $1: the hash that the line follows; stdin: the line. Under a lock of the file itself, and only if nobody has written since
  * (75). At 400 kB the file is put aside; the chain goes on in the new one, because the line names what it follows.
  */
-const appendScript = `set -e
-umask 027
-mkdir -p /var/log/hpcha
-exec 9>>/var/log/hpcha/.audit.lock
-flock -w 5 9
-last=$(${tailScript} | sed -n 's/.*"hash":"\\([0-9a-f]*\\)"}$/\\1/p')
-[ "\${last:-genesis}" = "$1" ] || exit 75
-[ -z "$(tail -c 1 ${auditFile} 2>/dev/null)" ] || echo >> ${auditFile}
-if [ -e ${auditFile} ] && [ "$(stat -c %s ${auditFile})" -gt 400000 ]; then mv ${auditFile} ${auditFile}.1; fi
-cat >> ${auditFile}
-chmod 0640 ${auditFile}
-sync ${auditFile}`;
+const appendScript = withConstants(programText('runner/append-audit.sh'), {tailScript, auditFile});
 
 /** Resolves to the names of the copies that did not get it: said in the run's own journal, never a reason to fail the operation. */
 export async function writeAudit(

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
-import {script} from '../../core/argv.ts';
+import {script, withConstants} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostInspector} from '../../transport/host.ts';
@@ -93,20 +93,10 @@ export const heartbeatScript = programText('lock/beat.sh');
 const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
 
 /** $1: id. Releases only what that operation holds; its claim goes first, so that an attempt that is still on its way takes nothing. */
-export const releaseScript = `d=/run/hpcha
-rm -f "$d/op.$1.json"
-if grep -q "\\"opId\\":\\"$1\\"" "$d/op.json" 2>/dev/null; then
-  rm -f "$d/op.json" "$d/op.beat"
-  ${endOrders}
-fi
-systemctl stop "hpcha-op-$1" 2>/dev/null || true`;
+export const releaseScript = withConstants(programText('lock/release.sh'), {endOrders});
 
 /** Releases whatever is there, also what cannot be read: for `runs release` alone. */
-export const clearScript = `d=/run/hpcha
-id=$(sed -n 's/.*"opId":"\\([0-9a-f]*\\)".*/\\1/p' "$d/op.json" 2>/dev/null | head -n 1)
-rm -f "$d/op.json" "$d/op.beat"
-${endOrders}
-[ -z "$id" ] || systemctl stop "hpcha-op-$id" 2>/dev/null || true`;
+export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders});
 
 export const lookScript = programText('lock/look.sh');
 

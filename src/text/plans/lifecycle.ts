@@ -90,6 +90,7 @@ export const lifecycleTexts: PlanTexts = {
   'let its sentinel forget sentinels that are gone': '센티널 목록에서 없어진 센티널 삭제',
   'let its sentinel forget replicas that are gone': '센티널 목록에서 없어진 복제본 삭제',
   'let its sentinel forget {what} that are gone': '센티널 목록에서 없어진 {what} 삭제',
+  'let glusterd find its brick': 'glusterd가 브릭 경로를 다시 읽도록 재시작',
 };
 
 // The plan of a takeover in Korean.

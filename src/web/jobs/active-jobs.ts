@@ -4,7 +4,7 @@ import * as z from 'zod';
 import {cleanText} from '../../transport/output.ts';
 import type {Job, JobPhase} from './job.ts';
 import {outputsNamed} from './output-path.ts';
-import {exitOf, instantOf, phaseOf, readMarkedRows, secondsOf, textOrNull} from './run-slurm.ts';
+import {exitOf, instantOf, markedRows, phaseOf, readMarkedRows, secondsOf, textOrNull} from './run-slurm.ts';
 
 /**
  * Formats, not --json: squeue --json of Slurm 22.05 leaves --user and --jobs aside and prints every job of the cluster (measured), which
@@ -54,7 +54,7 @@ export function activeJobsArgs(
 
 /** Jobs in squeue's order. Throws `slurm-unreadable`; `isCut` as in `readMarkedRows`. */
 export function readActiveJobs(output: string, mark: string, isCut = false): readonly Job[] {
-  return readMarkedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}).map(jobOf);
+  return Array.from(markedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}), jobOf);
 }
 
 const places = new Map(columns.map((name, index) => [name, index]));

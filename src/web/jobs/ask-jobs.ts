@@ -122,10 +122,17 @@ export async function listJobs(filter: JobFilter, given: ListedWith): Promise<Jo
   const wantsEnded = filter.phase === null || filter.phase === 'ended';
   const none: EndedJobs = {jobs: [], days: filter.days};
   const [active, ended] = wantsEnded ? await askBoth(run, filter, kept, listed) : [await listed(), none];
-  const known = new Set(active.map((job) => job.id));
-  const others = (ended?.jobs ?? []).filter((job) => !known.has(job.id));
+  const onlyEnded = new Set(ended?.jobs.map((job) => job.id));
+  for (const job of active) onlyEnded.delete(job.id);
+  const others = (ended?.jobs ?? []).filter((job) => onlyEnded.has(job.id));
   const all = [...active, ...others].filter((job) => fits(job, filter));
-  all.sort((a, b) => (b.submittedAt ?? '').localeCompare(a.submittedAt ?? '') || compareIds(b.id, a.id));
+  all.sort((a, b) =>
+    a.submittedAt === b.submittedAt
+      ? Number(b.id) - Number(a.id) || compareIds(b.id, a.id)
+      : (a.submittedAt ?? '') < (b.submittedAt ?? '')
+        ? 1
+        : -1,
+  );
   return {
     jobs: all.slice(filter.offset, filter.offset + filter.limit),
     total: all.length,

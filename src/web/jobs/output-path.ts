@@ -69,6 +69,8 @@ export function fillPattern(pattern: string, job: NamedJob): string | null {
 }
 
 function replaceSymbols(pattern: string, job: NamedJob): string | null {
+  // What nearly every job has.
+  if (job.id === job.rawId && !/%(?!j)/.test(pattern)) return pattern.replaceAll('%j', job.id);
   const id = parseJobId(job.id);
   const isList = id?.part.kind === 'tasks';
   // What slurmctld has as the task of a job that is none: 32 bits, all set but one.

@@ -115,25 +115,27 @@ export function makeMark(): string {
  * count. Throws `slurm-unreadable` where what came is not whole rows: silence or half an answer is never an empty list. `isCut`: the answer
  * is known to go on, so the row at its end is left out.
  */
-export function readMarkedRows(
-  output: string,
-  given: {readonly mark: string; readonly columns: number; readonly command: string; readonly isCut?: boolean},
-): readonly (readonly string[])[] {
-  const parts = output.split(given.mark);
-  const rest = parts.pop() ?? '';
-  if (given.isCut === true) parts.length -= parts.length % given.columns;
-  else if (rest.trim() !== '' || parts.length % given.columns !== 0) {
-    throw new WebRefusal('slurm-unreadable', {command: given.command});
-  }
-  const rows: string[][] = [];
-  for (let at = 0; at < parts.length; at += given.columns) {
-    const row = parts.slice(at, at + given.columns);
-    // A row begins where the line before it ended.
-    row[0] = (row[0] ?? '').replace(/^\n/, '');
-    rows.push(row);
-  }
-  return rows;
+export function readMarkedRows(output: string, given: Marking): readonly (readonly string[])[] {
+  return [...markedRows(output, given)];
 }
+
+/** The same one by one: the columns of 100,000 jobs at once keep the collector busy for longer than they take to read. */
+export function* markedRows(output: string, {mark, columns, command, isCut}: Marking): Generator<readonly string[]> {
+  let row: string[] = [];
+  let from = 0;
+  for (let to = output.indexOf(mark); to >= 0; to = output.indexOf(mark, from)) {
+    // A row begins where the line before it ended.
+    row.push(output.slice(row.length === 0 && output[from] === '\n' ? from + 1 : from, to));
+    from = to + mark.length;
+    if (row.length < columns) continue;
+    yield row;
+    row = [];
+  }
+  if (isCut !== true && (row.length > 0 || output.slice(from).trim() !== ''))
+    throw new WebRefusal('slurm-unreadable', {command});
+}
+
+type Marking = {readonly mark: string; readonly columns: number; readonly command: string; readonly isCut?: boolean};
 
 // Slurm's own words for times, durations and states, as numbers and phases. Pure.
 

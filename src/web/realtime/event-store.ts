@@ -1,6 +1,7 @@
 // Where events are kept between controllers: one bounded Redis Stream, what was told last of each subject, and who may write.
 
 import {programText} from '../../assets.ts';
+import {withConstants} from '../../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Known, LiveEvent, Told} from './derive-events.ts';
@@ -51,15 +52,7 @@ const mostAtOnce = 200;
 const holdScript = programText('web/hold-events.lua');
 
 /** ARGV: holder, lease, length of the stream, then triples: subject, known ('' forgets it), event ('' tells nothing). */
-const tellScript = `
-if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
-redis.call('PEXPIRE', KEYS[1], ARGV[2])
-redis.call('HSET', KEYS[3], '${beganField}', '1')
-for i = 4, #ARGV, 3 do
-  if ARGV[i + 2] ~= '' then redis.call('XADD', KEYS[2], 'MAXLEN', '~', ARGV[3], '*', 'event', ARGV[i + 2]) end
-  if ARGV[i + 1] == '' then redis.call('HDEL', KEYS[3], ARGV[i]) else redis.call('HSET', KEYS[3], ARGV[i], ARGV[i + 1]) end
-end
-return 1`;
+const tellScript = withConstants(programText('web/add-events.lua'), {beganField});
 
 /** All methods reject while Redis does not answer; nobody may take that for "no events". */
 export function redisEventStore(redis: WebRedis): EventStore {

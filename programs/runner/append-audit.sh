@@ -1,0 +1,13 @@
+# Appends stdin to the audit, unless somebody has written since (75). usage: HASH-OF-THE-LAST-LINE
+set -e
+umask 027
+mkdir -p /var/log/hpcha
+exec 9>>/var/log/hpcha/.audit.lock
+flock -w 5 9
+last=$(@tailScript@ | sed -n 's/.*"hash":"\([0-9a-f]*\)"}$/\1/p')
+[ "${last:-genesis}" = "$1" ] || exit 75
+[ -z "$(tail -c 1 @auditFile@ 2>/dev/null)" ] || echo >> @auditFile@
+if [ -e @auditFile@ ] && [ "$(stat -c %s @auditFile@)" -gt 400000 ]; then mv @auditFile@ @auditFile@.1; fi
+cat >> @auditFile@
+chmod 0640 @auditFile@
+sync @auditFile@
