@@ -60,6 +60,14 @@ describe('node', () => {
     ]);
   });
 
+  it('resets a sentinel by who is down, wherever in its list that one stands', () => {
+    const {steps} = planOf(ask('node', swap, withThirdDead(), file(4)));
+    const operation = steps.find(({stage}) => stage === 'members-redis')?.operation;
+    const isDone = new RegExp(operation?.kind === 'redis' ? operation.look.matches : '', 'm');
+    const lists = ['sentinel\nsentinel', 's_down,sentinel\nsentinel', 'sentinel\ns_down,sentinel'];
+    expect(lists.map((list) => isDone.test(list))).toEqual([true, false, false]);
+  });
+
   it('refuses what would cost data or the quorum', () => {
     expect(codes('node', swap, withThirdDead(true), file(4))).toEqual(['MembersStillAlive']);
     expect(codes('node', swap, withVolume(withThirdDead(), {bricks: [{}, {online: false}]}), file(4))).toEqual([
@@ -95,7 +103,12 @@ describe('upgrade', () => {
     expect(stages.map(({id}) => id).join()).toMatch(
       /^upgrade-fetch,.*backup-take.*stop-mariadb.*upgrade-hold,upgrade-packages$/,
     );
-    expect(notes.map(({code}) => code)).toEqual(['NotTriedYet', 'UpgradeForgets']);
+    expect(notes.map(({code}) => code)).toEqual(['UpgradeForgets']);
+  });
+
+  it('says that it has not been proven on Ubuntu', () => {
+    const jammy = cluster({os: {...survey('').os, id: 'ubuntu', versionId: '22.04', codename: 'jammy'}});
+    expect(codes('upgrade', {to: 'noble', emptyQueue: true}, jammy)).toContain('NotTriedYet');
   });
 
   it('keeps setup away from machines that are half upgraded', () => {

@@ -272,7 +272,7 @@ describe('takeover-slurm', () => {
     expect(plan.steps.some(({stage}) => stage === 'slurm-end')).toBe(false);
     expect(plan.title).toBe('give control of Slurm from server1, which answers nobody, to server2');
     expectWords(findingOf({kind: 'plan', plan}, 'SlurmWriterSilent'), {
-      en: [/server1 writes the heartbeat.*answers nobody/, /ReadCommand again after a minute/],
+      en: [/server1 writes the heartbeat.*answers nobody/, /Look again after a minute/],
       ko: [/server1.*응답하지 않습니다/, /1분 뒤 다시 확인/],
     });
   });

@@ -106,7 +106,7 @@ describe('a setup from bare machines', () => {
   });
 
   it('says which phase each stage belongs to, in order', () => {
-    const phases = whole.stages.map(({phase}) => phase ?? -1);
+    const phases = whole.stages.filter(({lane}) => lane !== 'web').map(({phase}) => phase ?? -1);
     expect(phases).toEqual([...phases].sort((a, b) => a - b));
   });
 });

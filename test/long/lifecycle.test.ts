@@ -157,6 +157,14 @@ CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO
     expect(await state()).toEqual(before);
     await life.run('backup');
   });
+  it('keeps the right password when a wrong one is deployed', async () => {
+    password('mistyped');
+    for (const words of ['start --phase 2', 'backup'])
+      expect((await life.attempt(words)).stdout).toContain('wrong password');
+    await life.on('server6', '/usr/local/lib/hpcha/archive take');
+    password('kept in the safe');
+    await life.run('start --phase 2');
+  });
   it('comes back on bare machines', async () => {
     const before = await everything();
     expect((await life.attempt('restore --all')).exitCode).toBe(77);

@@ -8,18 +8,7 @@ import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {type ActionContext, wrongInput} from '../action.ts';
-import {
-  everyTime,
-  inOrder,
-  insertBefore,
-  marksCleared,
-  marksOn,
-  objection,
-  once,
-  type Part,
-  part,
-  untried,
-} from '../compose.ts';
+import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, type Part, part} from '../compose.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
 import {backupProgram, planRestore} from '../mariadb/backup.ts';
 import {fromBundle} from '../platform.ts';
@@ -161,7 +150,7 @@ export function planClusterRestore(context: Context): PlanResult {
     {
       ...head,
       continues: true,
-      notes: [untried],
+      notes: [],
       ...inOrder(
         archiveTools(config, hosts, []),
         part(

@@ -7,6 +7,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {fileStep} from '../web/deploy-files.ts';
 
 type TimeOptions = {
   readonly controller: boolean;
@@ -51,7 +52,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
           }),
         ]
       : []),
-    ...(container ? [watchOnlyStep(stage, on)] : []),
+    ...(container ? [watchOnlyStep(stage, on), inContainerStep(stage, on, unit)] : []),
     step({
       stage,
       on,
@@ -83,6 +84,18 @@ function watchOnlyStep(stage: string, on: HostName): Step {
       marks: [mark],
     },
   });
+}
+
+/** The unit of Debian's chrony 4.9 is skipped in containers; one that only watches may run there. */
+function inContainerStep(stage: string, on: HostName, unit: string): Step {
+  return fileStep(
+    stage,
+    on,
+    `/etc/systemd/system/${unit}.d/hpcha.conf`,
+    ['[Unit]\nConditionVirtualization=\n'],
+    '0644',
+    [],
+  );
 }
 
 // The step for the time zone: only where the configuration names one.

@@ -18,7 +18,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import type {ActionContext} from '../action.ts';
 import type {Part} from '../compose.ts';
-import {hostnames, inOrder, insertBefore, objection, part, untried} from '../compose.ts';
+import {hostnames, inOrder, insertBefore, objection, part} from '../compose.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {agreementOptions} from '../mariadb/deploy-server.ts';
 import {distributionOn, platformNotes, surveyOf} from '../platform.ts';
@@ -114,7 +114,6 @@ export function planMembers(context: Context): PlanResult {
         ...[...accepted, ...dead.map((host) => objection('MembersKeepOff', {}, host))].map(
           (each): Finding => ({...each, level: 'warning'}),
         ),
-        untried,
         ...phased.plan.notes,
       ],
       without: dead,

@@ -7,7 +7,7 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../action.ts';
-import {hostnames, inOrder, marksCleared, marksOn, once, part, unfinished, untried} from '../compose.ts';
+import {hostnames, inOrder, marksCleared, marksOn, once, part, unfinished} from '../compose.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {distributionOn, plannedHosts, platformNotes, platformRefusals, surveyOf} from '../platform.ts';
 import {copiesFirst, fetchStep, planRelease, upgradeStep} from './release.ts';
@@ -104,7 +104,6 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
       ...head,
       continues: true,
       ...(!isInstalled && {
-        notes: [untried, ...turn.plan.notes],
         title: `upgrade ${controllers.slice(controllers.indexOf(host)).join(', ')}, one after the other`,
         mayLose: `Nothing; meanwhile one controller less may fail. The way back: install the old package again, then maintenance off ${host}.`,
       }),

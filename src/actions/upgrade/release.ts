@@ -159,7 +159,7 @@ export function planRelease(context: Context): PlanResult {
         'All services are away for 10 to 30 minutes, and while Slurm converts a large database. Once packages are installed, only the backup leads back.',
       notes: [
         ...platformNotes(snapshot, config),
-        ...(to === 'bookworm' && !context.input.emptyQueue ? [] : [untried]),
+        ...(hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu') ? [untried] : []),
         ...(context.input.emptyQueue
           ? [
               {
