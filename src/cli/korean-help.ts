@@ -15,6 +15,7 @@ export function inKorean(program: Command): void {
   const {writeOut, writeErr} = program.configureOutput();
   const translate = (command: Command): void => {
     command.configureHelp({
+      ...command.configureHelp(),
       displayWidth: stringWidth,
       styleTitle: korean,
       styleDescriptionText: korean,

@@ -76,6 +76,7 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
     .option('--no-bell', 'console: do not ring when a verdict gets worse (HPCHA_BELL=off works too)')
     .showHelpAfterError('(hpcha-tui --help lists the commands)')
     .showSuggestionAfterError(true)
+    .configureHelp({minWidthToWrap: 30})
     .addHelpText('after', `\n${exitCodeHelp}`)
     .configureOutput({writeOut: io.stdout, writeErr: io.stderr})
     .exitOverride();

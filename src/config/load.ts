@@ -134,7 +134,8 @@ function reviewSource(source: YamlSource, env: Variables): Pick<ConfigReview, 'm
     ...unreadableVariableMessages(unreadable, source),
     ...accepted.messages,
   ];
-  const parsed = clusterSchema.safeParse(accepted.value);
+  // Compiling a checker for one file takes longer than it saves.
+  const parsed = clusterSchema.safeParse(accepted.value, {jitless: true});
   if (!parsed.success) return {messages: [...shapeMessages(parsed.error.issues, source), ...said], config: undefined};
   const config = resolveConfig(parsed.data, env);
   const faulty: readonly KeyPath[] = [...undefinedVariables.map(({path}) => path), ...unreadable];

@@ -107,7 +107,7 @@ describe('upgrade', () => {
   });
 
   it('says that it has not been proven on Ubuntu', () => {
-    const jammy = cluster({os: {...survey('').os, id: 'ubuntu', versionId: '22.04', codename: 'jammy'}});
+    const jammy = cluster({os: {id: 'ubuntu', version: '22.04', codename: 'jammy'}});
     expect(codes('upgrade', {to: 'noble', emptyQueue: true}, jammy)).toContain('NotTriedYet');
   });
 

@@ -178,6 +178,7 @@ export class FakeHost {
         return output(0);
       case 'hpcha-job-wait':
         return output(0, '0\n');
+      case 'env':
       case 'systemctl':
         return this.systemctl(argv);
       case 'hpcha-order':

@@ -196,7 +196,13 @@ describe('unit', () => {
     const wanted: Operation = {kind: 'unit', unit: 'x', state: 'started', enabled: true, masked: false};
     await converge(cluster, wanted);
     expect(host.writes).toEqual([
-      ...['systemctl --runtime unmask x', 'systemctl unmask x', 'systemctl enable x', 'systemctl start x'],
+      ...[
+        'systemctl --runtime unmask x',
+        'systemctl unmask x',
+        'env SYSTEMD_OFFLINE=1 systemctl enable x',
+        'systemctl daemon-reload',
+        'systemctl start x',
+      ],
     ]);
   });
 

@@ -138,6 +138,11 @@ async function carryOut(
       await mustRun(context, ['systemctl', '--runtime', 'unmask', unit], signal);
       await mustRun(context, ['systemctl', 'unmask', unit], signal);
       return;
+    case 'enable':
+      // Else each unit with an init script costs three reloads of systemd: two are update-rc.d's.
+      await mustRun(context, ['env', 'SYSTEMD_OFFLINE=1', 'systemctl', change, unit], signal);
+      await mustRun(context, ['systemctl', 'daemon-reload'], signal);
+      return;
     case 'mask': {
       const runtime = wanted.masked === 'runtime' ? ['--runtime'] : [];
       await mustRun(context, ['systemctl', ...runtime, 'mask', unit], signal);

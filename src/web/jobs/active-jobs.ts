@@ -54,13 +54,22 @@ export function activeJobsArgs(
 
 /** Jobs in squeue's order. Throws `slurm-unreadable`; `isCut` as in `readMarkedRows`. */
 export function readActiveJobs(output: string, mark: string, isCut = false): readonly Job[] {
-  return Array.from(markedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}), jobOf);
+  const clean: string[] = [];
+  let before: readonly string[] = [];
+  return Array.from(markedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}), (row) => {
+    // Neighbours in a long queue have most columns in common: cleaned once, and kept once.
+    row.forEach((raw, index) => {
+      if (raw !== before[index]) clean[index] = cleanText(raw.trim());
+    });
+    before = row;
+    return jobOf(clean);
+  });
 }
 
 const places = new Map(columns.map((name, index) => [name, index]));
 
 function jobOf(row: readonly string[]): Job {
-  const field = (name: (typeof columns)[number]): string => cleanText((row[places.get(name) ?? -1] ?? '').trim());
+  const field = (name: (typeof columns)[number]): string => row[places.get(name) ?? -1] ?? '';
   const state = field('State');
   const phase = phaseOf(state);
   const {exitCode, signal} = exitOf(field('exit_code'));
@@ -74,6 +83,7 @@ function jobOf(row: readonly string[]): Job {
     workDir,
     nodeList,
   };
+  const {stdout, stderr} = outputsNamed(textOrNull(field('STDOUT')), textOrNull(field('STDERR')), job);
   return {
     id: job.id,
     name: job.name,
@@ -96,7 +106,8 @@ function jobOf(row: readonly string[]): Job {
     exitCode: phase === 'ended' ? exitCode : null,
     signal: phase === 'ended' ? signal : null,
     workDir,
-    ...outputsNamed(textOrNull(field('STDOUT')), textOrNull(field('STDERR')), job),
+    stdout,
+    stderr,
     comment: textOrNull(field('Comment')),
   };
 }

@@ -142,8 +142,12 @@ type Marking = {readonly mark: string; readonly columns: number; readonly comman
 /** Times are asked for as seconds (SLURM_TIME_FORMAT=%s); `N/A`, `Unknown` and `None` are none. */
 export function instantOf(word: string): string | null {
   if (!/^[1-9]\d{0,11}$/.test(word)) return null;
-  return new Date(Number(word) * 1000).toISOString();
+  if (word !== lastInstant.word) lastInstant = {word, text: new Date(Number(word) * 1000).toISOString()};
+  return lastInstant.text;
 }
+
+/** Jobs come by time, many in a second, and writing a date is a fifth of reading one. */
+let lastInstant = {word: '', text: ''};
 
 /** `5:03`, `1:02:03`, `2-00:00:00` in seconds; null for `UNLIMITED`, `INVALID`, `Partition_Limit` and other words. */
 export function secondsOf(word: string): number | null {
