@@ -21,8 +21,6 @@ import {slurmControl} from './slurm/control.ts';
 import {leaveNode, leaveNodeStage, returnNode} from './slurm/leave.ts';
 import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm.ts';
 
-// The order in which a controller comes back, and which stages have nothing to do with each other's failures.
-
 /**
  * A service that does not come back, because another controller is dead, keeps no other one down. The heal takes as long as it
  * takes, and whoever reads is served from a whole copy meanwhile: nothing waits for it.

@@ -9,7 +9,7 @@ import {streamCommands} from './streams.ts';
 import {surveyCommands} from './survey/commands.ts';
 
 /**
- * All looks of this configuration; a name always means the same words. Units are asked for together (gathered-units.ts). Nothing in them comes from anywhere but the configuration, so a restricted
+ * All looks of this configuration; a name always means the same words. Units are asked for together (units.ts). Nothing in them comes from anywhere but the configuration, so a restricted
  * account can be given exactly these words and no pattern that would match more.
  */
 export function patterns(config: ClusterConfig): readonly ReadCommand[] {

@@ -1,4 +1,4 @@
-// The words of the console itself in English and Korean. Findings have their own catalogue (messages.ts).
+// The words of the console itself in English and Korean. Findings have their own catalogue (findings.ts).
 
 import type {FindingParams} from '../core/finding.ts';
 import {fillTemplate, type Language, type Message} from '../core/message.ts';

@@ -91,7 +91,7 @@ it('goes from 11 to 12, with a power cut in the middle', async () => {
 });
 
 it('goes from 12 to 13 only with an empty queue', async () => {
-await work();
+  await work();
   expect(await site.attempt('upgrade --to 13')).toMatchObject({
     exitCode: 77,
     stderr: expect.stringContaining('23.02 / 23.11'),
@@ -117,8 +117,12 @@ it('takes a newer package one controller after the other', async () => {
 
 it('goes from 13 to the next', async () => {
   // A lab has the control groups of its host, and systemd 258 does not run on those of version 1.
-for (const host of hosts) await site.on(host, '[ -e /sys/fs/cgroup/cgroup.controllers ] || apt-mark hold systemd systemd-sysv libsystemd0 libsystemd-shared');
-await offer('trixie', 'forky');
+  for (const host of hosts)
+    await site.on(
+      host,
+      '[ -e /sys/fs/cgroup/cgroup.controllers ] || apt-mark hold systemd systemd-sysv libsystemd0 libsystemd-shared',
+    );
+  await offer('trixie', 'forky');
   const before = await work();
   await site.run('upgrade --to forky');
   expect([await jobs(), await accounts()]).toEqual(before);

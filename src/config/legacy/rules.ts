@@ -31,7 +31,7 @@ export const rules: readonly Rule[] = [
   translate('cluster_info.admin_email', {'web.tls.acme.email': to.emailUnlessNamed}),
   translate('cluster_info.timezone', {'cluster.timezone': to.timezoneUnlessNamed}),
   translate('time_synchronization.timezone', {'cluster.timezone': to.textOrNone}),
-  // For the first login (ssh-password.ts): it goes into no other place.
+  // For the first login (old-file.ts): it goes into no other place.
   translate('cluster_info.ssh_password', {}),
 
   // Controllers and compute nodes

@@ -84,7 +84,7 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
 }
 
 /**
- * A read that waits for what other nodes have acknowledged (galera-pool.ts) takes up to half a second where nothing was written lately and
+ * A read that waits for what other nodes have acknowledged (database.ts) takes up to half a second where nothing was written lately and
  * the node is alone: it then waits for Galera's own heartbeat.
  */
 const selectAtOnce = 'SET STATEMENT wsrep_sync_wait = 0 FOR SELECT';

@@ -126,7 +126,7 @@ describe.runIf(canBrowse)('the page of files', () => {
     // The browser reports the same file again only where nothing is chosen any more.
     expect(await page.locator('input[type=file]').evaluate((input: HTMLInputElement) => input.files?.length)).toBe(0);
     await choose(page, 'train.sh', 'third!');
-    at.site.faults.push({method: 'PATCH', path: /uploads/, how: 'refused', times: 1});
+    at.site.faults.push({method: 'PATCH', path: /uploads/, how: 'refused', times: 4});
     await page.getByRole('button', {name: 'Replace train.sh'}).click();
     await page.getByText('trying again').waitFor();
     expect(readFileSync(`${home()}/train.sh`, 'utf8')).toBe('second');
