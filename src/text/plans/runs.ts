@@ -146,7 +146,7 @@ const drillRuns: PlanTexts = {
   'copying the program to {host}, once for this build': '{host}에 프로그램 복사 중(이 빌드에 한 번)',
 };
 
-/** What the one line of a drill that ended says (engine.ts). */
+/** What the one line of a drill that ended says, and the conditions of its report. */
 const drillEnds: PlanTexts = {
   '{drill} passed: {*figures}; green {seconds} s after restore': '{drill} 통과: {figures}; 복원 {seconds}초 후 정상',
   '{drill} failed: {*figures}; green {seconds} s after restore': '{drill} 실패: {figures}; 복원 {seconds}초 후 정상',

@@ -85,7 +85,7 @@ export function optionsOf(
   };
 }
 
-/** The certificate is looked at by itself (see deploy-proxy.ts): here a wrong one must not hide what else holds. */
+/** The certificate is looked at by itself: here a wrong one must not hide what else holds. */
 export function tlsOptionsOf({address, port, origin, authority}: Site): ConnectionOptions {
   const {hostname} = new URL(origin);
   // An address is no server name (RFC 6066 §3).
