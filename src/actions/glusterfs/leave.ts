@@ -126,7 +126,7 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       title: 'unmount the volume',
       operation: {
         kind: 'exec',
-        argv: ['umount', path],
+        argv: script('hpcha-unmount', programText('glusterfs/unmount.sh'), path),
         unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
       },
       after: [check('not-mounted', {path})],
