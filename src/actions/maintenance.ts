@@ -1,6 +1,6 @@
 // maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
 
-import {arbitratorOf} from '../cluster/mariadb.ts';
+import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
@@ -210,7 +210,7 @@ export function drainEffects(
   const make: Make = (service, code, level, params = {}) => ({code, level, where: host, service, params});
   // The database first; an arbitrator is part of it too.
   const touched = [...new Set(['mariadb', ...managedServices] as const)].filter(
-    (id) => controller.services[id] || (id === 'mariadb' && controller === arbitratorOf(config)),
+    (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),
   );
   return [
     ...unseen(snapshot, config, host),

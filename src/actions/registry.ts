@@ -4,6 +4,7 @@ import type {ActionInput, ActionValue} from '../core/action-offer.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {services} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
+import {planningProbes} from '../core/snapshot.ts';
 import type {ActionId} from '../text/offers.ts';
 import {type ActionContext, textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
@@ -36,7 +37,7 @@ import {
   slurmWorkNeeds,
 } from './slurm/slurm-work.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
-import {planStop, stopNeeds} from './stop.ts';
+import {planStop} from './stop.ts';
 import {testNames} from './test/scenario.ts';
 import {planTest, type TestInput, testNeeds} from './test.ts';
 import {planUndo, undoNeeds} from './undo.ts';
@@ -69,7 +70,7 @@ const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' 
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
   phases: planner(setupNeeds, readRange, planSetup),
   adopt: {needs: adoptNeeds, plan: planAdopt},
-  stop: planner(stopNeeds, readStop, planStop),
+  stop: planner(planningProbes, readStop, planStop),
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
   'bootstrap-galera': planner(bootstrapNeeds, () => ({}), planBootstrap),

@@ -10,8 +10,6 @@ import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './unit-steps.ts';
 
-export const stopNeeds = planningProbes;
-
 /**
  * Compute nodes are left alone: their jobs go on without a controller. A controller that was not seen stands against it, unless
  * the operator says that it may be left out (`--override ControllerUnseen:HOST`).
@@ -92,4 +90,4 @@ function notStoppable(service: ServiceId): Finding {
   return {code: 'ServiceNotStoppable', level: 'critical', where: 'cluster', service, params: {service}};
 }
 
-export const stopAction: Action<StopInput> = {id: 'stop', needs: stopNeeds, plan: planStop};
+export const stopAction: Action<StopInput> = {id: 'stop', needs: planningProbes, plan: planStop};

@@ -150,7 +150,7 @@ function stillServes(snapshot: Snapshot, host: HostName): boolean {
     seenValue(readingOf(snapshot, 'mariadb', host))?.unit,
     seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld,
     ...(seenValue(readingOf(snapshot, 'redis', host))?.instances ?? []).map(({unit}) => unit),
-  ].some((unit) => isRunning(unit));
+  ].some(isRunning);
 }
 
 function objections(
