@@ -4,8 +4,10 @@ import {defineConfig} from 'vitest/config';
 
 export default defineConfig({
   test: {
+    setupFiles: ['test/support/phrases-as-english.ts'],
     projects: [
       {
+        extends: true,
         test: {
           name: 'pure',
           include: ['test/**/*.test.{ts,tsx}'],
@@ -23,6 +25,7 @@ export default defineConfig({
         },
       },
       {
+        extends: true,
         test: {
           name: 'screen',
           include: ['test/screen/**/*.test.{ts,tsx}'],
@@ -32,6 +35,7 @@ export default defineConfig({
         },
       },
       {
+        extends: true,
         test: {
           name: 'package',
           include: ['test/package/**/*.test.ts'],
@@ -41,6 +45,7 @@ export default defineConfig({
         },
       },
       {
+        extends: true,
         test: {
           name: 'browser',
           include: ['test/web-ui/browser/**/*.test.ts'],
@@ -51,6 +56,7 @@ export default defineConfig({
       },
       {
         // All on one cluster, deployed once.
+        extends: true,
         test: {
           name: 'cluster',
           include: ['test/lab/cluster/**/*.test.ts'],
@@ -63,6 +69,7 @@ export default defineConfig({
       },
       {
         // On bare machines.
+        extends: true,
         test: {
           name: 'machines',
           include: ['test/lab/machines/**/*.test.ts'],
@@ -74,6 +81,7 @@ export default defineConfig({
         },
       },
       {
+        extends: true,
         test: {
           name: 'long',
           include: ['test/long/**/*.test.ts'],

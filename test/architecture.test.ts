@@ -86,7 +86,7 @@ const rooms: Readonly<Record<string, Room>> = {
     noNode: io,
   },
   discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
-  bundle: {rooms: ['core'], packages: ['execa', 'zod']},
+  bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
   operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {
     rooms: ['bundle', 'core', 'text', 'transport'],

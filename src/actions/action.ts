@@ -3,13 +3,15 @@
 import {hostOf, hostsOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Finding, FindingLevel, FindingParams} from '../core/finding.ts';
+import type {Finding, FindingLevel} from '../core/finding.ts';
+import type {Params, Text} from '../core/message.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
 import type {Reading} from '../core/reading.ts';
 import type {PastOperation, RunProgress} from '../core/run-event.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 
 export type ActionContext<Input> = {
   readonly snapshot: Snapshot;
@@ -62,13 +64,13 @@ export function unasked(snapshot: Snapshot, service: ServiceId): readonly Findin
   );
 }
 
-export function wrongInput(action: string, what: string, hint?: string): HpchaError {
+export function wrongInput(action: string, what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});
 }
 
 export function textOf(action: string, field: string, value: unknown): string {
   if (typeof value === 'string' && value.trim() !== '') return value.trim();
-  throw wrongInput(action, `--${field} is needed`);
+  throw wrongInput(action, t('--{flag} is needed', {flag: field}));
 }
 
 /** The names of a list such as `node[01-08],gpu1`. HpchaError `usage` where the file lacks one. */
@@ -78,12 +80,12 @@ export function knownHosts(config: ClusterConfig, list: string, action: string):
   if (unknown === undefined) return names;
   throw wrongInput(
     action,
-    `the file has no machine "${unknown}"`,
-    `one of: ${foldHosts(hostsOf(config).map(({hostname}) => hostname))}`,
+    t('the file has no machine "{host}"', {host: unknown}),
+    t('one of: {names}', {names: foldHosts(hostsOf(config).map(({hostname}) => hostname))}),
   );
 }
 
-export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: FindingParams) => Finding;
+export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: Params) => Finding;
 
 /** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
 export type DrainKind = 'abrupt' | 'orderly';

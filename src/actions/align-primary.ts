@@ -1,9 +1,11 @@
 // align-primary: brings the virtual address and the control of Slurm onto one controller, when somebody wants them there
 // (docs/services.md#slurm-takeover).
 
+import {joinTexts} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {vipView} from './keepalived/candidates.ts';
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
@@ -37,12 +39,15 @@ export function planAlign(context: ActionContext<AlignInput>): PlanResult {
 function joined(plans: readonly Plan[], to: HostName): Plan {
   return {
     action: 'align-primary',
-    title: `bring the virtual address and the control of Slurm to ${to}`,
+    title: t('bring the virtual address and the control of Slurm to {host}', {host: to}),
     danger: 'disruptive',
     target: to,
     stages: plans.flatMap(({stages}) => stages),
     steps: plans.flatMap(({steps}) => steps),
-    mayLose: plans.map(({mayLose}) => mayLose).join(' '),
+    mayLose: joinTexts(
+      plans.map(({mayLose}) => mayLose),
+      ' ',
+    ),
     notes: plans.flatMap(({notes}) => notes),
     decidedBy: Object.assign(
       {},

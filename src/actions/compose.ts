@@ -5,11 +5,13 @@ import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
 import {hostsAtOnce} from '../core/many.ts';
+import type {Text} from '../core/message.ts';
 import type {Operation} from '../core/operation.ts';
 import type {Plan, Stage} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {underWayFolder} from '../core/written-files.ts';
+import {t} from '../text/phrases.ts';
 import {surveyOf} from './platform.ts';
 import type {StepSpec} from './step.ts';
 import {check, never, step, succeeds} from './step.ts';
@@ -19,7 +21,7 @@ export type Part = Pick<Plan, 'stages' | 'steps'>;
 /** One stage; none where it has no steps. Steps of other stages become its own. */
 export function part(
   id: string,
-  title: string,
+  title: Text,
   steps: readonly Omit<StepSpec, 'stage'>[],
   more: Partial<Stage> = {},
 ): Part {
@@ -80,8 +82,8 @@ export function marksCleared(hosts: readonly HostName[]): Part {
   };
   return part(
     'finished',
-    'note that it is finished',
-    hosts.map((on) => ({on, title: 'note that it is finished', operation})),
+    t('note that it is finished'),
+    hosts.map((on) => ({on, title: t('note that it is finished'), operation})),
   );
 }
 

@@ -4,9 +4,11 @@ import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {CanaryService, CanaryWay, DrillSpec, Predictions, StreamSpec} from '../core/drill/drill.ts';
 import type {Finding} from '../core/finding.ts';
+import {concat, type Text} from '../core/message.ts';
 import type {PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type ProbeId, polledProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {Action, ActionContext} from './action.ts';
 import {aimsOf, drillById, roleNames, rolesOf} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/faults.ts';
@@ -69,15 +71,15 @@ export function streamsOf(
 }
 
 /** null: they can be watched through the address while `target` is broken. Else why not, for plan and report. */
-export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, target: HostName): string | null {
+export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, target: HostName): Text | null {
   const others = (service: 'web' | 'keepalived'): readonly HostName[] =>
     controllersOf(config, service)
       .map(({hostname}) => hostname)
       .filter((host) => host !== target);
-  if (others('web').length === 0) return 'the configuration enables them on no other controller';
-  if (others('keepalived').length === 0) return 'no other controller can take the virtual address';
+  if (others('web').length === 0) return t('the configuration enables them on no other controller');
+  if (others('keepalived').length === 0) return t('no other controller can take the virtual address');
   const deployed = others('web').some((host) => readingOf(snapshot, 'web', host).kind === 'seen');
-  return deployed ? null : 'they were not seen on any other controller: phase 6 sets them up';
+  return deployed ? null : t('they were not seen on any other controller: phase 6 sets them up');
 }
 
 /** The last in the columns' order: the address goes to the first, and a watcher should not watch itself. */
@@ -114,10 +116,10 @@ export function planDrill(context: ActionContext<DrillInput>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'drill',
-      title: `drill ${definition.id}, ${definition.title.en}, on ${chosen}`,
+      title: t('drill {drill}, {title}, on {host}', {drill: definition.id, title: definition.title, host: chosen}),
       danger: definition.class === 'L' ? 'destructive' : 'disruptive',
       target: definition.class === 'L' ? config.cluster.name : chosen,
-      stages: [{id: 'drill', title: `${definition.id}: ${definition.title.en}`, mode: 'parallel'}],
+      stages: [{id: 'drill', title: concat`${definition.id}: ${definition.title}`, mode: 'parallel'}],
       steps: [drillStep(spec)],
       mayLose: lossOf(definition),
       notes: notesOf(spec),
@@ -132,7 +134,7 @@ function drillStep(spec: DrillSpec): Step {
   return step({
     stage: 'drill',
     on: target,
-    title: `${spec.drill} ${spec.title}`,
+    title: concat`${spec.drill} ${spec.title}`,
     operation: {kind: 'drill', spec},
     timeoutMs: whole,
   });
@@ -151,7 +153,7 @@ function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
   return {
     drill: definition.id,
     class: definition.class,
-    title: definition.title.en,
+    title: definition.title,
     target,
     vantage,
     ...injected,
@@ -199,17 +201,17 @@ function targetOf(
   const given = input.target;
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
   const base = {level: 'critical', params: {drill: definition.id}} as const;
-  const wrong = (why: string): Finding => ({
+  const wrong = (why: Text): Finding => ({
     ...base,
     code: 'DrillWrongTarget',
     where: 'cluster',
     params: {...base.params, given: given ?? '', why},
   });
-  if (given !== undefined && !hosts.includes(given)) return wrong('it is no controller of this cluster');
+  if (given !== undefined && !hosts.includes(given)) return wrong(t('it is no controller of this cluster'));
   if (definition.target === 'bystander') {
-    if (given !== undefined) return given === roles.vipOwner ? wrong('it holds the virtual address') : given;
+    if (given !== undefined) return given === roles.vipOwner ? wrong(t('it holds the virtual address')) : given;
     const free = controllersOf(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
-    return free.at(-1)?.hostname ?? wrong('no other controller is left');
+    return free.at(-1)?.hostname ?? wrong(t('no other controller is left'));
   }
   const bearer = roles[definition.target];
   // Power may be taken from any controller; a role is what the others are about.
@@ -218,12 +220,14 @@ function targetOf(
     const role = roleNames[definition.target];
     return {...base, code: 'DrillNoTarget', where: 'cluster', params: {...base.params, role}};
   }
-  return given === undefined || given === bearer ? bearer : wrong(`${bearer} is the one that it is about`);
+  return given === undefined || given === bearer
+    ? bearer
+    : wrong(t('{host} is the one that it is about', {host: bearer}));
 }
 
 function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContext<DrillInput>): readonly Finding[] {
   const found: Finding[] = [];
-  const params = {drill: definition.id, title: definition.title.en};
+  const params = {drill: definition.id, title: definition.title};
   if (definition.class === 'L' && !config.lab)
     found.push({code: 'DrillLabOnly', level: 'critical', where: 'cluster', params});
   const count = config.nodes.controllers.length;
@@ -231,7 +235,7 @@ function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContex
   for (const {hostname} of config.nodes.controllers) {
     const reading = readingOf(snapshot, 'reach', hostname);
     if (reading.kind === 'seen') continue;
-    const why = reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+    const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
     found.push({code: 'ControllerUnseen', level: 'critical', where: hostname, service: 'host', params: {why}});
   }
   return found;
@@ -241,14 +245,18 @@ function refusal(finding: Omit<Finding, 'level'>): PlanResult {
   return {kind: 'refusal', findings: [{...finding, level: 'critical'}]};
 }
 
-function lossOf(definition: DrillDefinition): string {
+function lossOf(definition: DrillDefinition): Text {
   switch (definition.class) {
     case 'P':
-      return 'Nothing that is stored: a service may answer late for seconds.';
+      return t('Nothing that is stored: a service may answer late for seconds.');
     case 'W':
-      return 'Nothing that Galera or Gluster acknowledged; Redis and Slurm within their windows (a second or two of writes). A brief outage is expected.';
+      return t(
+        'Nothing that Galera or Gluster acknowledged; Redis and Slurm within their windows (a second or two of writes). A brief outage is expected.',
+      );
     case 'L':
-      return 'Possibly everything of this lab: faults of this class can destroy data where a service is not as safe as believed.';
+      return t(
+        'Possibly everything of this lab: faults of this class can destroy data where a service is not as safe as believed.',
+      );
   }
 }
 

@@ -10,7 +10,7 @@ import type {ManagedFile} from '../core/operation.ts';
 import type {Plan, Step} from '../core/plan.ts';
 import {fewOf} from '../core/quantity.ts';
 import {unquoted, withoutComment} from '../core/quoting.ts';
-import {maskText} from '../core/secret.ts';
+import {maskContent} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {SlurmLine} from '../core/slurm-conf.ts';
 import {
@@ -24,6 +24,7 @@ import {
 } from '../core/slurm-conf.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {editableFiles, nginxSiteFile, serverSettingsFile, writtenFolder} from '../core/written-files.ts';
+import {t} from '../text/phrases.ts';
 import {surveyOf} from './platform.ts';
 import {step, succeeds} from './step.ts';
 
@@ -53,7 +54,7 @@ export function withCopiesKept(steps: readonly Step[], config: ClusterConfig): r
         return step({
           stage: each.stage,
           on: each.on,
-          title: `keep a copy of ${path}`,
+          title: t('keep a copy of {path}', {path}),
           operation: {
             kind: 'exec',
             argv: ['install', '-D', '-m', '0600', path, copy],
@@ -74,7 +75,11 @@ export function handEdits({steps}: Plan, snapshot: Snapshot): readonly HandEdit[
       const edited = surveyOf(snapshot, each.on)?.edited?.find((file) => file.path === path);
       return edited === undefined
         ? []
-        : lostSettings(edited, maskText(content) + siteFiles).map((setting) => ({...setting, path, hosts: [each.on]}));
+        : lostSettings(edited, maskContent(content) + siteFiles).map((setting) => ({
+            ...setting,
+            path,
+            hosts: [each.on],
+          }));
     }),
   );
   return [...Map.groupBy(found, ({path, text}) => `${path} ${text}`).values()].flatMap((same) =>

@@ -8,6 +8,7 @@ import {seenValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {isRunning, managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {ActionContext, Drain, DrainKind, Make} from './action.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
@@ -27,15 +28,15 @@ import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm
  */
 export const returnStages: readonly Stage[] = [
   ...managedServices.flatMap((id) => operatedServices[id].drain?.back?.stages ?? []),
-  {id: 'return-vip', title: 'let it take the address again', mode: 'rolling', group: 'vip'},
-  {id: 'return-heal', title: 'see the volume healed', mode: 'rolling', group: 'gluster'},
+  {id: 'return-vip', title: t('let it take the address again'), mode: 'rolling', group: 'vip'},
+  {id: 'return-heal', title: t('see the volume healed'), mode: 'rolling', group: 'gluster'},
 ];
 
 export type MaintenanceInput = {readonly host: HostName; readonly mode: 'on' | 'off'; readonly hours: number};
 
 export const maintenanceNeeds: readonly ProbeId[] = [...planningProbes, 'glusterVolume'];
 
-const flagStage: Stage = {id: 'leave-vip', title: 'keep the address away from it', mode: 'parallel'};
+const flagStage: Stage = {id: 'leave-vip', title: t('keep the address away from it'), mode: 'parallel'};
 
 export function planMaintenance(context: ActionContext<MaintenanceInput>): PlanResult {
   const controller = context.config.nodes.controllers.find(({hostname}) => hostname === context.input.host);
@@ -62,7 +63,7 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
   return {
     kind: 'plan',
     plan: compose(context, {
-      title: `take ${input.host} out of service for ${input.hours} h`,
+      title: t('take {host} out of service for {hours} h', {host: input.host, hours: input.hours}),
       stages: [
         leaveNodeStage,
         ...moveStages,
@@ -74,7 +75,9 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
       ],
       steps,
       notes: effects,
-      mayLose: `Nothing: ${input.host} leaves every service in order; until it is back, one controller less may fail.`,
+      mayLose: t('Nothing: {host} leaves every service in order; until it is back, one controller less may fail.', {
+        host: input.host,
+      }),
     }),
   };
 }
@@ -94,7 +97,7 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
   return {
     kind: 'plan',
     plan: compose(context, {
-      title: `bring ${input.host} back into service`,
+      title: t('bring {host} back into service', {host: input.host}),
       stages: returnStages,
       steps: [
         ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
@@ -106,7 +109,7 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
         ...ways.toReversed().flatMap((way) => way.notes?.(input.host, config, snapshot) ?? []),
         ...failback(context),
       ],
-      mayLose: 'Nothing: each service receives what it has missed before it serves again.',
+      mayLose: t('Nothing: each service receives what it has missed before it serves again.'),
     }),
   };
 }
@@ -223,7 +226,7 @@ function unseen(snapshot: Snapshot, config: ClusterConfig, host: HostName): read
   return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'reach', hostname);
     if (reading.kind === 'seen' || hostname === host) return [];
-    const why = reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+    const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
     return [{code: 'PartNotSeen', level: 'critical', where: hostname, service: 'host', params: {why}}];
   });
 }

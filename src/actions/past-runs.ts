@@ -7,6 +7,7 @@ import {applyOverrides} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
+import {phraseOf, t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
 // Which operations stand in each other's way for a while, and for how long: cooldowns by class (docs/services.md#cooldowns).
@@ -95,7 +96,7 @@ function unresolved({past, config}: Asked, {members}: OperationClass): readonly 
   const newest = newestOf(past.filter(({action, touched, safe}) => members.includes(action) && touched && !safe));
   if (newest === undefined || !endedBadly(newest) || isSettled(newest, past)) return [];
   const {runId: run, title, operator, result, stop} = newest;
-  return [against('OperationUnresolved', {run, title, operator, result, why: stop ?? '-'})];
+  return [against('OperationUnresolved', {run, title, operator, result: phraseOf(result), why: stop ?? '-'})];
 }
 
 function tooSoon({action, past, config, now}: Asked, {cooldown}: OperationClass): readonly Finding[] {
@@ -168,12 +169,16 @@ export function planAcknowledge({input, past = []}: ActionContext<ActionInput>):
     kind: 'plan',
     plan: {
       action: 'acknowledge',
-      title: `say that run ${run.runId} was looked at: ${run.title} (${run.result})`,
+      title: t('say that run {run} was looked at: {title} ({result})', {
+        run: run.runId,
+        title: run.title,
+        result: phraseOf(run.result),
+      }),
       danger: 'disruptive',
       target: run.action,
       stages: [],
       steps: [],
-      mayLose: `Nothing now: ${run.action} may be run again on what that run left behind.`,
+      mayLose: t('Nothing now: {action} may be run again on what that run left behind.', {action: run.action}),
       notes: [],
       decidedBy: {acknowledges: run.runId},
     },

@@ -7,10 +7,12 @@ import {type Distribution, debianArch, distributionOf, supportedTitles} from '..
 import type {SurveyFacts} from '../core/facts/host.ts';
 import type {Finding} from '../core/finding.ts';
 import {memoized} from '../core/many.ts';
+import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 
 /** What was found on a host; undefined where it could not be looked at. */
 export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | undefined {
@@ -76,14 +78,16 @@ export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readon
     .map((node) => {
       const survey = surveyOf(snapshot, node.hostname);
       const why =
-        survey === undefined ? lostReason(snapshot, node.hostname) : `it runs ${survey.os.id} ${survey.os.version}`;
+        survey === undefined
+          ? lostReason(snapshot, node.hostname)
+          : t('it runs {os} {version}', {os: survey.os.id, version: survey.os.version});
       return {code: 'ComputeNodeSkipped', level: 'warning', where: node.hostname, service: 'slurm', params: {why}};
     });
 }
 
-function lostReason(snapshot: Snapshot, host: HostName): string {
+function lostReason(snapshot: Snapshot, host: HostName): Text {
   const reading = readingOf(snapshot, 'survey', host);
-  return reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+  return reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
 }
 
 function unseen(snapshot: Snapshot, host: HostName): Finding {
@@ -98,6 +102,7 @@ function unsupported(host: HostName, survey: SurveyFacts): Finding {
 
 function lacking(host: HostName, distribution: Distribution, service: ServiceId): readonly Finding[] {
   return tooOld(distribution.versions)
+    .map(({service, version}) => ({service, reason: t(lacks[service], {version})}))
     .filter((lack) => lack.service === service)
     .map(({reason}) => {
       const params = {service, distribution: distribution.title, reason};
@@ -164,3 +169,10 @@ function obstacle(
     ? []
     : [{...base, code: 'BundleLacks', params: {folder, release, names: lacking.join(' ')}}];
 }
+
+/** What a version lacks that `tooOld` names. */
+const lacks = {
+  mariadb: 'MariaDB {version}, and 10.5 with Galera 4 is the least (separate monitoring rights, safe bootstrap)',
+  redis: 'Redis {version}, and 6.0 is the least (access control lists)',
+  slurm: 'Slurm {version}, and 20.11 is the least; an installation of your own under slurm.prefix is accepted',
+} as const;

@@ -6,6 +6,7 @@ import {services} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import {planningProbes} from '../core/snapshot.ts';
 import type {ActionId} from '../text/offers.ts';
+import {t} from '../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
@@ -108,15 +109,23 @@ const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' 
 export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined) return {needs: found.needs, plan: guarded(id, (context) => found.plan(context))};
-  throw wrongInput(id, `there is no action ${id}`, `one of: ${Object.keys(planners).join(', ')}`);
+  throw wrongInput(
+    id,
+    t('there is no action {action}', {action: id}),
+    t('one of: {names}', {names: Object.keys(planners).join(', ')}),
+  );
 }
 
 /** `skip`: numbers with blanks between them, because a value of an input is no list. */
 function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
   const left = wordsOf(skip).map(Number);
-  if (!left.every(isPhase)) throw wrongInput('phases', `${String(skip)}: a phase is a number from 0 to 7`);
+  if (!left.every(isPhase))
+    throw wrongInput('phases', t('{given}: a phase is a number from 0 to 7', {given: String(skip)}));
   if (isPhase(from) && isPhase(to) && from <= to) return left.length === 0 ? {from, to} : {from, to, skip: left};
-  throw wrongInput('phases', `phases ${String(from)} to ${String(to)}: expected two numbers from 0 to 7, in order`);
+  throw wrongInput(
+    'phases',
+    t('phases {from} to {to}: expected two numbers from 0 to 7, in order', {from: String(from), to: String(to)}),
+  );
 }
 
 function wordsOf(value: ActionValue): readonly string[] {
@@ -134,24 +143,36 @@ function readStop({service}: ActionInput): StopInput {
   const found = services.find((one) => one === service);
   if (found !== undefined && found !== 'host') return {service: found};
   const names = services.filter((one) => one !== 'host').join(', ');
-  throw wrongInput('stop', `there is no service ${String(service)}`, `one of: ${names}`);
+  throw wrongInput(
+    'stop',
+    t('there is no service {service}', {service: String(service)}),
+    t('one of: {names}', {names}),
+  );
 }
 
 function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
   const found = (['all', ...testNames] as const).find((one) => one === test);
   if (found === undefined) {
-    throw wrongInput('test', `there is no test ${String(test)}`, `all, or one of: ${testNames.join(', ')}`);
+    throw wrongInput(
+      'test',
+      t('there is no test {test}', {test: String(test)}),
+      t('all, or one of: {names}', {names: testNames.join(', ')}),
+    );
   }
   const left = wordsOf(skip).map((name) => {
     const known = testNames.find((one) => one === name);
     if (known !== undefined) return known;
-    throw wrongInput('test', `there is no test ${name}`, `one of: ${testNames.join(', ')}`);
+    throw wrongInput(
+      'test',
+      t('there is no test {test}', {test: name}),
+      t('one of: {names}', {names: testNames.join(', ')}),
+    );
   });
   const input = left.length === 0 ? {test: found} : {test: found, skip: left};
   if (webUser === undefined || webUser === '') return input;
   // As useradd(8) takes it: it becomes a word of commands and a folder's name.
   if (typeof webUser === 'string' && /^[a-z_][a-z0-9_-]{0,31}$/.test(webUser)) return {...input, webUser};
-  throw wrongInput('test', `${String(webUser)} is no name of a Unix account`, '--web-user NAME');
+  throw wrongInput('test', t('{account} is no name of a Unix account', {account: String(webUser)}), '--web-user NAME');
 }
 
 function readTarget({to}: ActionInput): {readonly to?: string} {
@@ -159,23 +180,27 @@ function readTarget({to}: ActionInput): {readonly to?: string} {
 }
 
 function readDrill({drill, target}: ActionInput): DrillInput {
-  if (typeof drill !== 'string') throw wrongInput('drill', 'no drill was named', 'hpcha-tui drill list');
+  if (typeof drill !== 'string') throw wrongInput('drill', t('no drill was named'), 'hpcha-tui drill list');
   return {drill, ...(typeof target === 'string' ? {target} : {})};
 }
 
 /** Hours until the flag counts as forgotten; two where nothing is said. */
 function readMaintenance({host, mode, hours}: ActionInput): MaintenanceInput {
-  if (typeof host !== 'string' || host === '') throw wrongInput('maintenance', 'which controller?', '--host HOST');
-  if (mode !== 'on' && mode !== 'off') throw wrongInput('maintenance', `--mode ${String(mode)}: one of on, off`);
+  if (typeof host !== 'string' || host === '') throw wrongInput('maintenance', t('which controller?'), '--host HOST');
+  if (mode !== 'on' && mode !== 'off')
+    throw wrongInput('maintenance', t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'on, off'}));
   const wanted = hours ?? 2;
   if (typeof wanted === 'number' && wanted > 0 && wanted <= 720) return {host, mode, hours: wanted};
-  throw wrongInput('maintenance', `--hours ${String(hours)}: more than 0 and at most 720`);
+  throw wrongInput('maintenance', t('--hours {given}: more than 0 and at most 720', {given: String(hours)}));
 }
 
 function readUser({user}: ActionInput): ResetInput {
   const name = textOf('reset-web-password', 'user', user).toLowerCase();
   if (isUserName(name)) return {user: name};
-  throw wrongInput('reset-web-password', `--user ${name}: lower-case letters, digits and . _ @ -, at most 64`);
+  throw wrongInput(
+    'reset-web-password',
+    t('--user {given}: lower-case letters, digits and . _ @ -, at most 64', {given: name}),
+  );
 }
 
 /** Both become words of a script that runs as root: a copy's own form of name, and no database but a plain one. */
@@ -188,16 +213,19 @@ function readRestore({from, host, database}: ActionInput): RestoreInput {
   if (words.from !== undefined && !backupName.test(words.from))
     throw wrongInput(
       'restore',
-      `--from ${words.from}: no name of a copy`,
-      'such as 20261218T023000Z; restore --dry-run lists them',
+      t('--from {given}: no name of a copy', {given: words.from}),
+      t('such as 20261218T023000Z; restore --dry-run lists them'),
     );
   if (words.database !== undefined && !/^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/.test(words.database))
-    throw wrongInput('restore', `--database ${words.database}: letters, digits, _ and -`);
+    throw wrongInput('restore', t('--database {name}: letters, digits, _ and -', {name: words.database}));
   return words;
 }
 
 function readEntry({path, keep}: ActionInput): {readonly path: string; readonly keep: string} {
   const text = textOf('settle-gluster-entry', 'path', path);
   if (text.startsWith('/')) return {path: text, keep: textOf('settle-gluster-entry', 'keep', keep)};
-  throw wrongInput('settle-gluster-entry', `--path ${text}: a path from the root of the volume, beginning with /`);
+  throw wrongInput(
+    'settle-gluster-entry',
+    t('--path {given}: a path from the root of the volume, beginning with /', {given: text}),
+  );
 }

@@ -5,7 +5,7 @@ import {Eta} from 'eta/core';
 import {templateText} from '../assets.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {quote} from '../core/quoting.ts';
-import type {SecretForm, SecretRef, Text} from '../core/secret.ts';
+import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
 
 // Private-use characters: no configuration file contains them, and a value that does is refused below.
 const open = '\uE000';
@@ -19,7 +19,7 @@ const eta = new Eta({autoEscape: false, autoTrim: false, autoFilter: true, filte
  * Fills `templates/NAME.eta` with `data` (called `it` there), beside `it.quote` for what a person may have chosen. A SecretRef anywhere in the data comes out as a hole of the
  * Text. Throws a plain Error for a hole that has no value: an `undefined` in a configuration file is never what was meant.
  */
-export function render(name: string, data: object): Text {
+export function render(name: string, data: object): Content {
   const last = lastRendered.get(name);
   if (last !== undefined && isDeepStrictEqual(last.data, data)) return last.text;
   const text = splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote}));
@@ -28,7 +28,7 @@ export function render(name: string, data: object): Text {
 }
 
 /** One machine after the other gets the same. */
-const lastRendered = new Map<string, {readonly data: object; readonly text: Text}>();
+const lastRendered = new Map<string, {readonly data: object; readonly text: Content}>();
 
 /** A template without secrets as one string; throws if it has any. */
 export function renderPlain(name: string, data: object): string {
@@ -41,7 +41,7 @@ function failOnSecret(name: string, part: SecretRef): never {
 }
 
 /** Builds a Text from parts, as a tag: text`SELECT ${ref}`. Strings are joined, references stay. */
-export function text(strings: TemplateStringsArray, ...holes: readonly (string | number | SecretRef)[]): Text {
+export function text(strings: TemplateStringsArray, ...holes: readonly (string | number | SecretRef)[]): Content {
   const joined = strings
     .map((string, index) => {
       const hole = holes[index];
@@ -76,7 +76,7 @@ function withMarkers(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withMarkers(inner)]));
 }
 
-function splitSecrets(rendered: string): Text {
+function splitSecrets(rendered: string): Content {
   return rendered.split(new RegExp(marker, 'g')).flatMap((part, index): (string | SecretRef)[] => {
     if (index % 2 === 0) return part === '' ? [] : [part];
     const [form, ...name] = part.split(':');

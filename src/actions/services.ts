@@ -1,6 +1,8 @@
 // How each service is operated: brought up, stopped, left by one controller, and tested.
 
+import type {Text} from '../core/message.ts';
 import type {ManagedService} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {ActionContext, Drain, Phase} from './action.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {glusterDrain, stopGluster} from './glusterfs/leave.ts';
@@ -34,7 +36,7 @@ export type OperatedService = {
   readonly stopOrder: number;
   stop(context: ActionContext<StopInput>): StopPart;
   /** What its stop costs, where there is more to say than that it is away. */
-  readonly mayLose?: string;
+  readonly mayLose?: Text;
   readonly drain?: Drain;
   readonly test: PlanScenario;
 };
@@ -45,7 +47,7 @@ export const operatedServices: Readonly<Record<ManagedService, OperatedService>>
     deploy: mariadbPhase,
     stopOrder: 4,
     stop: stopMariadb,
-    mayLose: 'No stored data: databases are away until the next start, and accounting waits in slurmctld meanwhile.',
+    mayLose: t('No stored data: databases are away until the next start, and accounting waits in slurmctld meanwhile.'),
     drain: mariadbDrain,
     test: mariadbScenario,
   },
@@ -54,7 +56,7 @@ export const operatedServices: Readonly<Record<ManagedService, OperatedService>>
     deploy: slurmPhase,
     stopOrder: 3,
     stop: stopSlurm,
-    mayLose: 'No stored data: jobs run on, and none can be submitted until the next start.',
+    mayLose: t('No stored data: jobs run on, and none can be submitted until the next start.'),
     drain: slurmDrain,
     test: slurmScenario,
   },
@@ -62,7 +64,7 @@ export const operatedServices: Readonly<Record<ManagedService, OperatedService>>
     deploy: keepalivedPhase,
     stopOrder: 1,
     stop: stopKeepalived,
-    mayLose: 'No stored data: nobody holds the virtual address until the next start.',
+    mayLose: t('No stored data: nobody holds the virtual address until the next start.'),
     drain: {effects: addressEffects},
     test: keepalivedScenario,
   },
@@ -70,8 +72,9 @@ export const operatedServices: Readonly<Record<ManagedService, OperatedService>>
     deploy: webPhase,
     stopOrder: 2,
     stop: stopWeb,
-    mayLose:
+    mayLose: t(
       'No stored data: nobody can sign in, submit or watch in a browser until the next start; jobs and files stay.',
+    ),
     test: (config, _snapshot, webUser) => webScenario(config, webUser),
   },
 };

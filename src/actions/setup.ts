@@ -3,9 +3,11 @@
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {isController} from '../config/order.ts';
 import {applyOverrides, type Finding, isOverridden, sortFindings} from '../core/finding.ts';
+import type {Text} from '../core/message.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {ActionContext, Phase, PhasePart} from './action.ts';
 import {hostnames, unfinished} from './compose.ts';
 import {handEditFindings, handEdits, withCopiesKept} from './hand-edits.ts';
@@ -86,13 +88,15 @@ function compose(
   const whole = planned.length === phases.length;
   return {
     action: whole ? 'setup' : 'start',
-    title: whole ? `set up ${config.cluster.name}` : `converge ${rangeTitle(planned)} of ${config.cluster.name}`,
+    title: whole
+      ? t('set up {cluster}', {cluster: config.cluster.name})
+      : t('converge {range} of {cluster}', {range: rangeTitle(planned), cluster: config.cluster.name}),
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
     stages: builtSideBySide(planned) ? inLanes(stages) : stages,
     steps,
-    mayLose: 'Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.',
+    mayLose: t('Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.'),
     notes: sortFindings([...platform, ...planned.flatMap(({part}) => notesOf(part))]),
     decidedBy: Object.assign({}, {from: input.from, to: input.to}, skipped(input), ...planned.map(decidedBy)),
   };
@@ -103,8 +107,9 @@ function skipped({skip = []}: PhaseRange): {readonly skip?: string} {
   return skip.length === 0 ? {} : {skip: skip.join(' ')};
 }
 
-function rangeTitle(planned: readonly Planned[]): string {
-  return `phase${planned.length === 1 ? '' : 's'} ${planned.map(({phase}) => phase.name).join(', ')}`;
+function rangeTitle(planned: readonly Planned[]): Text {
+  const names = planned.map(({phase}) => phase.name).join(', ');
+  return planned.length === 1 ? t('phase {phase}', {phase: names}) : t('phases {phases}', {phases: names});
 }
 
 /**

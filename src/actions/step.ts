@@ -3,10 +3,12 @@
 import {programText} from '../assets.ts';
 import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
+import type {Text} from '../core/message.ts';
 import type {Check, ExecOperation, Operation} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
-import type {Text} from '../core/secret.ts';
+import type {Content} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 
 /** Milliseconds; generous, because a step that is given up too early ends as `unknown`. */
 export const timeouts = {
@@ -33,7 +35,7 @@ const noChecks: readonly Check[] = [];
 export type StepSpec = {
   readonly stage: string;
   readonly on: HostName;
-  readonly title: string;
+  readonly title: Text;
   readonly operation: Operation;
   readonly before?: readonly Check[];
   readonly after?: readonly Check[];
@@ -66,11 +68,12 @@ const lastByTitle = new Map<string, SharedParts>();
 
 /** What ten thousand machines get alike is held in memory once. */
 function sharedParts({title, operation, after = noChecks}: StepSpec): SharedParts {
-  const last = lastByTitle.get(title);
+  const english = String(title);
+  const last = lastByTitle.get(english);
   if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
   if (lastByTitle.size > 1000) lastByTitle.clear();
-  const parts = {title, operation, after, slug: title.replaceAll(/[^A-Za-z0-9.@_-]+/g, '-')};
-  lastByTitle.set(title, parts);
+  const parts = {title, operation, after, slug: english.replaceAll(/[^A-Za-z0-9.@_-]+/g, '-')};
+  lastByTitle.set(english, parts);
   return parts;
 }
 
@@ -106,7 +109,7 @@ export function packageStep(stage: string, on: HostName, names: readonly string[
   return step({
     stage,
     on,
-    title: 'install packages',
+    title: t('install packages'),
     operation: {kind: 'package', names: sorted},
     after: [check('packages-installed', {names: sorted})],
   });
@@ -145,14 +148,14 @@ export function writeStep(
   stage: string,
   on: HostName,
   path: string,
-  content: Text,
+  content: Content,
   marks: readonly string[] = [],
   mode = '0644',
 ): Step {
   return step({
     stage,
     on,
-    title: `write ${path}`,
+    title: t('write {path}', {path}),
     operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
   });
 }

@@ -2,10 +2,12 @@
 
 import {controllersOf} from '../config/order.ts';
 import {type Finding, sortFindings} from '../core/finding.ts';
+import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {managedServices} from '../core/service.ts';
 import {planningProbes, readingOf} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './unit-steps.ts';
@@ -41,8 +43,8 @@ function compose(
     action: 'stop',
     title:
       service === undefined
-        ? `stop all services of ${config.cluster.name}`
-        : `stop ${service} of ${config.cluster.name}`,
+        ? t('stop all services of {cluster}', {cluster: config.cluster.name})
+        : t('stop {service} of {cluster}', {service, cluster: config.cluster.name}),
     danger: service === undefined || leftOut.length > 0 ? 'destructive' : 'disruptive',
     target: config.cluster.name,
     stages: parts.flatMap((part) => part.stages).filter(({id}) => used.has(id)),
@@ -53,10 +55,12 @@ function compose(
   };
 }
 
-function loss(service: ServiceId | undefined): string {
+function loss(service: ServiceId | undefined): Text {
   if (service === undefined || service === 'host')
-    return 'No stored data: every service is away until the next start, and jobs run on without a controller to record them.';
-  return operatedServices[service].mayLose ?? `No stored data: ${service} is away until the next start.`;
+    return t(
+      'No stored data: every service is away until the next start, and jobs run on without a controller to record them.',
+    );
+  return operatedServices[service].mayLose ?? t('No stored data: {service} is away until the next start.', {service});
 }
 
 function unseenControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {
@@ -73,7 +77,7 @@ function unseenControllers({snapshot, config, overrides, input}: ActionContext<S
     .filter((host) => !leftOut.includes(host))
     .map((host): Finding => {
       const reading = readingOf(snapshot, 'reach', host);
-      const why = reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+      const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
       return {
         code: 'ControllerUnseen',
         level: 'critical',

@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import {type ProbeId, readingOf} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import {type Scenario, type TestName, testNames} from './test/scenario.ts';
@@ -51,15 +52,15 @@ function compose(
   const used = new Set(parts.flatMap(({steps}) => steps.map(({stage}) => stage)));
   return {
     action: 'test',
-    title: `test ${test} of ${config.cluster.name}`,
+    title: t('test {test} of {cluster}', {test, cluster: config.cluster.name}),
     danger: interrupted === null ? 'safe' : 'disruptive',
     target: interrupted ?? config.cluster.name,
     stages: parts.flatMap(({stages}) => stages).filter(({id}) => used.has(id)),
     steps: parts.flatMap(({steps}) => steps),
     mayLose:
       interrupted === null
-        ? 'Nothing: it writes its own files, rows, keys, jobs and users, and takes them away.'
-        : 'Connections to the virtual address: it moves away and back, each time within a fraction of a second.',
+        ? t('Nothing: it writes its own files, rows, keys, jobs and users, and takes them away.')
+        : t('Connections to the virtual address: it moves away and back, each time within a fraction of a second.'),
     notes: [...parts.flatMap(({notes}) => notes), ...notRun],
     decidedBy: {
       test,
@@ -78,7 +79,7 @@ function notEnabled(name: TestName): Finding {
 }
 
 function unseenController(host: string, reading: ReturnType<typeof readingOf<'reach'>>): Finding {
-  const why = reading.kind === 'lost' ? reading.error.what : 'it was not looked at';
+  const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params: {why}};
 }
 

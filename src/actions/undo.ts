@@ -1,9 +1,11 @@
 // Undo: the ways back that a run's own plan names, in reverse order, for exactly the steps that changed something.
 
 import type {ActionInput} from '../core/action-offer.ts';
-import type {Finding, FindingParams} from '../core/finding.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Params} from '../core/message.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {RunProgress} from '../core/run-event.ts';
+import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
 /** Reach is all that is asked: what a step finds it looks at itself, every operation does. */
@@ -28,12 +30,14 @@ export function planUndo(
     kind: 'plan',
     plan: {
       action: 'undo',
-      title: `undo of run ${run}: ${plan.title}`,
+      title: t('undo of run {run}: {title}', {run, title: plan.title}),
       danger: overrides.length > 0 ? 'destructive' : plan.danger,
       target: plan.danger === 'destructive' ? config.cluster.name : plan.target,
       stages,
       steps: undone,
-      mayLose: `What the run had brought about: ${undone.length} of its steps are taken back, the others have no way back.`,
+      mayLose: t('What the run had brought about: {count} of its steps are taken back, the others have no way back.', {
+        count: undone.length,
+      }),
       notes: [],
       decidedBy: {run},
     },
@@ -50,7 +54,9 @@ export function undoSteps(plan: Plan, progress: Pick<RunProgress, 'steps'>): rea
       const state = progress.steps[step.id]?.state;
       if (step.undo === undefined || (state !== 'changed' && state !== 'running')) return [];
       const {undo: operation, undoAfter: after = [], ...rest} = step;
-      return [{...rest, id: `undo-${step.id}`, title: `undo: ${step.title}`, operation, before: [], after}];
+      return [
+        {...rest, id: `undo-${step.id}`, title: t('undo: {title}', {title: step.title}), operation, before: [], after},
+      ];
     })
     .reverse();
 }
@@ -59,11 +65,11 @@ function undoStages(plan: Plan, steps: readonly Step[]): readonly Stage[] {
   const used = new Set(steps.map(({stage}) => stage));
   return plan.stages
     .filter(({id}) => used.has(id))
-    .map(({id, title}): Stage => ({id, title: `undo: ${title}`, mode: 'rolling'}))
+    .map(({id, title}): Stage => ({id, title: t('undo: {title}', {title}), mode: 'rolling'}))
     .reverse();
 }
 
-function refused(code: string, run: string, more: FindingParams = {}): PlanResult {
+function refused(code: string, run: string, more: Params = {}): PlanResult {
   const finding: Finding = {code, level: 'critical', where: 'cluster', params: {run, ...more}};
   return {kind: 'refusal', findings: [finding]};
 }

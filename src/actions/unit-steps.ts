@@ -6,6 +6,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {HostName, ManagedService, ServiceId} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
 
 export type UnitStops = {
@@ -22,7 +23,7 @@ export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): r
     step({
       stage: stage.id,
       on,
-      title: `stop ${unit.replace(/\.service$/, '')}`,
+      title: t('stop {unit}', {unit: unit.replace(/\.service$/, '')}),
       operation: {kind: 'unit', unit, state: 'stopped'},
       ...(before === undefined ? {} : {before}),
       after: [check('unit-inactive', {unit})],
@@ -55,7 +56,7 @@ export function down(
   return step({
     stage,
     on,
-    title: `stop ${unit.replace(/\.service$/, '')} and mask it`,
+    title: t('stop {unit} and mask it', {unit: unit.replace(/\.service$/, '')}),
     operation: {kind: 'unit', unit, state: 'stopped', masked: 'runtime'},
     before: more.before ?? [],
     after: [check('unit-inactive', {unit}), ...(more.after ?? [])],
@@ -67,7 +68,7 @@ export function back(stage: string, on: HostName, unit: string, after: readonly 
   return step({
     stage,
     on,
-    title: `unmask ${unit.replace(/\.service$/, '')} and start it`,
+    title: t('unmask {unit} and start it', {unit: unit.replace(/\.service$/, '')}),
     operation: {kind: 'unit', unit, state: 'started', masked: false},
     after: [check('unit-active', {unit}), ...after],
     timeoutMs,

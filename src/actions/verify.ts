@@ -3,11 +3,13 @@
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
+import type {Text} from '../core/message.ts';
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {word} from '../text/cells.ts';
+import {t} from '../text/phrases.ts';
 import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';
@@ -42,7 +44,7 @@ export function keyInRange(prefix: string, first: number, last: number): string 
 export const proveStage = 'verify-prove';
 export const cleanStage = 'verify-clean';
 
-type Proof = {readonly on: HostName; readonly title: string; readonly argv: Argv; readonly after?: readonly Check[]};
+type Proof = {readonly on: HostName; readonly title: Text; readonly argv: Argv; readonly after?: readonly Check[]};
 
 function proof(stage: string, {on, title, argv, after = []}: Proof, timeoutMs = 60_000): Step {
   return step({stage, on, title, operation: {kind: 'verify', act: {via: 'exec', argv}}, after, timeoutMs});
@@ -61,11 +63,11 @@ export function fileProof(config: ClusterConfig): readonly Step[] {
   return [
     proof(proveStage, {
       on,
-      title: 'write a file and read it on every controller',
+      title: t('write a file and read it on every controller'),
       argv: ['cp', '/proc/sys/kernel/random/uuid', path],
       after: [check('verify-same-file', {path, hosts})],
     }),
-    proof(cleanStage, {on, title: 'remove the file', argv: ['rm', '-f', path]}),
+    proof(cleanStage, {on, title: t('remove the file'), argv: ['rm', '-f', path]}),
   ];
 }
 
@@ -82,13 +84,13 @@ export function rowProof(config: ClusterConfig): readonly Step[] {
   return [
     proof(proveStage, {
       on,
-      title: 'write a row and read it on every controller',
+      title: t('write a row and read it on every controller'),
       argv: ['mariadb', '-e', rowSql],
       after: [check('verify-same-row', {hosts})],
     }),
     proof(cleanStage, {
       on,
-      title: 'drop the database of the row',
+      title: t('drop the database of the row'),
       argv: ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_verify'],
     }),
   ];
@@ -114,13 +116,18 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
     : [prefix];
   const ports = cluster ? [6379, 6380] : [6379];
   const hosts = controllers.map(({hostname}) => hostname);
-  const act = (stage: string, title: string, commands: readonly (readonly string[])[], after: readonly Check[]) =>
+  const act = (
+    stage: string,
+    title: 'count on' | 'remove the counter from',
+    commands: readonly (readonly string[])[],
+    after: readonly Check[],
+  ) =>
     hosts.flatMap((on) =>
       ports.map((port) =>
         step({
           stage,
           on,
-          title: `${title} redis:${port}`,
+          title: t(`${title} {instance}`, {instance: `redis:${port}`}),
           operation: {kind: 'verify', act: {via: 'redis', port, commands, tolerates: 'READONLY|MOVED'}},
           after,
         }),
@@ -140,7 +147,7 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
       step({
         stage: stages.see,
         on,
-        title: 'read the counters back',
+        title: t('read the counters back'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: seen,
       }),
@@ -167,7 +174,7 @@ export function jobProof(config: ClusterConfig, nodes: readonly ComputeNodeConfi
   const {bin} = slurmPlaces(config);
   const argv: Argv = ['sh', '-c', jobScript, 'hpcha-verify-job', `${bin}sinfo`, `${bin}srun`, partition.name];
   const usable = check('slurm-nodes-usable', {bin, nodes: nodes.map(({hostname}) => hostname)});
-  return [proof(proveStage, {on, title: 'run a job on a compute node', argv, after: [usable]}, 90_000)];
+  return [proof(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
 }
 
 /** Exactly one controller holds the address, and it answers all of them. */
@@ -177,7 +184,7 @@ export function addressProof(config: ClusterConfig): readonly Step[] {
   return hosts.map((on) =>
     proof(proveStage, {
       on,
-      title: 'reach the virtual address',
+      title: t('reach the virtual address'),
       argv: ['true'],
       after: [check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
     }),
@@ -185,9 +192,9 @@ export function addressProof(config: ClusterConfig): readonly Step[] {
 }
 
 const stages: readonly Stage[] = [
-  {id: proveStage, title: 'Verify: files, rows, counters, a job, the address', mode: 'parallel'},
-  {id: 'verify-see', title: 'Verify: what was written is seen', mode: 'parallel'},
-  {id: cleanStage, title: 'Verify: take the proofs away', mode: 'parallel'},
+  {id: proveStage, title: t('Verify: files, rows, counters, a job, the address'), mode: 'parallel'},
+  {id: 'verify-see', title: t('Verify: what was written is seen'), mode: 'parallel'},
+  {id: cleanStage, title: t('Verify: take the proofs away'), mode: 'parallel'},
 ];
 
 export const verifyPhase: Phase = {

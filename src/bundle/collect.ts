@@ -5,9 +5,10 @@ import {existsSync, writeFileSync} from 'node:fs';
 import {mkdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {execa} from 'execa';
-import {aptFailure} from '../core/apt-failure.ts';
 import {isOptionalPackage} from '../core/distribution.ts';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
+import {aptFailure} from './apt-failure.ts';
 import {stanzaFields} from './apt-sources.ts';
 import type {BundleFile, Manifest} from './manifest.ts';
 import {manifestName} from './manifest.ts';
@@ -72,8 +73,8 @@ async function closure(apt: Apt, {groups, upgrade}: Collection): Promise<readonl
     throw new HpchaError({
       code: 'missing',
       where: 'bundle',
-      what: `the package sources lack ${lacking.join(', ')}`,
-      hint: 'correct the names, or give a complete archive with --mirror',
+      what: t('the package sources lack {names}', {names: lacking.join(', ')}),
+      hint: t('correct the names, or give a complete archive with --mirror'),
     });
   const simulate = (names: readonly string[]) =>
     apt(
@@ -165,8 +166,8 @@ function privateApt({architecture, installed, signal}: Collection, work: string)
       throw new HpchaError({
         code: 'missing',
         where: 'bundle',
-        what: `${program} is not installed`,
-        hint: 'make the bundle on a Debian or Ubuntu of any release',
+        what: t('{program} is not installed', {program}),
+        hint: t('make the bundle on a Debian or Ubuntu of any release'),
       });
     const {what, hint} = aptFailure(`${result.stdout}\n${result.stderr}`);
     throw new HpchaError({code: 'unreachable', where: 'bundle', what, hint});

@@ -7,6 +7,7 @@ import * as z from 'zod';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import type {SurveyFacts} from '../core/facts/host.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 
 export const manifestName = 'bundle.json';
 
@@ -36,7 +37,7 @@ export async function readManifest(folder: string): Promise<Manifest> {
     const what =
       cause instanceof Error && 'code' in cause
         ? `${manifestName}: ${String(cause.code)}`
-        : `${manifestName} is damaged, or of a later format`;
+        : t('{path} is damaged, or of a later format', {path: manifestName});
     throw new HpchaError({
       code: 'missing',
       where: folder,

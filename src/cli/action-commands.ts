@@ -5,7 +5,9 @@ import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-offer.ts';
 import {flagOf} from '../core/action-offer.ts';
 import {HpchaError} from '../core/error.ts';
+import {Phrase, type Text} from '../core/message.ts';
 import {offers} from '../text/offers.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
@@ -97,7 +99,10 @@ export function inputOf(offer: ActionForm, options: CommandOptions): ActionInput
 }
 
 function missing(offer: ActionForm, field: ActionField): never {
-  throw usage(offer, `${flagOf(field)} is needed: ${field.title.en}`);
+  throw usage(
+    offer,
+    t('{flag} is needed: {title}', {flag: flagOf(field), title: new Phrase(field.title.en, field.title.ko)}),
+  );
 }
 
 function givenValue(offer: ActionForm, field: ActionField, value: unknown): ActionValue {
@@ -105,15 +110,18 @@ function givenValue(offer: ActionForm, field: ActionField, value: unknown): Acti
   const text = String(value);
   if (field.kind === 'number') {
     if (Number.isFinite(Number(text)) && text.trim() !== '') return Number(text);
-    throw usage(offer, `${flagOf(field)} ${text}: expected a number`);
+    throw usage(offer, t('{flag} {value}: expected a number', {flag: flagOf(field), value: text}));
   }
   const {choices} = field;
   if (choices === undefined || choices.includes(text)) return text;
   const near = nearestWord(text, choices);
   const meant = near === undefined ? '' : `; did you mean ${near}?`;
-  throw usage(offer, `${flagOf(field)} ${text}: one of ${choices.join(', ')}${meant}`);
+  throw usage(
+    offer,
+    t('{given}: one of {names}', {given: `${flagOf(field)} ${text}`, names: `${choices.join(', ')}${meant}`}),
+  );
 }
 
-function usage(offer: ActionForm, what: string): HpchaError {
+function usage(offer: ActionForm, what: Text): HpchaError {
   return new HpchaError({code: 'usage', where: offer.id, what});
 }

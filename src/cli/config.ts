@@ -14,10 +14,10 @@ import {loadConfig, reviewFile} from '../config/load.ts';
 import type {ConfigMessage} from '../config/message.ts';
 import {readKey} from '../config/read-key.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {concat, type Language, type Text, translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import {oldFileText} from '../text/commands.ts';
-import {translateStored} from '../text/plans.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {tellWarnings} from './loaded-config.ts';
 import {languageOf} from './options.ts';
@@ -32,8 +32,10 @@ export async function runConfigInit(io: CliIo, path: string = configFileName): P
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,
-      what: exists ? 'it is there already; nothing was changed' : 'it cannot be written',
-      hint: exists ? 'hpcha-tui config check, or config init OTHER.yaml' : 'choose a directory that you may write to',
+      what: exists ? t('it is there already; nothing was changed') : t('it cannot be written'),
+      hint: exists
+        ? t('hpcha-tui config check, or config init OTHER.yaml')
+        : t('choose a directory that you may write to'),
       cause,
     });
   });
@@ -76,19 +78,29 @@ export async function runConfigCheck(
     const toDecide = shown(decisions);
     const report = translationReport(translation.fates, toDecide.length, language, all);
     io.stdout(`${path}: ${report.join('\n')}\n`);
-    for (const message of toDecide) io.stdout(`${translateStored(formatDecision(message), language)}\n`);
+    for (const message of toDecide) io.stdout(`${translate(formatDecision(message), language)}\n`);
   }
   tellWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
   const nodes = config.nodes.compute_nodes.length;
-  const good = `${path}: good. ${config.cluster.name}: ${config.nodes.controllers.length} controllers, ${nodes} compute ${nodes === 1 ? 'node' : 'nodes'}, VIP ${config.network.vip}`;
-  io.stdout(`${translateStored(good, language)}\n`);
+  const about = {
+    path,
+    cluster: config.cluster.name,
+    controllers: config.nodes.controllers.length,
+    vip: config.network.vip,
+  };
+  const good =
+    nodes === 1
+      ? t('{path}: good. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', about)
+      : t('{path}: good. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...about, nodes});
+  io.stdout(`${translate(good, language)}\n`);
   if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
 }
 
 /** The file stands in the line above. */
-function formatDecision({line, key, what, hint}: ConfigMessage): string {
-  return [`    line ${line}, ${key}: ${what}`, ...(hint === undefined ? [] : [`      do: ${hint}`])].join('\n');
+function formatDecision({line, key, what, hint}: ConfigMessage): Text {
+  const decision = concat`    ${t('line {line}, {key}: {what}', {line, key, what})}`;
+  return hint === undefined ? decision : concat`${decision}\n      ${t('do: {hint}', {hint})}`;
 }
 
 export function runConfigSchema(io: CliIo): number {
@@ -121,8 +133,11 @@ export async function runConfigGet(
   const review = await reviewFile(findConfig(options.config, io.env, io.cwd), io.env);
   const found = readKey(review, key, io.env);
   if (found.kind === 'unknown') {
-    const hint = found.near === undefined ? 'hpcha-tui config schema lists the keys' : `did you mean "${found.near}"?`;
-    throw new HpchaError({code: 'usage', where: 'config get', what: `there is no key ${key}`, hint});
+    const hint =
+      found.near === undefined
+        ? t('hpcha-tui config schema lists the keys')
+        : t('did you mean {word}?', {word: `"${found.near}"`});
+    throw new HpchaError({code: 'usage', where: 'config get', what: t('there is no key {key}', {key}), hint});
   }
   if (found.kind === 'unset') {
     io.stderr(`${key} has no value\n`);
@@ -133,7 +148,7 @@ export async function runConfigGet(
     throw new HpchaError({
       code: 'refused',
       where: key,
-      what: 'this is a secret; it is printed only when asked for',
+      what: t('this is a secret; it is printed only when asked for'),
       hint,
     });
   }
@@ -179,14 +194,19 @@ export async function runConfigImport(
   const from = resolve(io.cwd, old);
   const {translation} = await reviewFile(from, io.env);
   if (translation === undefined) {
-    const hint = `use it as it is: hpcha-tui config check --config ${old}`;
-    throw new HpchaError({code: 'refused', where: old, what: "it is in today's format already", hint});
+    const hint = t('use it as it is: hpcha-tui config check --config {file}', {file: old});
+    throw new HpchaError({code: 'refused', where: old, what: t("it is in today's format already"), hint});
   }
   const ending = extname(from);
   const output = options.output ?? `${from.slice(0, from.length - ending.length)}.new${ending || '.yaml'}`;
   const to = resolve(io.cwd, output);
   if ((await realpath(to).catch(() => to)) === (await realpath(from))) {
-    throw new HpchaError({code: 'refused', where: output, what: 'this is the old file itself', hint: 'name another'});
+    throw new HpchaError({
+      code: 'refused',
+      where: output,
+      what: t('this is the old file itself'),
+      hint: t('name another'),
+    });
   }
   await writePrivate(to, importText(translation, basename(from)), options.force);
   io.stdout(`${output} written with mode 0600; ${old} is unchanged. Next: hpcha-tui config check --config ${output}\n`);
@@ -201,8 +221,8 @@ export async function writePrivate(path: string, text: string, force: boolean): 
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,
-      what: exists ? 'it is there already; nothing was changed' : 'it cannot be written',
-      hint: exists ? '--output OTHER.yaml, or --force to replace it' : 'choose a directory that you may write to',
+      what: exists ? t('it is there already; nothing was changed') : t('it cannot be written'),
+      hint: exists ? t('--output OTHER.yaml, or --force to replace it') : t('choose a directory that you may write to'),
       cause,
     });
   });
@@ -228,7 +248,11 @@ export async function runConfigSudoers(
 ): Promise<number> {
   // useradd(8): what is no name of an account could be a line of its own in the file.
   if (!/^[a-z_][a-z0-9_-]{0,31}$/.test(user)) {
-    throw new HpchaError({code: 'usage', where: 'config sudoers', what: `${user} is no name of an account`});
+    throw new HpchaError({
+      code: 'usage',
+      where: 'config sudoers',
+      what: t('{name} is no name of an account', {name: user}),
+    });
   }
   const {config} = await loadConfig(findConfig(given, io.env, io.cwd), io.env);
   io.stdout((await import('../probes/catalogue.ts')).sudoersFor(config, user));

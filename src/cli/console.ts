@@ -5,6 +5,7 @@ import {join} from 'node:path';
 import type {LoadedConfig} from '../config/load.ts';
 import {withStanding} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Secret} from '../core/secret.ts';
 import {IncidentTracker} from '../incidents/tracker.ts';
@@ -18,6 +19,7 @@ import {stateDirectory} from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
+import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {completeLine, readLine} from './console/command-line.ts';
 import {type ConsoleMemory, openMemory} from './console/console-memory.ts';
@@ -73,8 +75,8 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
     throw new HpchaError({
       code: 'usage',
       where: 'console',
-      what: '--watch and --operate exclude each other',
-      hint: '--watch can never change anything; without either it starts in watch and o enters operate mode',
+      what: t('--watch and --operate exclude each other'),
+      hint: t('--watch can never change anything; without either it starts in watch and o enters operate mode'),
     });
   }
   const paths = options.config.length > 1 ? options.config : [options.config[0]];
@@ -209,7 +211,7 @@ async function planAction(
   return {result, preview: previews.map(({step, would, diff, why}) => previewOf(step.id, would, diff ?? why ?? ''))};
 }
 
-function previewOf(step: string, would: 'change' | 'later' | 'nothing' | 'fail', diff: string): StepPreview {
+function previewOf(step: string, would: 'change' | 'later' | 'nothing' | 'fail', diff: Text): StepPreview {
   const verdicts = {change: 'change', later: 'unknown', nothing: 'same', fail: 'fail'} as const;
   return {step, verdict: verdicts[would], diff};
 }

@@ -9,7 +9,7 @@ import {resolveConfig} from '../config/resolve.ts';
 import {clusterSchema, type SshConfig} from '../config/schema.ts';
 import {configText} from '../config/yaml-source.ts';
 import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, mapText, type Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {slurmEntities, slurmValue} from '../core/slurm-conf.ts';
 import {type Discovery, describeCluster, machineWith} from '../discover/describe.ts';
@@ -145,9 +145,12 @@ function visitor(io: CliIo, ssh: Partial<SshConfig>, acceptNew: boolean): Visit 
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.hint === undefined) throw thrown;
       // There is no file yet in which these could be set.
-      const hint = thrown.hint
-        .replace('set host_key: accept-new', 'give --accept-new')
-        .replace(/(ssh\.)?identity_file/, '--identity');
+      const hint = mapText(thrown.hint, (text) =>
+        text
+          .replace('set host_key: accept-new', 'give --accept-new')
+          .replace('host_key: accept-new', '--accept-new')
+          .replace(/(ssh\.)?identity_file/, '--identity'),
+      );
       throw new HpchaError({code: thrown.code, where: thrown.where, what: thrown.what, hint, cause: thrown});
     } finally {
       await transport.close();
@@ -176,14 +179,14 @@ async function databasePassword(
   members: readonly Member[],
   visit: Visit,
   language: Language,
-): Promise<{readonly password?: string; readonly why?: string}> {
+): Promise<{readonly password?: string; readonly why?: Text}> {
   const servers = members.filter(({machine}) => machine?.services.mariadb);
   const member =
     servers.find(({machine}) => machine?.inventory.listening.some(({port}) => port === 3306)) ?? servers[0];
   if (member?.machine === undefined || member.machine.inventory.accounts !== null) return {};
   const {databaseRoot, accounting} = member.machine.passwords;
   const known = [...new Set([io.env['DB_ROOT_PASSWORD'], databaseRoot, accounting])].filter(Boolean);
-  let why = 'root';
+  let why: Text = 'root';
   for (let turn = 0; turn < known.length + (io.stdinIsTty ? 3 : 0); turn += 1) {
     const password =
       known[turn] ?? (await io.ask(discoverText(language, 'password', {host: member.hostname}), {hidden: true}));

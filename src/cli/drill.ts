@@ -14,6 +14,7 @@ import {emptySnapshot} from '../core/snapshot.ts';
 import {readReport, readReports} from '../runner/drill/drill-store.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {drillName, drillText, reportMarkdown} from '../text/drills.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf, oneConfig} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
@@ -29,7 +30,7 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
     return {id, class: kind, title, target, predictedMs, allowed: kind !== 'L' || config.lab};
   });
   if (options.json) {
-    io.stdout(`${JSON.stringify({schema: 1, drills: rows.map((row) => ({...row, title: row.title.en}))})}\n`);
+    io.stdout(`${JSON.stringify({schema: 1, drills: rows})}\n`);
     return 0;
   }
   for (const row of rows) {
@@ -63,8 +64,8 @@ export async function runDrillRun(io: CliIo, options: CommandOptions, given: str
   const flags = runFlags(options);
   const drill = given.toUpperCase();
   if (!drillIds.includes(drill)) {
-    const hint = `one of ${drillIds.join(', ')}: hpcha-tui drill list`;
-    throw new HpchaError({code: 'usage', where: 'drill', what: `there is no drill ${given}`, hint});
+    const hint = t('one of {names}: hpcha-tui drill list', {names: drillIds.join(', ')});
+    throw new HpchaError({code: 'usage', where: 'drill', what: t('there is no drill {drill}', {drill: given}), hint});
   }
   const target = options['target'];
   const input = {drill, ...(typeof target === 'string' ? {target} : {})};
@@ -90,7 +91,9 @@ export async function runDrillReport(io: CliIo, options: CommandOptions, given: 
   const report = given === undefined ? reports[0] : reports.find(({runId}) => runId.startsWith(given));
   if (report === undefined) {
     const what =
-      given === undefined ? 'no drill was run from this machine yet' : `no drill ${given} left a report here`;
+      given === undefined
+        ? t('no drill was run from this machine yet')
+        : t('no drill {run} left a report here', {run: given});
     throw new HpchaError({code: 'usage', where: 'drill', what, hint: 'hpcha-tui drill history'});
   }
   io.stdout(options.json ? `${JSON.stringify(report)}\n` : reportMarkdown(report, languageOf(options, io.env)));

@@ -6,11 +6,12 @@ import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import {hostsOf} from '../config/order.ts';
 import {type HpchaError as Failure, HpchaError, isHpchaError} from '../core/error.ts';
 import {fewAtATime, hostsAtOnce} from '../core/many.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {narrowed} from '../operate/plan-action.ts';
 import {loginText} from '../text/commands.ts';
+import {t} from '../text/phrases.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
 import {type OwnKey, ownKey} from '../transport/identities.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
@@ -155,10 +156,10 @@ class FirstContact {
   }
 
   async #believe(unseen: readonly Failure[]): Promise<void> {
-    for (const {where, what} of unseen) this.#io.stderr(`${where}: ${what}\n`);
+    for (const {where, what} of unseen) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
     const answer = await this.#io.ask(loginText(this.#language, 'believe'));
     if (/^y(es)?$/i.test(answer.trim())) return;
-    const what = 'the host keys were not believed; nothing was changed';
+    const what = t('the host keys were not believed; nothing was changed');
     throw new HpchaError({code: 'refused', where: 'ssh', what});
   }
 
@@ -171,7 +172,7 @@ class FirstContact {
       if (wrong.length === 0) return written;
     }
     for (let round = 1; round <= tries && this.#io.stdinIsTty && !wrong.some(takesNoPassword); round += 1) {
-      for (const {where, what} of wrong) this.#io.stderr(`${where}: ${what}\n`);
+      for (const {where, what} of wrong) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
       const typed = new Secret(
         await this.#io.ask(loginText(this.#language, 'password', {hosts: hosts.join(', ')}), {hidden: true}),
       );
@@ -180,7 +181,7 @@ class FirstContact {
     }
     const [first] = wrong;
     if (first !== undefined) throw first;
-    throw new HpchaError({code: 'auth', where: hosts.join(', '), what: 'no password was given'});
+    throw new HpchaError({code: 'auth', where: hosts.join(', '), what: t('no password was given')});
   }
 
   #wrongOn(hosts: readonly HostName[], password: Secret, known: Known): Promise<readonly Failure[]> {
@@ -193,7 +194,7 @@ class FirstContact {
     const nodes = [...(loaded?.config.nodes.controllers ?? []), ...(loaded?.config.nodes.compute_nodes ?? [])];
     const node = nodes.find(({hostname}) => hostname === hosts[0]);
     if (node === undefined)
-      throw new HpchaError({code: 'bug', where: hosts.join(', '), what: 'no host of this cluster'});
+      throw new HpchaError({code: 'bug', where: hosts.join(', '), what: t('no host of this cluster')});
     const key = await ownKey(node);
     if (key.made !== undefined) this.#io.stderr(`${loginText(this.#language, 'newKey', {path: key.made.path})}\n`);
     return key;
@@ -215,8 +216,8 @@ class FirstContact {
     throw new HpchaError({
       code: 'auth',
       where: still.where,
-      what: 'the key was added, but sshd still does not take it',
-      hint: 'look there at AuthorizedKeysFile and PubkeyAuthentication (sshd -T), and at journalctl -u ssh',
+      what: t('the key was added, but sshd still does not take it'),
+      hint: t('look there at AuthorizedKeysFile and PubkeyAuthentication (sshd -T), and at journalctl -u ssh'),
     });
   }
 }

@@ -13,6 +13,7 @@ import {readTwice} from '../monitor/read-twice.ts';
 import {probesOf} from '../probes/services.ts';
 import {levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
+import {t} from '../text/phrases.ts';
 import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
 import type {StatusDeps} from './status.ts';
 
@@ -77,8 +78,8 @@ function chosen(name: string | undefined): readonly WebService[] {
   throw new HpchaError({
     code: 'usage',
     where: 'health',
-    what: `there is no web service ${name}`,
-    hint: `one of ${webServices.map((service) => service.name).join(', ')}`,
+    what: t('there is no web service {name}', {name}),
+    hint: t('one of {names}', {names: webServices.map((service) => service.name).join(', ')}),
   });
 }
 

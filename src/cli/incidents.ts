@@ -7,6 +7,7 @@ import type {Incident} from '../core/incident.ts';
 import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../incidents/story.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
+import {t} from '../text/phrases.ts';
 import {incidentLog} from './console/console-memory.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
@@ -34,6 +35,6 @@ function named(all: readonly Incident[], id: string): Incident {
   const [only, ...others] = id === 'last' ? all.slice(0, 1) : all.filter((each) => each.id.includes(id));
   const found = others.length === 0 ? only : all.find((each) => each.id === id);
   if (found !== undefined) return found;
-  const what = only === undefined ? `there is no incident ${id}` : `several incidents fit ${id}`;
+  const what = only === undefined ? t('there is no incident {id}', {id}) : t('several incidents fit {id}', {id});
   throw new HpchaError({code: 'usage', where: 'incidents', what, hint: 'hpcha-tui incidents'});
 }

@@ -1,8 +1,8 @@
 // What a command may touch of the world around it: streams, environment, terminal. Handed in, so that tests can watch.
 
 import {Writable} from 'node:stream';
-
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 
 export type CliIo = {
   readonly stdout: (text: string) => void;
@@ -65,8 +65,8 @@ async function ask(question: string, options: AskOptions): Promise<string> {
     throw new HpchaError({
       code: 'usage',
       where: 'hpcha-tui',
-      what: `there is no terminal to ask on: ${question.trim()}`,
-      hint: 'answer by flags: --yes, and --confirm NAME --reason TEXT where the plan asks for them',
+      what: t('there is no terminal to ask on: {question}', {question: question.trim()}),
+      hint: t('answer by flags: --yes, and --confirm NAME --reason TEXT where the plan asks for them'),
     });
   }
   const {createInterface} = await import('node:readline/promises');
@@ -87,7 +87,7 @@ async function ask(question: string, options: AskOptions): Promise<string> {
     throw new HpchaError({
       code: 'cancelled',
       where: 'hpcha-tui',
-      what: 'cancelled; nothing was changed',
+      what: t('cancelled; nothing was changed'),
       cause: thrown,
     });
   } finally {

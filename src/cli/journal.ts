@@ -1,11 +1,13 @@
 // The command `journal`: what was done to this cluster, by whom and why, from every copy; and whether a copy was rewritten.
 
 import {operationClasses} from '../actions/past-runs.ts';
+import {concat, type Text, translate} from '../core/message.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
 import {type AuditLine, type AuditProblem, mergeAudit, verifyAudit} from '../runner/audit/chain.ts';
 import {asPast, readAudit} from '../runner/audit/copies.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
-import {translateStored} from '../text/plans.ts';
+import {phraseOf, t} from '../text/phrases.ts';
+import {recognized} from '../text/stored.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {tableLines} from './run/plan-text.ts';
@@ -21,8 +23,9 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
     const copies = await readAudit(stateDirectory(io.env), config.cluster.name, connections, io.signal);
     const lines = mergeAudit(copies);
     const language = languageOf(options, io.env);
-    const said = (text: string): string => translateStored(text, language);
-    for (const {name, text} of copies) if (text === null) io.stderr(`${said(`the copy of ${name} cannot be read`)}\n`);
+    const said = (text: Text): string => translate(text, language);
+    for (const {name, text} of copies)
+      if (text === null) io.stderr(`${said(t('the copy of {name} cannot be read', {name}))}\n`);
     if (options.json) io.stdout(`${JSON.stringify({schema: 1, operations: lines})}\n`);
     else {
       io.stdout(
@@ -30,7 +33,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
       );
       for (const {runId, action} of heldBack(lines.map(asPast)))
         io.stdout(
-          `${said(`nobody has said that run ${runId} was looked at: hpcha-tui acknowledge --run ${runId} (${action})`)}\n`,
+          `${said(t('nobody has said that run {run} was looked at: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
         );
     }
     return 0;
@@ -45,15 +48,23 @@ function heldBack(past: readonly PastOperation[]): readonly PastOperation[] {
   });
 }
 
-const head = ['when', 'operation', 'who', 'why', 'result', 'took', 'run'];
+const head = (['when', 'operation', 'who', 'why', 'result', 'took', 'run'] as const).map((id) => t(id));
 
 /** What a person has written (the reason) stays as it was written. */
 function rowOf(
   {at, title, operator, reason, result, tookMs, opId}: AuditLine,
-  said: (text: string) => string,
+  said: (text: Text) => string,
 ): readonly string[] {
   const when = `${at.slice(0, 10)} ${at.slice(11, 19)}`;
-  return [when, said(title), operator, reason ?? '', said(result), `${(tookMs / 1000).toFixed(1)} s`, opId];
+  return [
+    when,
+    said(recognized(title)),
+    operator,
+    reason ?? '',
+    said(phraseOf(result)),
+    `${(tookMs / 1000).toFixed(1)} s`,
+    opId,
+  ];
 }
 
 /** Exit code 0: every copy that was read is whole and agrees with what the others remember; 2: one was changed; 3: one was not read. */
@@ -68,8 +79,7 @@ export async function runJournalVerify(io: CliIo, options: CommandOptions): Prom
       io.stdout(`${JSON.stringify({schema: 1, copies: copies.map(({name}) => name), unread, problems})}\n`);
     } else {
       const language = languageOf(options, io.env);
-      for (const line of verifyLines(copies.length, problems, unread))
-        io.stdout(`${translateStored(line, language)}\n`);
+      for (const line of verifyLines(copies.length, problems, unread)) io.stdout(`${translate(line, language)}\n`);
     }
     return problems.length > 0 ? 2 : unread.length > 0 ? 3 : 0;
   });
@@ -80,10 +90,13 @@ export function verifyLines(
   copies: number,
   problems: readonly AuditProblem[],
   unread: readonly string[],
-): readonly string[] {
-  if (problems.length === 0 && unread.length === 0) return [`✔ ${copies} copies are whole and agree with each other`];
+): readonly Text[] {
+  if (problems.length === 0 && unread.length === 0)
+    return [t('✔ {count} copies are whole and agree with each other', {count: copies})];
   return [
-    ...problems.map(({copy, line, what}) => `✖ ${copy}${line === 0 ? '' : `, line ${line}`}: ${what}`),
-    ...unread.map((name) => `? ${name}: its copy cannot be read`),
+    ...problems.map(({copy, line, what}) =>
+      line === 0 ? concat`✖ ${copy}: ${what}` : t('✖ {copy}, line {line}: {what}', {copy, line, what}),
+    ),
+    ...unread.map((name) => t('? {copy}: its copy cannot be read', {copy: name})),
   ];
 }

@@ -5,7 +5,7 @@ import stringWidth from 'string-width';
 import type {ActionForm} from '../core/action-offer.ts';
 import {helpTexts} from '../text/help.ts';
 import {offers} from '../text/offers.ts';
-import {translateStored} from '../text/plans.ts';
+import {recognized} from '../text/stored.ts';
 
 export function inKorean(program: Command): void {
   const all: readonly ActionForm[] = offers;
@@ -25,7 +25,7 @@ export function inKorean(program: Command): void {
     command.configureOutput({
       writeOut: (text) => writeOut?.(korean(text)),
       writeErr: (text) => writeErr?.(korean(text)),
-      outputError: (text, write) => write(translateStored(text, 'ko')),
+      outputError: (text, write) => write(recognized(text).ko),
     });
     command.commands.forEach(translate);
   };

@@ -3,13 +3,14 @@
 import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
-import {translateStored} from '../text/plans.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 
 export function tellWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {
-  for (const warning of warnings) io.stderr(`${translateStored(`warning: ${formatMessage(warning)}`, language)}\n`);
+  for (const warning of warnings)
+    io.stderr(`${translate(t('warning: {what}', {what: formatMessage(warning)}), language)}\n`);
 }
 
 // Answers what sudo asks while connections are open: the password that is known already first, then a person.

@@ -4,12 +4,13 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import {type LogLine, priorityNames} from '../core/facts/host.ts';
-import type {Language} from '../core/message.ts';
+import type {Language, Text} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
 import {logCommand, logSpans, parseLogLine} from '../probes/streams.ts';
 import type {Stop} from '../state/console-deps.ts';
 import {type LogFilter, type LogSpan, matcherOf, logSpans as spanNames} from '../state/logs.ts';
+import {t} from '../text/phrases.ts';
 import type {StreamState, Transport} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
@@ -23,7 +24,7 @@ const batchMs = 250;
 
 export type LogListener = {
   onLines(lines: readonly LogLine[]): void;
-  onSource(host: HostName, open: boolean, why: string | null): void;
+  onSource(host: HostName, open: boolean, why: Text | null): void;
 };
 
 export function followLogs(
@@ -168,7 +169,10 @@ function printer(io: CliIo, json: boolean, hostWidth: number): (line: LogLine) =
 function hostsWanted(given: unknown, all: readonly HostName[]): readonly HostName[] {
   if (typeof given !== 'string') return all;
   if (all.includes(given)) return [given];
-  throw usage(`${given} is no controller of this cluster`, `one of ${all.join(', ')}`);
+  throw usage(
+    t('{host} is no controller of this cluster', {host: given}),
+    t('one of {names}', {names: all.join(', ')}),
+  );
 }
 
 function filterOf(options: CommandOptions): LogFilter {
@@ -185,7 +189,7 @@ function priorityOf(given: string): number {
   const names: readonly string[] = priorityNames;
   const found = /^[0-7]$/.test(given) ? Number(given) : names.indexOf(given);
   if (found >= 0) return found;
-  throw usage(`${given} is no severity`, `one of ${names.join(', ')}, or 0 to 7`);
+  throw usage(t('{given} is no severity', {given}), t('one of {names}, or 0 to 7', {names: names.join(', ')}));
 }
 
 /** `90s`, `10min`, `2h`, `1d`, in milliseconds. */
@@ -194,7 +198,7 @@ function durationOf(given: string): number {
   const units: Readonly<Record<string, number>> = {s: 1, sec: 1, m: 60, min: 60, h: 3600, d: 86_400};
   const ms = Number(read?.[1]) * (units[read?.[2] ?? ''] ?? Number.NaN) * 1000;
   if (ms > 0 && ms <= (logSpans['1d'].ms ?? 0)) return ms;
-  throw usage(`${given} is no time to look back`, 'for example 90s, 10min, 2h, at most 1d');
+  throw usage(t('{given} is no time to look back', {given}), t('for example 90s, 10min, 2h, at most 1d'));
 }
 
 /** The shortest of the catalogue's spans that reaches so far back. */
@@ -203,6 +207,6 @@ function spanFor(sinceMs: number | null): LogSpan {
   return spanNames.find((name) => (logSpans[name].ms ?? 0) >= sinceMs) ?? '1d';
 }
 
-function usage(what: string, hint: string): HpchaError {
+function usage(what: Text, hint: Text): HpchaError {
   return new HpchaError({code: 'usage', where: 'logs', what, hint});
 }

@@ -4,6 +4,8 @@ import {type Command, InvalidArgumentError, Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
 import {nearestWord} from '../config/nearest.ts';
 import {HpchaError} from '../core/error.ts';
+import {joinTexts} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import type {RunCommand} from './options.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
@@ -51,8 +53,14 @@ function unknownCommand(word: string, program: Command): HpchaError {
   return new HpchaError({
     code: 'usage',
     where: 'hpcha-tui',
-    what: `unknown command '${word}'${near === undefined ? '' : `; did you mean ${near}?`}`,
-    hint: 'hpcha-tui --help lists the commands',
+    what: joinTexts(
+      [
+        t("unknown command '{name}'", {name: word}),
+        ...(near === undefined ? [] : [t('did you mean {word}?', {word: near})]),
+      ],
+      '; ',
+    ),
+    hint: t('hpcha-tui --help lists the commands'),
   });
 }
 
@@ -190,5 +198,5 @@ export function addReplayCommands(program: Command, bind: Bind): void {
 function speed(text: string): number {
   const value = Number(text);
   if (value >= 0.25 && value <= 64) return value;
-  throw new InvalidArgumentError('expected a number from 0.25 to 64');
+  throw new InvalidArgumentError(t('expected a number from 0.25 to 64').en);
 }

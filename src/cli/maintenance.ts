@@ -5,6 +5,7 @@ import {HpchaError} from '../core/error.ts';
 import {collect} from '../monitor/collect.ts';
 import {verdictText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
@@ -17,7 +18,7 @@ export async function runMaintenance(io: CliIo, options: CommandOptions, words: 
     throw new HpchaError({
       code: 'usage',
       where: 'maintenance',
-      what: 'expected: maintenance on HOST, or maintenance off HOST',
+      what: t('expected: maintenance on HOST, or maintenance off HOST'),
     });
   }
   const hours = options['hours'];

@@ -7,8 +7,10 @@ import {loadConfig} from '../config/load.ts';
 import {controllerNamed, hostOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import {concat} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
 import {editableConfig} from './edit-config.ts';
 import {runWithFirstContact} from './first-contact.ts';
 import type {CliIo} from './io.ts';
@@ -36,13 +38,17 @@ export async function runNode(
     throw new HpchaError({
       code: 'refused',
       where: 'node',
-      what: `nothing was changed, because the file would have this afterwards:\n${cause.what}`,
+      what: concat`${t('nothing was changed, because the file would have this afterwards:')}\n${cause.what}`,
       cause,
     });
   });
   const has = (host: HostName): boolean => hostOf(next.config, host) !== undefined;
   if (!expandHosts(input.comes).every(has) || expandHosts(input.goes).some(has))
-    throw wrongInput('node', `${hosts} has no plain entry of its own in the file`, `change ${now.path} by hand`);
+    throw wrongInput(
+      'node',
+      t('{hosts} has no plain entry of its own in the file', {hosts}),
+      t('change {path} by hand', {path: now.path}),
+    );
   const write = async (): Promise<void> => (text === undefined ? undefined : file?.write(text));
   const flags = runFlags(options);
   const wish = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};
@@ -58,14 +64,14 @@ function add(config: ClusterConfig, hostname: string, options: CommandOptions): 
   const ip_address = textOf('node', 'address', options['address']);
   const like = known(config, textOf('node', 'like', options['like']));
   if (more.length > 0 && controllerNamed(config, like) !== undefined)
-    throw wrongInput('node', 'one controller at a time');
+    throw wrongInput('node', t('one controller at a time'));
   return {comes: hostname, goes: '', edit: (text) => textWith(text, config, {hostname, ip_address}, like)};
 }
 
 function replace(config: ClusterConfig, old: string, options: CommandOptions): Change {
   const hostname = String(options['with'] ?? old);
   if (hostname === old && options['address'] !== undefined)
-    throw wrongInput('node', 'another address needs another name', '--with NAME');
+    throw wrongInput('node', t('another address needs another name'), '--with NAME');
   if (hostname === old) return {comes: known(config, old), goes: ''};
   if (hostOf(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
     return {comes: hostname, goes: old};
@@ -73,7 +79,7 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
   if (controller === undefined)
     throw wrongInput(
       'node',
-      `${old} is no controller`,
+      t('{host} is no controller', {host: old}),
       `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
     );
   const ip_address = String(options['address'] ?? controller.ip_address);
@@ -87,6 +93,6 @@ function remove(config: ClusterConfig, hosts: string): Change {
 function known(config: ClusterConfig, hosts: string): string {
   const names = knownHosts(config, hosts, 'node');
   if (names.length > 1 && names.some((name) => controllerNamed(config, name) !== undefined))
-    throw wrongInput('node', 'one controller at a time');
+    throw wrongInput('node', t('one controller at a time'));
   return hosts;
 }

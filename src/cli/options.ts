@@ -4,6 +4,7 @@ import type {Command, Option} from 'commander';
 import type {ThemeName} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 
 /** The flags that every command knows, wherever they stand, and the command's own beside them. commander has checked their values. */
@@ -77,8 +78,8 @@ export function oneConfig({config}: Pick<CommandOptions, 'config'>): string | un
   throw new HpchaError({
     code: 'usage',
     where: '--config',
-    what: `several files were given (${config.join(', ')}), and only the console takes more than one`,
-    hint: 'name one; an alias or a script may have added the other',
+    what: t('several files were given ({files}), and only the console takes more than one', {files: config.join(', ')}),
+    hint: t('name one; an alias or a script may have added the other'),
   });
 }
 
@@ -112,8 +113,8 @@ function givenTwice(command: Command, option: Option): HpchaError {
   return new HpchaError({
     code: 'usage',
     where: command.name(),
-    what: `${option.long ?? option.flags} was given twice: it takes one value`,
-    hint: 'for several values, run the command once for each',
+    what: t('{flag} was given twice: it takes one value', {flag: option.long ?? option.flags}),
+    hint: t('for several values, run the command once for each'),
   });
 }
 
@@ -132,8 +133,8 @@ export function refuseSpareArgs(program: Command): Command {
     throw new HpchaError({
       code: 'usage',
       where: path,
-      what: `the word ${spare} is not understood here`,
-      hint: `hpcha-tui ${path} --help lists its flags`,
+      what: t('the word {word} is not understood here', {word: spare}),
+      hint: t('hpcha-tui {command} --help lists its flags', {command: path}),
     });
   });
 }
@@ -153,8 +154,8 @@ export function refuseChangesInWatch(program: Command): Command {
     throw new HpchaError({
       code: 'usage',
       where: command.name(),
-      what: '--watch can only look, and this changes something',
-      hint: 'leave out --watch; an alias or a script may have added it',
+      what: t('--watch can only look, and this changes something'),
+      hint: t('leave out --watch; an alias or a script may have added it'),
     });
   });
 }

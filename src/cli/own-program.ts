@@ -5,9 +5,11 @@ import {createHash} from 'node:crypto';
 import {accessSync, constants, existsSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join} from 'node:path';
 import {isSea} from 'node:sea';
+import type {Text} from '../core/message.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
+import {t} from '../text/phrases.ts';
 
-export type Program = {readonly path: string} | {readonly path: null; readonly why: string};
+export type Program = {readonly path: string} | {readonly path: null; readonly why: Text};
 
 /** What is there already, whether or not it is of this build: enough to watch with (drills). */
 export function existingProgram(): Program {
@@ -16,7 +18,7 @@ export function existingProgram(): Program {
   const path = build === null ? null : placeOf(build);
   if (path !== null && existsSync(path)) return {path};
   const how = build?.kind === 'package' ? 'hpcha-tui setup --dry-run' : 'npm run package';
-  return {path: null, why: `there is no single executable to send to a controller: ${how} makes it`};
+  return {path: null, why: t('there is no single executable to send to a controller: {how} makes it', {how})};
 }
 
 /**
@@ -44,7 +46,7 @@ async function makeProgram(say?: (line: string) => void): Promise<Program> {
   );
   const why = await run(process.execPath, build.kind === 'package' ? [build.maker, path] : [build.script]);
   if (why === null && existsSync(path)) return {path};
-  return {path: null, why: `the single executable could not be made: ${why ?? 'nothing came of it'}`};
+  return {path: null, why: t('the single executable could not be made: {why}', {why: why ?? 'nothing came of it'})};
 }
 
 /** null: it ended well; else its last words. */

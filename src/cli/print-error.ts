@@ -1,9 +1,8 @@
 // Prints the one error type the same way everywhere: a sentence, where, what to do; or as JSON.
 
 import {type ErrorCode, isHpchaError, toHpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, type Text, translate} from '../core/message.ts';
 import {runText} from '../text/commands.ts';
-import {translateStored} from '../text/plans.ts';
 
 // Exit codes that never collide: 0–3 verdicts and run results, sysexits for errors, 128+n for signals.
 
@@ -40,9 +39,8 @@ export function describeError(
   const exitCode = exitCodeOfError(error.code);
   if (options.json) return {text: `${JSON.stringify({schema: 1, error: error.toJSON(), exitCode})}\n`, exitCode};
   const {language} = options;
-  const lines = [`${runText(language, 'error')}: ${error.where}: ${translateStored(error.what, language)}`];
-  if (error.hint !== undefined)
-    lines.push(`  ${runText(language, 'remedy')}: ${translateStored(error.hint, language)}`);
+  const lines = [`${runText(language, 'error')}: ${error.where}: ${translate(error.what, language)}`];
+  if (error.hint !== undefined) lines.push(`  ${runText(language, 'remedy')}: ${translate(error.hint, language)}`);
   if (error.code === 'bug') lines.push(`  ${runText(language, 'bug')}`);
   if (options.verbose) {
     const cause = isHpchaError(thrown) ? thrown.cause : thrown;
@@ -51,6 +49,6 @@ export function describeError(
   return {text: `${lines.join('\n')}\n`, exitCode};
 }
 
-export function describeNote(note: string, language: Language): string {
-  return `${runText(language, 'level.info')}: ${translateStored(note, language)}\n`;
+export function describeNote(note: Text, language: Language): string {
+  return `${runText(language, 'level.info')}: ${translate(note, language)}\n`;
 }

@@ -4,6 +4,7 @@ import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
 import {addCompletionCommand} from './completion.ts';
@@ -111,7 +112,12 @@ function addLab(program: Command): void {
     .allowUnknownOption()
     .action((_words, _options, {args}: Command) => {
       const hint = `hpcha-tui ${['lab', ...args].join(' ')}`;
-      throw new HpchaError({code: 'usage', where: 'lab', what: 'no flag may stand before it; nothing was done', hint});
+      throw new HpchaError({
+        code: 'usage',
+        where: 'lab',
+        what: t('no flag may stand before it; nothing was done'),
+        hint,
+      });
     });
 }
 
@@ -122,7 +128,7 @@ function collect(value: string, before: readonly string[]): readonly string[] {
 function seconds(text: string): number {
   const value = Number(text);
   if (!Number.isFinite(value) || value <= 0 || value > 3600) {
-    throw new InvalidArgumentError('expected seconds, more than 0 and at most 3600');
+    throw new InvalidArgumentError(t('expected seconds, more than 0 and at most 3600').en);
   }
   return value;
 }

@@ -4,7 +4,7 @@ import {readFile} from 'node:fs/promises';
 import {constants, gunzipSync} from 'node:zlib';
 import * as z from 'zod';
 import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {isText, type Language, type Text, translate} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement, VipPlace} from '../core/verdict.ts';
@@ -22,13 +22,14 @@ import {
 import {type RecordedEvent, type Recording, ReplayPlayer} from '../state/replay-player.ts';
 import {uiText} from '../text/console.ts';
 import {incidentText} from '../text/incidents.ts';
-import {translateStored} from '../text/plans.ts';
+import {t} from '../text/phrases.ts';
 
 /** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
 const largest = 512 * 1024 * 1024;
 
 const level = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const cellLevel = z.enum(['ok', 'warning', 'critical', 'unknown', 'none']);
+const text = z.custom<Text>(isText);
 const message = z.looseObject({en: z.string(), ko: z.string()});
 const cell = z.looseObject({
   reading: z.enum(['none', 'seen', 'lost']),
@@ -94,16 +95,16 @@ const judgedSchema = z.object({
 });
 /** Of the events that a replay plays every member that the reducer reads is checked; the others are only marked. */
 const played: Readonly<Record<string, z.ZodType>> = {
-  heard: z.looseObject({at: z.number(), host: z.string(), open: z.boolean(), why: z.string().nullable()}),
+  heard: z.looseObject({at: z.number(), host: z.string(), open: z.boolean(), why: text.nullable()}),
   tick: z.looseObject({at: z.number(), zoneOffsetMinutes: z.number()}),
   'runs-listed': z.looseObject({
-    runs: z.array(z.looseObject({runId: z.string(), title: z.string(), actor: z.string(), state: z.string()})),
+    runs: z.array(z.looseObject({runId: z.string(), title: text, actor: z.string(), state: z.string()})),
   }),
   'run-event': z.looseObject({
     runId: z.string(),
     event: z.looseObject({type: z.string(), at: z.number(), seq: z.number()}),
   }),
-  failed: z.looseObject({error: z.looseObject({code: z.string(), what: z.string()})}),
+  failed: z.looseObject({error: z.looseObject({code: z.string(), what: text})}),
   recalled: z.looseObject({
     about: z.looseObject({probe: z.string(), host: z.string()}),
     exchanges: z.array(z.looseObject({command: z.string(), answer: z.string()})),
@@ -128,9 +129,9 @@ export async function readRecording(path: string): Promise<Recording> {
   for (const [index, line] of lines.slice(1, -1).entries()) {
     const number = index + 2;
     const read = lineSchema.safeParse(decoded(line, path, number));
-    if (!read.success) throw damaged(path, number, 'is no event of a recording');
+    if (!read.success) throw damaged(path, number, t('is no event of a recording'));
     const at = head.at + read.data.t;
-    if (at < (events.at(-1)?.at ?? 0)) throw damaged(path, number, 'is older than the line before it');
+    if (at < (events.at(-1)?.at ?? 0)) throw damaged(path, number, t('is older than the line before it'));
     if ('e' in read.data) {
       events.push({at, event: read.data.e});
       continue;
@@ -149,7 +150,7 @@ async function bytesOf(path: string): Promise<Buffer> {
     throw new HpchaError({
       code: absent ? 'missing' : 'bad-data',
       where: path,
-      what: absent ? 'there is no such file' : `cannot be read: ${String(thrown)}`,
+      what: absent ? t('there is no such file') : t('cannot be read: {why}', {why: String(thrown)}),
       cause: thrown,
     });
   }
@@ -164,8 +165,8 @@ function unpack(bytes: Buffer, path: string): string {
     throw new HpchaError({
       code: 'bad-data',
       where: path,
-      what: `cannot be unpacked: ${thrown instanceof Error ? thrown.message : String(thrown)}`,
-      hint: 'copy it again from where it was recorded',
+      what: t('cannot be unpacked: {why}', {why: thrown instanceof Error ? thrown.message : String(thrown)}),
+      hint: t('copy it again from where it was recorded'),
     });
   }
 }
@@ -173,14 +174,14 @@ function unpack(bytes: Buffer, path: string): string {
 function headOf(line: string, path: string): RecordingHead {
   const read = headSchema.safeParse(decoded(line, path, 1));
   if (read.success) return read.data;
-  throw damaged(path, 1, `is not the head of a recording of schema ${recordingSchema}`);
+  throw damaged(path, 1, t('is not the head of a recording of schema {schema}', {schema: recordingSchema}));
 }
 
 function decoded(line: string, path: string, number: number): unknown {
   try {
     return decodeValue(line);
   } catch {
-    throw damaged(path, number, 'is no JSON');
+    throw damaged(path, number, t('is no JSON'));
   }
 }
 
@@ -194,12 +195,12 @@ function judgedAfter(
     const {judgement: judged, snapshot: seen} = judgedSchema.parse(withDelta(last, delta));
     return seen === undefined ? {judgement: judged} : {judgement: judged, snapshot: seen};
   } catch {
-    throw damaged(path, number, 'does not fit to what was recorded before it');
+    throw damaged(path, number, t('does not fit to what was recorded before it'));
   }
 }
 
-function damaged(path: string, line: number, what: string): HpchaError {
-  return new HpchaError({code: 'bad-data', where: `${path}:${line}`, what: `this line ${what}`});
+function damaged(path: string, line: number, what: Text): HpchaError {
+  return new HpchaError({code: 'bad-data', where: `${path}:${line}`, what: t('this line {what}', {what})});
 }
 
 // What a recording tells, in lines: for a pipe, for a ticket, and to find the one that is looked for.
@@ -252,7 +253,7 @@ function tell(entry: FeedEntry, language: Language): string {
     case 'cell':
       return `${entry.host} ${entry.service}: ${wordOf(entry.from)} → ${wordOf(entry.to)}`;
     case 'run':
-      return `${entry.runId} ${translateStored(entry.title, language)}: ${uiText(language, `run.state.${entry.state}`)}`;
+      return `${entry.runId} ${translate(entry.title, language)}: ${uiText(language, `run.state.${entry.state}`)}`;
     case 'mode':
       return uiText(language, `mode.${entry.mode}`);
   }

@@ -21,6 +21,7 @@ import type {ReplayControl} from '../state/replay.ts';
 import {type Recording, ReplayPlayer} from '../state/replay-player.ts';
 import {uiText} from '../text/console.ts';
 import {incidentText} from '../text/incidents.ts';
+import {t} from '../text/phrases.ts';
 import {completeLine, readLine} from './console/command-line.ts';
 import {runConsole} from './console/run-console.ts';
 import {chooseScreen, screenFlags} from './console/terminal.ts';
@@ -40,7 +41,7 @@ export type ReplayOptions = {readonly speed: number; readonly playing: boolean};
 export function replayDeps(recording: Recording, options: ReplayOptions): ConsoleDeps {
   const session = new ReplaySession(recording, options);
   const nothing = async (): Promise<never> => {
-    throw new HpchaError({code: 'refused', where: 'replay', what: 'a recording can only be looked at'});
+    throw new HpchaError({code: 'refused', where: 'replay', what: t('a recording can only be looked at')});
   };
   const {summary} = recording.head;
   return {
@@ -246,7 +247,7 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   );
   const [first] = judged;
   if (first === undefined)
-    throw new HpchaError({code: 'bad-data', where: path, what: 'it holds no readings that could be judged'});
+    throw new HpchaError({code: 'bad-data', where: path, what: t('it holds no readings that could be judged')});
   const config = readPublicConfig(head.config ?? JSON.stringify(configBehind(first.recorded, first.snapshot)), path);
   const today = rejudge(
     judged.map(({snapshot}) => snapshot),

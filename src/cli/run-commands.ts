@@ -98,7 +98,7 @@ function addDrills(program: Command, bind: Bind): void {
   );
   // Not for people: the second vantage of a drill, started on a controller with its order on stdin.
   bind(program.command('__vantage', {hidden: true}), async (io) => {
-    return (await import('./observer-process.ts')).runObserverProcess(io);
+    return (await import('../runner/drill/observer-program.ts')).runObserverProcess(io.signal);
   });
 }
 

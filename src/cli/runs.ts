@@ -3,7 +3,7 @@
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {joinTexts, type Language, translate} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
 import {foldRunEvent, noProgress, type RunProgress, runJson} from '../core/run-event.ts';
 import {systemClock} from '../runner/clock.ts';
@@ -22,7 +22,7 @@ import {
 } from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import {runText} from '../text/commands.ts';
-import {translateStored} from '../text/plans.ts';
+import {t} from '../text/phrases.ts';
 import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
 import {sudoAnswer} from './loaded-config.ts';
@@ -34,7 +34,7 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
   const metas = await listMetas(stateDirectory(io.env));
   for (const path of await damagedRuns(stateDirectory(io.env)))
     io.stderr(
-      `${translateStored(`left out, because its meta.json is damaged: ${path}`, languageOf(options, io.env))}\n`,
+      `${translate(t('left out, because its meta.json is damaged: {path}', {path}), languageOf(options, io.env))}\n`,
     );
   const rows = await Promise.all(metas.map(async (meta) => ({...meta, state: await runState(meta)})));
   if (options.json) {
@@ -43,16 +43,13 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
   }
   const language = languageOf(options, io.env);
   if (rows.length === 0)
-    io.stdout(`${translateStored('no runs yet (they are kept on the machine that started them)', language)}\n`);
+    io.stdout(`${translate(t('no runs yet (they are kept on the machine that started them)'), language)}\n`);
   for (const row of rows) io.stdout(`${rowText(row, language)}\n`);
   return 0;
 }
 
 function rowText(row: RunMeta & {readonly state: 'running' | 'ended' | 'gone'}, language: Language): string {
-  const how = translateStored(
-    row.state === 'gone' ? 'unknown, its Runner is gone' : (row.result ?? 'running'),
-    language,
-  );
+  const how = translate(row.state === 'gone' ? t('unknown, its Runner is gone') : (row.result ?? 'running'), language);
   const took = row.endedAt === undefined ? '' : ` ${((row.endedAt - row.startedAt) / 1000).toFixed(0)} s`;
   const reason = row.reason === undefined ? '' : `  ${row.reason}`;
   return `${row.runId}  ${new Date(row.startedAt).toISOString().slice(0, 19)}Z  ${row.cluster}  ${row.action.padEnd(8)} ${row.user}@${row.console}  ${how}${took}${reason}`;
@@ -94,12 +91,17 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
   const now = await runState(meta);
   if (now !== 'running') {
     const what =
-      now === 'ended' ? `run ${meta.runId} has ended (${meta.result ?? ''})` : `the Runner of ${meta.runId} is gone`;
+      now === 'ended'
+        ? t('run {run} has ended ({result})', {run: meta.runId, result: meta.result ?? ''})
+        : t('the Runner of {run} is gone', {run: meta.runId});
     throw new HpchaError({code: 'refused', where: 'runs', what, hint: `hpcha-tui runs show ${meta.runId}`});
   }
   await requestCancel(state, meta.runId, actorText(currentActor(io.env)));
-  const asked = `asked run ${meta.runId} to stop after the steps that run now: hpcha-tui runs attach ${meta.runId}`;
-  io.stdout(`${translateStored(asked, languageOf(options, io.env))}\n`);
+  const asked = t('asked run {run} to stop after the steps that run now: {command}', {
+    run: meta.runId,
+    command: `hpcha-tui runs attach ${meta.runId}`,
+  });
+  io.stdout(`${translate(asked, languageOf(options, io.env))}\n`);
   return 0;
 }
 
@@ -119,7 +121,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
     );
     for (const {host, seen} of sights) {
       if (seen.kind === 'lost')
-        io.stderr(`${runText(language, 'lock.unseen', {host, why: translateStored(seen.error.what, language)})}\n`);
+        io.stderr(`${runText(language, 'lock.unseen', {host, why: translate(seen.error.what, language)})}\n`);
     }
     const found = holders(sights);
     if (found.length === 0) {
@@ -145,7 +147,7 @@ function chosen(found: readonly Holder[], given: string | undefined): Holder {
   throw new HpchaError({
     code: 'usage',
     where: 'runs release',
-    what: `the lock is held by ${found.map(holderText).join('; and by ')}`,
+    what: t('the lock is held by {who}', {who: joinTexts(found.map(holderText), '; and by ')}),
     hint: `hpcha-tui runs release ${found[0]?.lock.record?.opId ?? ''}`.trim(),
   });
 }
@@ -158,7 +160,7 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
   throw new HpchaError({
     code: 'refused',
     where: 'runs release',
-    what: `run ${meta.runId} is still running here (pid ${meta.pid})`,
+    what: t('run {run} is still running here (pid {pid})', {run: meta.runId, pid: meta.pid}),
     hint: `hpcha-tui runs attach ${meta.runId}, or: hpcha-tui runs cancel ${meta.runId}`,
   });
 }
@@ -166,10 +168,10 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
 async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
   const language = languageOf(options, io.env);
   io.stderr(
-    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translateStored(holderText(holder), language)})}\n`,
+    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translate(holderText(holder), language)})}\n`,
   );
   if (runFlags(options).yes || !holder.orphaned) return;
   const answer = await io.ask(runText(language, 'lock.ask'));
   if (/^y(es)?$/i.test(answer.trim())) return;
-  throw new HpchaError({code: 'refused', where: 'runs release', what: 'not confirmed; nothing was released'});
+  throw new HpchaError({code: 'refused', where: 'runs release', what: t('not confirmed; nothing was released')});
 }

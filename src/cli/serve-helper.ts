@@ -2,6 +2,7 @@
 
 import type {Command} from 'commander';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 
@@ -40,7 +41,7 @@ export function addHelperCommand(program: Command, bind: Bind): void {
     async (_io, _options, [name = '']) => {
       const run = Object.entries(helperProcesses).find(([one]) => one === name)?.[1];
       if (run !== undefined) return run();
-      const hint = `one of ${Object.keys(helperProcesses).join(', ')}`;
+      const hint = t('one of {names}', {names: Object.keys(helperProcesses).join(', ')});
       throw new HpchaError({code: 'usage', where: 'helper', what: `there is no helper ${name}`, hint});
     },
   );

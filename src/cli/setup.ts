@@ -2,6 +2,7 @@
 
 import {HpchaError} from '../core/error.ts';
 import {type ServiceId, services} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import type {CommandOptions} from './options.ts';
 import {type PhasesInput, phaseNumber, runFlags, withoutSkipped} from './run/run-flags.ts';
@@ -28,7 +29,7 @@ export function setupRange(options: CommandOptions): PhasesInput {
     throw new HpchaError({
       code: 'usage',
       where: 'setup',
-      what: '--skip-base and --skip-multihead together leave nothing to do',
+      what: t('--skip-base and --skip-multihead together leave nothing to do'),
     });
   }
   return withoutSkipped({from: skipBase ? 1 : 0, to: skipMultihead ? 0 : 7}, options);
@@ -53,11 +54,19 @@ export function startRange(options: CommandOptions): PhasesInput {
   const from = phaseNumber(options['startPhase'], '--start-phase');
   const to = phaseNumber(options['endPhase'], '--end-phase');
   if (one !== undefined && (from !== undefined || to !== undefined)) {
-    throw new HpchaError({code: 'usage', where: 'start', what: 'give either --phase or --start-phase and --end-phase'});
+    throw new HpchaError({
+      code: 'usage',
+      where: 'start',
+      what: t('give either --phase or --start-phase and --end-phase'),
+    });
   }
   const range = one === undefined ? {from: from ?? 0, to: to ?? 7} : {from: one, to: one};
   if (range.from <= range.to) return withoutSkipped(range, options);
-  throw new HpchaError({code: 'usage', where: 'start', what: `phase ${range.from} comes after phase ${range.to}`});
+  throw new HpchaError({
+    code: 'usage',
+    where: 'start',
+    what: t('phase {from} comes after phase {to}', {from: range.from, to: range.to}),
+  });
 }
 
 // The command `stop`: everything or one service, in the safe order; remembers the last Galera node out.
@@ -84,7 +93,7 @@ function serviceOf(given: unknown): ServiceId | undefined {
   throw new HpchaError({
     code: 'usage',
     where: 'stop',
-    what: `there is no service ${String(given)}`,
-    hint: `one of: ${services.filter((service) => service !== 'host').join(', ')}`,
+    what: t('there is no service {service}', {service: String(given)}),
+    hint: t('one of: {names}', {names: services.filter((service) => service !== 'host').join(', ')}),
   });
 }

@@ -4,7 +4,7 @@ import type {ClusterConfig} from '../config/schema.ts';
 import {withStanding} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import {exitCodeOf} from '../core/finding.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, translate} from '../core/message.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
@@ -14,7 +14,7 @@ import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
 import {probesOf, statusProbes} from '../probes/services.ts';
 import {readStanding} from '../runner/drill/drill-store.ts';
-import {translateStored} from '../text/plans.ts';
+import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
@@ -78,7 +78,7 @@ export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: 
   });
   return ageMs === undefined
     ? text
-    : `${text}${translateStored(`kept: every controller answered just now; the oldest reading is ${formatAge(ageMs)} old`, language)}\n`;
+    : `${text}${translate(t('kept: every controller answered just now; the oldest reading is {age} old', {age: formatAge(ageMs)}), language)}\n`;
 }
 
 function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof readTwice>[1] {
@@ -92,7 +92,7 @@ function serviceNamed(name: string): ServiceId {
   throw new HpchaError({
     code: 'usage',
     where: 'status',
-    what: `there is no service ${name}`,
-    hint: `one of ${services.join(', ')}`,
+    what: t('there is no service {service}', {service: name}),
+    hint: t('one of {names}', {names: services.join(', ')}),
   });
 }

@@ -5,9 +5,10 @@ import {dirname, resolve} from 'node:path';
 import * as z from 'zod';
 import {type TestName, testNames, testOfStage} from '../actions/test/scenario.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {type Language, type Text, translate} from '../core/message.ts';
 import type {RunProgress} from '../core/run-event.ts';
 import {findingText} from '../text/findings.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
@@ -18,7 +19,7 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
   const test = chosenTest(options);
   const skip = skippedTests(options, test);
   const webUser = options['webUser'];
-  if (webUser !== undefined && test !== 'web' && test !== 'all') throw wrong('--web-user is for the web test alone');
+  if (webUser !== undefined && test !== 'web' && test !== 'all') throw wrong(t('--web-user is for the web test alone'));
   const input = {test, ...(typeof webUser === 'string' ? {webUser} : {}), ...(skip === '' ? {} : {skip})};
   const request = {action: 'test', input, overrides: flags.overrides} as const;
   const report = typeof options['report'] === 'string' ? resolve(io.cwd, options['report']) : null;
@@ -40,13 +41,13 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
 function chosenTest(options: CommandOptions): 'all' | TestName {
   const given = options['test'];
   if (given === undefined) return 'all';
-  if (options['all'] === true) throw wrong('--all and --test exclude each other');
+  if (options['all'] === true) throw wrong(t('--all and --test exclude each other'));
   return named(String(given));
 }
 
 function named(given: string): TestName {
   const found = testNames.find((name) => name === given);
-  if (found === undefined) throw wrong(`there is no test ${given}`);
+  if (found === undefined) throw wrong(t('there is no test {test}', {test: given}));
   return found;
 }
 
@@ -54,8 +55,8 @@ function named(given: string): TestName {
 function skippedTests(options: CommandOptions, test: 'all' | TestName): string {
   const given = z.array(z.string()).parse(options['skipTest'] ?? []);
   const names = [...new Set(given.map(named))];
-  if (names.length > 0 && test !== 'all') throw wrong('--test and --skip-test exclude each other');
-  if (names.length === testNames.length) throw wrong('--skip-test leaves nothing to do');
+  if (names.length > 0 && test !== 'all') throw wrong(t('--test and --skip-test exclude each other'));
+  if (names.length === testNames.length) throw wrong(t('--skip-test leaves nothing to do'));
   return names.join(' ');
 }
 
@@ -66,7 +67,7 @@ async function refuseUnwritable(path: string): Promise<void> {
     () => false,
   );
   await access(there ? path : dirname(path), constants.W_OK).catch((cause: unknown) => {
-    throw new HpchaError({code: 'usage', where: '--report', what: `${path} cannot be written`, cause});
+    throw new HpchaError({code: 'usage', where: '--report', what: t('{path} cannot be written', {path}), cause});
   });
 }
 
@@ -76,16 +77,16 @@ async function writeReport(path: string, progress: RunProgress, language: Langua
   const head = {title: started?.plan.title ?? '', at, result: finished?.result ?? 'unknown'};
   const text = path.endsWith('.json')
     ? `${JSON.stringify({schema: 1, ...head, ...testsJson(progress)}, null, 2)}\n`
-    : `${head.title}\n${head.at}\n\n${testsText(progress, language)}`;
+    : `${translate(head.title ?? '', language)}\n${head.at}\n\n${testsText(progress, language)}`;
   await writeFile(path, text);
 }
 
-function wrong(what: string): HpchaError {
+function wrong(what: Text): HpchaError {
   return new HpchaError({
     code: 'usage',
     where: 'test',
     what,
-    hint: `--all, or --test with one of ${testNames.join(', ')}`,
+    hint: t('--all, or --test with one of {names}', {names: testNames.join(', ')}),
   });
 }
 

@@ -3,8 +3,10 @@
 import type {ControllerConfig} from '../config/schema.ts';
 import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
 import {entryOf} from '../core/gluster-peer.ts';
+import type {Text} from '../core/message.ts';
 import {type HostName, isRunning, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 
 /** Bricks in replica sets as gluster groups them: each `replica` bricks in the order of creation. */
 export function replicaSets(
@@ -87,7 +89,7 @@ export function areApart(matrix: PeerMatrix, [a, b]: Pair): boolean {
 export type MountFault =
   | {readonly kind: 'missing'}
   | {readonly kind: 'foreign'; readonly fstype: string}
-  | {readonly kind: 'hangs'; readonly error: string}
+  | {readonly kind: 'hangs'; readonly error: Text}
   /** Seconds since a write there last succeeded. */
   | {readonly kind: 'refuses-writes'; readonly seconds: number};
 
@@ -102,7 +104,7 @@ export function mountFault({
 }: GlusterFacts): MountFault | null {
   if (mount === null) return {kind: 'missing'};
   if (mount.fstype !== 'fuse.glusterfs') return {kind: 'foreign', fstype: mount.fstype};
-  if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? 'it does not answer'};
+  if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? t('it does not answer')};
   return age !== null && age >= oldestWriteSeconds ? {kind: 'refuses-writes', seconds: Math.round(age)} : null;
 }
 

@@ -3,6 +3,7 @@
 import {controllersOf} from '../config/order.ts';
 import type {ControllerConfig} from '../config/schema.ts';
 import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/services.ts';
+import type {Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
@@ -20,7 +21,7 @@ export type Vote = {
   readonly quick: boolean;
   readonly at: Instant;
   /** What it was read from, for the evidence. */
-  readonly saw: string;
+  readonly saw: Text;
 };
 
 // What the peers' pings say of an unreachable controller: its network answers, or is silent for everybody.

@@ -1,6 +1,7 @@
 // Values as people write them, made what the schema wants: `yes`, numbers in quotation marks, an address with its prefix.
 
 import type * as z from 'zod';
+import {t} from '../text/phrases.ts';
 import {property} from './known-keys.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
 import {clusterSchema} from './schema.ts';
@@ -50,8 +51,11 @@ export function acceptForms(given: unknown, source: YamlSource): Accepted {
     if (prefix !== undefined) {
       const length = prefixLength(prefix);
       if (own !== undefined && own !== length) {
-        const what = `the address has the prefix /${prefix}, and vip_prefix says ${String(own)}`;
-        messages.push(messageAt(source, ['network', 'vip'], 'error', what, 'write the prefix once'));
+        const what = t('the address has the prefix {prefix}, and vip_prefix says {other}', {
+          prefix: `/${prefix}`,
+          other: String(own),
+        });
+        messages.push(messageAt(source, ['network', 'vip'], 'error', what, t('write the prefix once')));
       }
       Object.assign(network, {vip: address, vip_prefix: own ?? length});
     } else if (own !== undefined) Object.assign(network, {vip_prefix: own});

@@ -1,7 +1,9 @@
 // Checks what no single key can tell: duplicates, the VIP's place, replica counts, quorums, references between sections.
 
 import {basename} from 'node:path';
+import type {Text} from '../core/message.ts';
 import {expandHosts, sameKey} from '../core/slurm-conf.ts';
+import {allOf, t} from '../text/phrases.ts';
 import {checkDataServices, checkSlurm, checkWeb} from './check-services.ts';
 import type {ConfigMessage, KeyPath, Places, Report} from './message.ts';
 import {controllersOf, hostsOf, isController, observersOf} from './order.ts';
@@ -53,9 +55,12 @@ function checkDuplicates(config: ClusterConfig, places: Places, report: Report):
         'error',
         [...path, 'hostname'],
         known === host.hostname
-          ? `"${host.hostname}" is the name of two hosts`
-          : `"${host.hostname}" and "${known}" are one name to the machines: only capitals or the domain differ`,
-        'give every host a name of its own',
+          ? t('{name} is the name of two hosts', {name: `"${host.hostname}"`})
+          : t('{name} and {other} are one name to the machines: only capitals or the domain differ', {
+              name: `"${host.hostname}"`,
+              other: `"${known}"`,
+            }),
+        t('give every host a name of its own'),
       );
     }
     names.set(shortName(host.hostname), host.hostname);
@@ -64,8 +69,8 @@ function checkDuplicates(config: ClusterConfig, places: Places, report: Report):
       report(
         'error',
         [...path, 'ip_address'],
-        `${host.ip_address} is also the address of ${holder}`,
-        'give every host an address of its own',
+        t('{address} is also the address of {host}', {address: host.ip_address, host: holder}),
+        t('give every host an address of its own'),
       );
     }
     addresses.set(host.ip_address, host.hostname);
@@ -75,8 +80,8 @@ function checkDuplicates(config: ClusterConfig, places: Places, report: Report):
     report(
       'error',
       ['network', 'vip'],
-      `${config.network.vip} is the address of ${holder}`,
-      'the VIP must be an address that no machine has',
+      t('{address} is the address of {host}', {address: config.network.vip, host: holder}),
+      t('the VIP must be an address that no machine has'),
     );
   }
 }
@@ -89,13 +94,13 @@ function shortName(hostname: string): string {
 function checkVip(config: ClusterConfig, places: Places, report: Report): void {
   const owners = config.nodes.controllers.filter((controller) => controller.vip_owner);
   if (owners.length > 1) {
-    const names = owners.map((owner) => owner.hostname).join(' and ');
+    const names = allOf(owners.map((owner) => owner.hostname));
     for (const owner of owners.slice(1)) {
       report(
         'error',
         [...places.controller(owner.hostname), 'vip_owner'],
-        `${names} are all vip_owner`,
-        'leave vip_owner: true on one controller',
+        t('{hosts} are all vip_owner', {hosts: names}),
+        t('leave vip_owner: true on one controller'),
       );
     }
   }
@@ -104,8 +109,8 @@ function checkVip(config: ClusterConfig, places: Places, report: Report): void {
     report(
       'error',
       [...places.controller(owner.hostname), 'vip_owner'],
-      `${owner.hostname} is vip_owner but has keepalived: false`,
-      'enable keepalived there or name another owner',
+      t('{host} is vip_owner but has keepalived: false', {host: owner.hostname}),
+      t('enable keepalived there or name another owner'),
     );
   }
   const holders = controllersOf(config, 'keepalived');
@@ -117,8 +122,8 @@ function checkVip(config: ClusterConfig, places: Places, report: Report): void {
     report(
       'error',
       ['network', 'vip'],
-      `${vip} is in no controller's network (${networks})`,
-      'choose a free address of that network, or set network.vip_prefix',
+      t("{vip} is in no controller's network ({networks})", {vip, networks}),
+      t('choose a free address of that network, or set network.vip_prefix'),
     );
   }
 }
@@ -131,8 +136,13 @@ function checkPriorities(config: ClusterConfig, places: Places, report: Report):
       report(
         'error',
         [...places.controller(controller.hostname), 'priority'],
-        `${controller.hostname} and ${other} both have priority ${controller.priority}`,
-        `give them different ones, for example ${defaultPriority(0)}, ${defaultPriority(1)}, ${defaultPriority(2)}`,
+        t('{hosts} both have priority {priority}', {
+          hosts: allOf([controller.hostname, other]),
+          priority: controller.priority,
+        }),
+        t('give them different ones, for example {priorities}', {
+          priorities: `${defaultPriority(0)}, ${defaultPriority(1)}, ${defaultPriority(2)}`,
+        }),
       );
     }
     seen.set(controller.priority, controller.hostname);
@@ -141,8 +151,8 @@ function checkPriorities(config: ClusterConfig, places: Places, report: Report):
     report(
       'warning',
       ['nodes', 'controllers'],
-      `${config.nodes.controllers.length} controllers cannot lose one and keep a quorum`,
-      'three or five controllers tolerate one or two failures',
+      t('{count} controllers cannot lose one and keep a quorum', {count: config.nodes.controllers.length}),
+      t('three or five controllers tolerate one or two failures'),
     );
   }
 }
@@ -187,7 +197,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 function checkSecrets(config: ClusterConfig, report: Report): void {
-  const need = (missing: boolean, path: KeyPath, what: string, hint: string): void => {
+  const need = (missing: boolean, path: KeyPath, what: Text, hint: Text): void => {
     if (missing) report('error', path, what, hint);
   };
   const database = controllersOf(config, 'mariadb').length > 0;
@@ -195,20 +205,28 @@ function checkSecrets(config: ClusterConfig, report: Report): void {
   need(
     database && config.database.password === undefined,
     ['database', 'password'],
-    'the database needs an administrator password',
-    'set database.password: ${DB_ROOT_PASSWORD} and define DB_ROOT_PASSWORD under environment:',
+    t('the database needs an administrator password'),
+    t('set {key}: {variable} and define {name} under environment:', {
+      key: 'database.password',
+      variable: '${DB_ROOT_PASSWORD}',
+      name: 'DB_ROOT_PASSWORD',
+    }),
   );
   need(
     slurmDb && config.slurm.db_password === undefined,
     ['slurm', 'db_password'],
-    'slurmdbd needs a database password',
-    'define DB_SLURM_PASSWORD under environment:',
+    t('slurmdbd needs a database password'),
+    t('define {name} under environment:', {name: 'DB_SLURM_PASSWORD'}),
   );
   need(
     controllersOf(config, 'redis').length > 0 && config.redis.password === undefined,
     ['redis', 'password'],
-    'redis needs a password',
-    'set redis.password: ${REDIS_PASSWORD} and define REDIS_PASSWORD under environment:',
+    t('redis needs a password'),
+    t('set {key}: {variable} and define {name} under environment:', {
+      key: 'redis.password',
+      variable: '${REDIS_PASSWORD}',
+      name: 'REDIS_PASSWORD',
+    }),
   );
 }
 
@@ -218,8 +236,13 @@ const placeholder = /^(change-me|your_\w+)$/;
 function checkPlaceholders(config: ClusterConfig, report: Report): void {
   const names = [...secretValues(config)].filter(([, value]) => placeholder.test(value.reveal())).map(([name]) => name);
   if (names.length === 0) return;
-  const hint = 'write secrets of your own: whoever knows these can be an administrator';
-  report('warning', ['environment'], `still as in the example, which everybody can read: ${names.join(', ')}`, hint);
+  const hint = t('write secrets of your own: whoever knows these can be an administrator');
+  report(
+    'warning',
+    ['environment'],
+    t('still as in the example, which everybody can read: {names}', {names: names.join(', ')}),
+    hint,
+  );
 }
 
 // Checks of what is a site's own: the witness, users and accounts, copied files, alerts, the provider of sign-ins, the repository.
@@ -228,14 +251,19 @@ function checkSite(config: ClusterConfig, report: Report): void {
   const {nodes, web, backup, files = [], slurm} = config;
   const need = (path: KeyPath, value: unknown): void => {
     if (value === undefined)
-      report('error', path, `${String(path.at(-1))} is needed here`, 'write it, or remove the section');
+      report(
+        'error',
+        path,
+        t('{key} is needed here', {key: String(path.at(-1))}),
+        t('write it, or remove the section'),
+      );
   };
   if (nodes.witness !== undefined && (nodes.controllers.length !== 3 || !config.database.arbitrator))
     report(
       'error',
       ['nodes', 'witness'],
-      'a witness belongs to exactly two controllers, and runs their arbitrator',
-      'three controllers need none',
+      t('a witness belongs to exactly two controllers, and runs their arbitrator'),
+      t('three controllers need none'),
     );
   for (const [index, channel] of (config.alerts?.channels ?? []).entries()) {
     const path = ['alerts', 'channels', index];
@@ -243,24 +271,25 @@ function checkSite(config: ClusterConfig, report: Report): void {
       need([...path, key], channel[key]);
     if (channel.user !== undefined) need([...path, 'password'], channel.password);
     if (channel.url !== undefined && !/^https?:$/.test(URL.parse(channel.url.reveal())?.protocol ?? ''))
-      report('error', [...path, 'url'], 'this is no http:// or https:// address');
+      report('error', [...path, 'url'], t('this is no http:// or https:// address'));
     if (observersOf(config).length === 0)
-      report('error', path, 'alerts are sent by the web services, and no controller has them');
+      report('error', path, t('alerts are sent by the web services, and no controller has them'));
   }
   if (web.saml !== undefined && web.oidc !== undefined)
-    report('error', ['web', 'saml'], 'there is one provider of sign-ins: oidc or saml');
+    report('error', ['web', 'saml'], t('there is one provider of sign-ins: oidc or saml'));
   if (web.saml !== undefined && web.saml.metadata_url === undefined)
     for (const key of ['sso_url', 'certificate'] as const) need(['web', 'saml', key], web.saml[key]);
   if (backup.repository !== undefined) need(['backup', 'password'], backup.password);
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
-    report('error', ['backup', 'repository'], 'it lies on the volume that it is to save');
+    report('error', ['backup', 'repository'], t('it lies on the volume that it is to save'));
   const known = new Set(hostsOf(config).map(({hostname}) => hostname));
   for (const [index, rule] of files.entries())
     for (const name of typeof rule.nodes === 'string' ? [] : rule.nodes)
-      if (!known.has(name)) report('error', ['files', index, 'nodes'], `no compute node is called "${name}"`);
+      if (!known.has(name))
+        report('error', ['files', index, 'nodes'], t('no compute node is called {name}', {name: `"${name}"`}));
   const included = (slurm.include ?? []).map((path) => basename(path));
   if (new Set(included).size < included.length)
-    report('error', ['slurm', 'include'], 'two of these files have the same name');
+    report('error', ['slurm', 'include'], t('two of these files have the same name'));
   checkPeople(config, report);
 }
 
@@ -268,23 +297,27 @@ function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
   const taken = new Set<string | number>();
   for (const [index, {name, uid}] of users.entries())
     for (const each of uid === undefined ? [name] : [name, uid]) {
-      if (taken.has(each)) report('error', ['users', index], `${each} belongs to two users`);
+      if (taken.has(each)) report('error', ['users', index], t('{value} belongs to two users', {value: each}));
       taken.add(each);
     }
   const accounts = Object.entries(slurm.accounts ?? {});
   for (const [index, [name, {parent}]] of accounts.entries())
     if (accounts.findIndex(([other]) => other === parent) >= index)
-      report('error', ['slurm', 'accounts', name, 'parent'], `write ${parent} above ${name}`);
+      report(
+        'error',
+        ['slurm', 'accounts', name, 'parent'],
+        t('write {parent} above {name}', {parent: String(parent), name}),
+      );
   if (accounts.length === 0 && slurm.qos === undefined) return;
   const isEnforced =
     slurm.include !== undefined ||
     Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'AccountingStorageEnforce'));
-  if (!slurm.accounting) report('error', ['slurm', 'accounting'], 'accounts and QOS are kept by slurmdbd');
+  if (!slurm.accounting) report('error', ['slurm', 'accounting'], t('accounts and QOS are kept by slurmdbd'));
   else if (!isEnforced)
     report(
       'warning',
       ['slurm'],
-      'Slurm records accounts and QOS, and enforces none of their limits',
-      'write AccountingStorageEnforce: limits,qos under slurm.options',
+      t('Slurm records accounts and QOS, and enforces none of their limits'),
+      t('write AccountingStorageEnforce: limits,qos under slurm.options'),
     );
 }

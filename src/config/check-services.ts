@@ -1,9 +1,11 @@
 // Checks of the data services: copies and quorums that the controllers can really hold.
 
+import type {Text} from '../core/message.ts';
 import {fewOf} from '../core/quantity.ts';
 import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../core/quoting.ts';
 import {majorityOf} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
 import type {Places, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import {controllersOf} from './order.ts';
@@ -26,31 +28,35 @@ function checkGluster(config: ClusterConfig, report: Report): void {
     report(
       'error',
       path,
-      `${bricks} bricks need ${bricks} controllers with glusterfs, but there are ${members}`,
-      `add a controller, or set replica_count to ${members}`,
+      t('{bricks} bricks need {bricks2} controllers with glusterfs, but there are {members}', {
+        bricks,
+        bricks2: bricks,
+        members,
+      }),
+      t('add a controller, or set replica_count to {count}', {count: members}),
     );
   }
   if (arbiter && replicas !== 2) {
     report(
       'error',
       ['storage', 'gluster', 'arbiter'],
-      `an arbiter belongs to replica_count 2, not ${replicas}`,
-      'remove arbiter, or set replica_count: 2',
+      t('an arbiter belongs to replica_count 2, not {count}', {count: replicas}),
+      t('remove arbiter, or set replica_count: 2'),
     );
   }
   if (!arbiter && replicas % 2 === 0) {
     if (replicas === 2 && accepted) {
-      report('warning', path, 'replica 2 without an arbiter is accepted: it cannot be both available and safe');
+      report('warning', path, t('replica 2 without an arbiter is accepted: it cannot be both available and safe'));
     } else {
       report(
         'error',
         path,
-        `replica ${replicas} without an arbiter splits its brain or stops`,
-        'use replica_count: 3, or replica_count: 2 with arbiter: true (or accept_replica_2: true if you mean it)',
+        t('replica {count} without an arbiter splits its brain or stops', {count: replicas}),
+        t('use replica_count: 3, or replica_count: 2 with arbiter: true (or accept_replica_2: true if you mean it)'),
       );
     }
   }
-  if (replicas === 1) report('warning', path, 'replica 1 keeps one copy: losing that controller loses the files');
+  if (replicas === 1) report('warning', path, t('replica 1 keeps one copy: losing that controller loses the files'));
 }
 
 /** The volume mounted over its own brick, or kept in itself. */
@@ -60,8 +66,8 @@ function checkPlaces({storage}: ClusterConfig, report: Report): void {
   report(
     'error',
     ['storage', 'gluster', 'mount_point'],
-    `the volume mounted on ${mount} and its brick ${brick} would lie in one another`,
-    'choose a mount_point apart from brick_path, such as /mnt/glusterfs',
+    t('the volume mounted on {mount} and its brick {brick} would lie in one another', {mount, brick}),
+    t('choose a mount_point apart from brick_path, such as /mnt/glusterfs'),
   );
 }
 
@@ -72,8 +78,8 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['database', 'user'],
-      `"${config.database.user}" is an account that the system makes for itself`,
-      'choose another name, such as admin',
+      t('{name} is an account that the system makes for itself', {name: `"${config.database.user}"`}),
+      t('choose another name, such as admin'),
     );
   }
   if (members === 0 || members % 2 === 1) return;
@@ -81,19 +87,19 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
     report(
       'warning',
       ['nodes', 'controllers'],
-      `${members} database nodes without an arbitrator: a split in half stops both halves`,
-      'use three or five, or leave one controller with mariadb: false for the arbitrator',
+      t('{count} database nodes without an arbitrator: a split in half stops both halves', {count: members}),
+      t('use three or five, or leave one controller with mariadb: false for the arbitrator'),
     );
   }
 }
 
 function checkRedisPassword({redis}: ClusterConfig, report: Report): void {
   const password = redis.password?.reveal() ?? '';
-  const say = (what: string): void =>
-    report('error', ['redis', 'password'], what, 'choose another password; every other character may be in it');
-  if (isUnusableInRedis(password)) say('it holds a double quote or a backslash, which redis.conf cannot carry');
+  const say = (what: Text): void =>
+    report('error', ['redis', 'password'], what, t('choose another password; every other character may be in it'));
+  if (isUnusableInRedis(password)) say(t('it holds a double quote or a backslash, which redis.conf cannot carry'));
   else if (redis.mode === 'sentinel' && isUnusableInSentinel(password)) {
-    say('it holds an apostrophe or a blank, with which no sentinel starts a second time');
+    say(t('it holds an apostrophe or a blank, with which no sentinel starts a second time'));
   }
 }
 
@@ -106,24 +112,24 @@ function checkRedis(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['redis', 'mode'],
-      `cluster mode needs three controllers with redis, but there are ${members}`,
-      'use mode: sentinel, or add controllers',
+      t('cluster mode needs three controllers with redis, but there are {count}', {count: members}),
+      t('use mode: sentinel, or add controllers'),
     );
   }
   if (mode === 'sentinel' && sentinel.quorum > members) {
     report(
       'error',
       ['redis', 'sentinel', 'quorum'],
-      `a quorum of ${sentinel.quorum} can never be reached by ${members} sentinels`,
-      `set it to ${majorityOf(members)}`,
+      t('a quorum of {quorum} can never be reached by {count} sentinels', {quorum: sentinel.quorum, count: members}),
+      t('set it to {count}', {count: majorityOf(members)}),
     );
   }
   if (mode === 'sentinel' && members < 3) {
     report(
       'warning',
       ['redis', 'mode'],
-      `${members} sentinels cannot fail over when one of them dies`,
-      'three sentinels are the least that can',
+      t('{count} sentinels cannot fail over when one of them dies', {count: members}),
+      t('three sentinels are the least that can'),
     );
   }
 }
@@ -137,44 +143,49 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
     report(
       'error',
       ['nodes', 'controllers'],
-      `${controller.hostname} has slurm but not glusterfs, where slurmctld keeps its state`,
-      `enable glusterfs on ${controller.hostname}, or set slurm: false there`,
+      t('{host} has slurm but not glusterfs, where slurmctld keeps its state', {host: controller.hostname}),
+      t('enable glusterfs on {host}, or set slurm: false there', {host: controller.hostname}),
     );
   }
   if (config.slurm.accounting && !members.some((controller) => controller.services.mariadb)) {
     report(
       'error',
       ['slurm', 'accounting'],
-      'slurmdbd needs a controller with both slurm and mariadb',
-      'enable mariadb on one of them, or set accounting: false',
+      t('slurmdbd needs a controller with both slurm and mariadb'),
+      t('enable mariadb on one of them, or set accounting: false'),
     );
   }
   if (config.slurm.accounting && isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) {
     report(
       'error',
       ['slurm', 'db_password'],
-      'it holds a blank, a quote, # or a backslash, which slurmdbd.conf cannot carry',
-      'choose another password; every other character may be in it',
+      t('it holds a blank, a quote, # or a backslash, which slurmdbd.conf cannot carry'),
+      t('choose another password; every other character may be in it'),
     );
   }
   const {slurm, munge} = config.accounts ?? {};
   for (const key of ['uid', 'gid'] as const) {
     if (slurm?.[key] === undefined || slurm[key] !== munge?.[key]) continue;
-    const what = `slurm and munge both have the ${key} ${slurm[key]}`;
-    report('error', ['accounts', 'munge', key], what, 'give each account a number of its own');
+    const what = t('slurm and munge both have the {key} {number}', {key, number: slurm[key]});
+    report('error', ['accounts', 'munge', key], what, t('give each account a number of its own'));
   }
   const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
   nodes.forEach((name) => {
     if (!/^(default|all)$/i.test(name)) return;
     const path = [...places.compute(name), 'hostname'];
-    report('error', path, `Slurm takes "${name}" for a word of its own`, 'give the node another name');
+    report(
+      'error',
+      path,
+      t('Slurm takes {name} for a word of its own', {name: `"${name}"`}),
+      t('give the node another name'),
+    );
   });
   if (nodes.length === 0) {
     report(
       'warning',
       ['nodes', 'compute_nodes'],
-      'slurmctld does not start without a compute node; phase 4 refuses',
-      'name at least one under nodes.compute_nodes, or set slurm: false on every controller',
+      t('slurmctld does not start without a compute node; phase 4 refuses'),
+      t('name at least one under nodes.compute_nodes, or set slurm: false on every controller'),
     );
   }
   config.slurm.partitions.forEach((partition, index) => {
@@ -183,8 +194,8 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
       report(
         'error',
         path,
-        `"${partition.name}" is the name of two partitions`,
-        'give every partition a name of its own',
+        t('{name} is the name of two partitions', {name: `"${partition.name}"`}),
+        t('give every partition a name of its own'),
       );
     }
     if (partition.nodes === 'ALL') return;
@@ -196,13 +207,20 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
       report(
         'error',
         ['slurm', 'partitions', index, 'nodes', place],
-        `no compute node is called "${name}"`,
-        near === undefined ? `known: ${fewOf(nodes, 20) || 'none'}` : `did you mean "${near}"?`,
+        t('no compute node is called {name}', {name: `"${name}"`}),
+        near === undefined
+          ? t('known: {names}', {names: fewOf(nodes, 20) || 'none'})
+          : t('did you mean {word}?', {word: `"${near}"`}),
       );
     });
   });
   if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
-    report('error', ['slurm', 'partitions'], 'more than one partition is the default', 'leave default: true on one');
+    report(
+      'error',
+      ['slurm', 'partitions'],
+      t('more than one partition is the default'),
+      t('leave default: true on one'),
+    );
   }
 }
 
@@ -216,8 +234,8 @@ export function checkWeb(config: ClusterConfig, places: Places, report: Report):
     report(
       'error',
       ['nodes', 'controllers'],
-      `the web services keep users and sessions in MariaDB and Redis, and no controller has ${service}`,
-      `enable ${service} on a controller, or set web: false on every one`,
+      t('the web services keep users and sessions in MariaDB and Redis, and no controller has {service}', {service}),
+      t('enable {service} on a controller, or set web: false on every one', {service}),
     );
   }
   checkDoors(config, places, report);
@@ -228,8 +246,13 @@ export function checkWeb(config: ClusterConfig, places: Places, report: Report):
 function checkDoors({nodes}: ClusterConfig, places: Places, report: Report): void {
   for (const {hostname, services} of nodes.controllers) {
     if (services.web || !services.keepalived) continue;
-    const what = `${hostname} may hold the virtual address and has no web services: while it does, no browser reaches them there`;
-    const hint = `set web: true for ${hostname}, or keepalived: false, or give it the lowest priority and know it`;
+    const what = t(
+      '{host} may hold the virtual address and has no web services: while it does, no browser reaches them there',
+      {host: hostname},
+    );
+    const hint = t('set web: true for {host}, or keepalived: false, or give it the lowest priority and know it', {
+      host: hostname,
+    });
     report('warning', [...places.controller(hostname), 'services', 'web'], what, hint);
   }
 }
@@ -239,12 +262,12 @@ function checkTls(config: ClusterConfig, report: Report): void {
   if (tls.mode === 'files') {
     for (const key of ['cert_file', 'key_file'] as const) {
       if (tls[key] !== undefined) continue;
-      const hint = `name the file under web.tls.${key}, as it lies on every controller with web`;
-      report('error', ['web', 'tls', 'mode'], `tls mode files needs web.tls.${key}`, hint);
+      const hint = t('name the file under {key}, as it lies on every controller with web', {key: `web.tls.${key}`});
+      report('error', ['web', 'tls', 'mode'], t('tls mode files needs {key}', {key: `web.tls.${key}`}), hint);
     }
   }
   if (tls.mode === 'acme' && domain?.includes('.') !== true) {
-    const what = 'tls mode acme needs web.domain, a name that the authority can look up';
-    report('error', ['web', 'tls', 'mode'], what, 'write web.domain, or use mode self-signed or files');
+    const what = t('tls mode acme needs web.domain, a name that the authority can look up');
+    report('error', ['web', 'tls', 'mode'], what, t('write web.domain, or use mode self-signed or files'));
   }
 }

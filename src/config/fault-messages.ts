@@ -1,7 +1,9 @@
 // Turns what zod says about the shape of the file into messages with line, key, expectation and the nearest known key.
 
 import type * as z from 'zod';
+import type {Text} from '../core/message.ts';
 import type {ServiceId} from '../core/service.ts';
+import {type PhraseId, phraseOf, t} from '../text/phrases.ts';
 import {knownKeys, property} from './known-keys.ts';
 import {type ConfigMessage, holdsSecret, type KeyPath, keyName} from './message.ts';
 import {nearestVariable, nearestWord} from './nearest.ts';
@@ -16,11 +18,11 @@ export function shapeMessages(issues: readonly Issue[], source: YamlSource): rea
     const path = issue.path.filter((part) => typeof part !== 'symbol');
     if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => unknownKey([...path, key], source));
     if (issue.code === 'invalid_key')
-      return [messageAt(source, path, 'error', `"${String(path.at(-1))}" is not a variable name`)];
+      return [messageAt(source, path, 'error', t('{name} is not a variable name', {name: `"${String(path.at(-1))}"`}))];
     const value = valueAt(source.value, path);
     if (value === null) {
-      const hint = 'write a value, or remove the key; a value that begins with # has to stand in quotation marks';
-      return [messageAt(source, path, 'error', 'nothing is written here', hint)];
+      const hint = t('write a value, or remove the key; a value that begins with # has to stand in quotation marks');
+      return [messageAt(source, path, 'error', t('nothing is written here'), hint)];
     }
     // A wrong value is shown, unless it stands where a password stands.
     return [messageAt(source, path, 'error', expectation(issue, holdsSecret(path) ? '•••' : value))];
@@ -31,30 +33,41 @@ function unknownKey(path: KeyPath, source: YamlSource): ConfigMessage {
   const known = knownKeys(path.slice(0, -1));
   const word = String(path.at(-1));
   const near = nearestWord(word, known);
-  const hint = near === undefined ? `known here: ${known.join(', ')}` : `did you mean "${near}"?`;
+  const hint =
+    near === undefined
+      ? t('known here: {keys}', {keys: known.join(', ')})
+      : t('did you mean {word}?', {word: `"${near}"`});
   return {
     level: 'error',
     file: source.file,
     ...source.keyPosition(path),
     key: source.nameOf(path),
-    what: `unknown key "${word}"`,
+    what: t('unknown key {key}', {key: `"${word}"`}),
     hint,
   };
 }
 
-function expectation(issue: Issue, given: unknown): string {
-  if (issue.code === 'invalid_type' && given === undefined) return `missing; expected ${article(issue.expected)}`;
-  const got = given === undefined ? '' : `, got ${JSON.stringify(given)?.slice(0, 60)}`;
-  if (issue.code === 'invalid_type') return `expected ${article(issue.expected)}${got}`;
-  if (issue.code === 'invalid_value')
-    return `expected one of ${issue.values.map((value) => JSON.stringify(value)).join(', ')}${got}`;
-  if (issue.code === 'too_small') return `expected at least ${issue.minimum}${got}`;
-  if (issue.code === 'too_big') return `expected at most ${issue.maximum}${got}`;
-  return `expected ${issue.message.replace(/^Invalid [^:]*: /, '')}${got}`;
+function expectation(issue: Issue, given: unknown): Text {
+  if (issue.code === 'invalid_type' && given === undefined)
+    return t('missing; expected {kind}', {kind: article(issue.expected)});
+  const expected = expectedBy(issue);
+  return given === undefined
+    ? expected
+    : t('{expected}, got {given}', {expected, given: String(JSON.stringify(given)).slice(0, 60)});
 }
 
-function article(type: string): string {
-  const words: Readonly<Record<string, string>> = {
+function expectedBy(issue: Issue): Text {
+  if (issue.code === 'invalid_type') return t('expected {kind}', {kind: article(issue.expected)});
+  if (issue.code === 'invalid_value')
+    return t('expected one of {values}', {values: issue.values.map((value) => JSON.stringify(value)).join(', ')});
+  if (issue.code === 'too_small') return t('expected at least {least}', {least: String(issue.minimum)});
+  if (issue.code === 'too_big') return t('expected at most {most}', {most: String(issue.maximum)});
+  // The schemas name what they take by a phrase's id.
+  return t('expected {kind}', {kind: phraseOf(issue.message.replace(/^Invalid [^:]*: /, ''))});
+}
+
+function article(type: string): Text {
+  const kinds: Readonly<Record<string, PhraseId>> = {
     int: 'a whole number',
     number: 'a number',
     string: 'text',
@@ -63,7 +76,7 @@ function article(type: string): string {
     object: 'a section of keys',
     record: 'a section of keys',
   };
-  return words[type] ?? type;
+  return phraseOf(kinds[type] ?? type);
 }
 
 function valueAt(tree: unknown, path: KeyPath): unknown {
@@ -95,29 +108,41 @@ export function undefinedVariableMessages(
   const defined = typeof section === 'object' && section !== null ? Object.keys(section) : [];
   return missing.flatMap(({path, name}) => {
     if (path[0] === 'environment') {
-      const hint = `only variables of the real environment count here: export ${name}, or write \${${name}:-default}`;
-      return [messageAt(source, path, 'error', `nothing defines the variable ${name}`, hint)];
+      const hint = t('only variables of the real environment count here: export {name}, or write {default}', {
+        name,
+        default: `\${${name}:-default}`,
+      });
+      return [messageAt(source, path, 'error', t('nothing defines the variable {name}', {name}), hint)];
     }
     const own = ['environment', name];
     if (faulty.has(keyName(own))) return [];
     const service = serviceOfSection[String(path[0])];
     const wanted = service === undefined || isEnabledAnywhere(source.value, service);
     if (defined.includes(name)) {
-      const hint = `write a value for ${name}, or set it in the real environment`;
-      return [messageAt(source, own, wanted ? 'error' : 'warning', `the variable ${name} is empty`, hint)];
+      const hint = t('write a value for {name}, or set it in the real environment', {name});
+      return [messageAt(source, own, wanted ? 'error' : 'warning', t('the variable {name} is empty', {name}), hint)];
     }
     const near = nearestVariable(name, defined);
-    const known = defined.length === 0 ? 'the file has no environment: section' : `defined are: ${defined.join(', ')}`;
-    const hint = `define ${name} under environment:${near === undefined ? ` (${known})` : `, or write \${${near}}, which is defined`}`;
-    const what = `nothing defines the variable ${name}${wanted ? '' : `; ${service} is not enabled, so it is not needed now`}`;
+    const hint =
+      near !== undefined
+        ? t('define {name} under environment:, or write {near}, which is defined', {name, near: `\${${near}}`})
+        : defined.length === 0
+          ? t('define {name} under environment: (the file has no environment: section)', {name})
+          : t('define {name} under environment: (defined are: {names})', {name, names: defined.join(', ')});
+    const what = wanted
+      ? t('nothing defines the variable {name}', {name})
+      : t('nothing defines the variable {name}; {service} is not enabled, so it is not needed now', {name, service});
     return [messageAt(source, path, wanted ? 'error' : 'warning', what, hint)];
   });
 }
 
 /** What stands there is not shown: it may be a password with a dollar sign. */
 export function unreadableVariableMessages(paths: readonly KeyPath[], source: YamlSource): readonly ConfigMessage[] {
-  const what = 'this is neither a variable nor plain text';
-  const hint = 'write ${NAME} or ${NAME:-default}; a dollar sign that is meant as such is $$';
+  const what = t('this is neither a variable nor plain text');
+  const hint = t('write {plain} or {withDefault}; a dollar sign that is meant as such is $$', {
+    plain: '${NAME}',
+    withDefault: '${NAME:-default}',
+  });
   return paths.map((path) => messageAt(source, path, 'error', what, hint));
 }
 
@@ -150,7 +175,7 @@ export function groupMessages(
   const groups = new Map<string, ConfigMessage[]>();
   for (const message of messages.toSorted((a, b) => a.line - b.line)) {
     const kind = [message.level, message.key, message.what, message.hint ?? '']
-      .map((text) => withoutNames(text, machines))
+      .map((text) => withoutNames(String(text), machines))
       .join('\n');
     const group = groups.get(kind);
     if (group === undefined) groups.set(kind, [message]);
@@ -159,7 +184,16 @@ export function groupMessages(
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined || group.length < fewest) return group;
-    return [{...first, what: `${first.what} (and ${group.length - 1} more like it: lines ${linesOf(group.slice(1))})`}];
+    return [
+      {
+        ...first,
+        what: t('{what} (and {count} more like it: lines {lines})', {
+          what: first.what,
+          count: group.length - 1,
+          lines: linesOf(group.slice(1)),
+        }),
+      },
+    ];
   });
 }
 

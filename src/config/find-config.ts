@@ -3,6 +3,7 @@
 import {existsSync, readdirSync} from 'node:fs';
 import {basename, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import type {Variables} from './substitute.ts';
 
 export const configFileName = 'my_multihead_cluster.yaml';
@@ -36,7 +37,9 @@ export function clusterFiles(name: string, env: Variables): readonly string[] {
   throw new HpchaError({
     code: 'usage',
     where: `${folders[0]}/${name === 'all' ? '*' : name}.yaml`,
-    what: 'there is no such file',
-    ...(files.length > 0 && {hint: `one of: ${files.map((file) => basename(file, '.yaml')).join(', ')}`}),
+    what: t('there is no such file'),
+    ...(files.length > 0 && {
+      hint: t('one of: {names}', {names: files.map((file) => basename(file, '.yaml')).join(', ')}),
+    }),
   });
 }

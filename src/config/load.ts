@@ -4,8 +4,10 @@ import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
 import {dirname, resolve} from 'node:path';
 import {HpchaError} from '../core/error.ts';
+import {joinTexts} from '../core/message.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
 import {groupMessages, shapeMessages, undefinedVariableMessages, unreadableVariableMessages} from './fault-messages.ts';
@@ -69,12 +71,16 @@ export async function reviewFile(path: string, env: Variables, all = false, edit
   // Letters that were lost explain every other error.
   const errors = letters.some(isError) ? letters : messages.filter(isError);
   if (errors.length > 0 || config === undefined || source === undefined) {
+    const count =
+      errors.length === 1
+        ? t('1 error in the configuration')
+        : t('{count} errors in the configuration', {count: errors.length});
     const shown = all ? errors : groupMessages(errors, source);
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: `${errors.length} ${errors.length === 1 ? 'error' : 'errors'} in the configuration\n${shown.map(formatMessage).join('\n')}`,
-      hint: `correct the file, then: hpcha-tui config check --config ${path}`,
+      what: joinTexts([count, ...shown.map(formatMessage)], '\n'),
+      hint: t('correct the file, then: {command}', {command: `hpcha-tui config check --config ${path}`}),
     });
   }
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
@@ -83,20 +89,24 @@ export async function reviewFile(path: string, env: Variables, all = false, edit
 /** Every command would repeat them; `config check` shows each. */
 function decisionsAhead(file: string, decisions: readonly ConfigMessage[]): readonly ConfigMessage[] {
   if (decisions.length === 0) return [];
-  const what = `the file of the old scripts is translated; keys that need a decision: ${decisions.length}`;
-  return [fileMessage(file, 'warning', what, `see them: hpcha-tui config check --config ${file}`)];
+  const what = t('the file of the old scripts is translated; keys that need a decision: {count}', {
+    count: decisions.length,
+  });
+  return [
+    fileMessage(file, 'warning', what, t('see them: {command}', {command: `hpcha-tui config check --config ${file}`})),
+  ];
 }
 
 /** In comments it does not matter which letters stand there. */
 function letterMessages(file: string, encoding: FileText['encoding'], source: YamlSource): readonly ConfigMessage[] {
   const values = JSON.stringify(source.value) ?? '';
-  const hint = 'save it as UTF-8';
+  const hint = t('save it as UTF-8');
   if (encoding === 'unknown' && values.includes('\ufffd')) {
-    const what = 'its letters are neither UTF-8 nor Korean Windows text (CP949)';
+    const what = t('its letters are neither UTF-8 nor Korean Windows text (CP949)');
     return [fileMessage(file, 'error', what, hint)];
   }
   if (encoding !== 'cp949' || !/[^\x00-\x7f]/.test(values)) return [];
-  const what = 'the file is not in UTF-8; its values were read as Korean Windows text (CP949)';
+  const what = t('the file is not in UTF-8; its values were read as Korean Windows text (CP949)');
   return [fileMessage(file, 'warning', what, hint)];
 }
 
@@ -107,7 +117,7 @@ export function reviewConfig(file: string, text: string, env: Variables): Config
   if (template !== undefined) return {messages: [template], config: undefined};
   if (written.errors.length > 0) return {messages: written.errors, config: undefined};
   if (typeof written.value !== 'object' || written.value === null || Array.isArray(written.value)) {
-    const what = 'expected a section of keys; the file is empty or a list';
+    const what = t('expected a section of keys; the file is empty or a list');
     return {messages: [messageAt(written, [], 'error', what)], config: undefined};
   }
   const translation = isOldFile(written.value) ? translateOldFile(written, written.value, env) : undefined;
@@ -155,8 +165,8 @@ function unfilledTemplate(file: string, text: string): ConfigMessage | undefined
   const lines = text.split(/\r\n|\r|\n/);
   const line = lines.findIndex((each) => placeholder.test(each));
   if (line < 0) return undefined;
-  const what = 'this is a template: its {{ NAME }} were never filled in';
-  return {...fileMessage(file, 'error', what, 'write a value for each of them'), line: line + 1, column: 1};
+  const what = t('this is a template: its {holes} were never filled in', {holes: '{{ NAME }}'});
+  return {...fileMessage(file, 'error', what, t('write a value for each of them')), line: line + 1, column: 1};
 }
 
 async function readPrivateFile(path: string): Promise<FileText> {
@@ -164,27 +174,27 @@ async function readPrivateFile(path: string): Promise<FileText> {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: 'there is no such file',
-      hint: 'hpcha-tui config init writes an example; --config FILE names another',
+      what: t('there is no such file'),
+      hint: t('hpcha-tui config init writes an example; --config FILE names another'),
       cause,
     });
   });
-  if (!facts.isFile()) throw new HpchaError({code: 'config', where: path, what: 'this is not a file'});
+  if (!facts.isFile()) throw new HpchaError({code: 'config', where: path, what: t('this is not a file')});
   if ((facts.mode & 0o077) !== 0) {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: `others can read it (mode ${(facts.mode & 0o777).toString(8)}), and it holds passwords`,
+      what: t('others can read it (mode {mode}), and it holds passwords', {mode: (facts.mode & 0o777).toString(8)}),
       hint: `chmod 600 ${path}`,
     });
   }
   if (facts.size > 8 * 1024 * 1024)
-    throw new HpchaError({code: 'config', where: path, what: 'it is larger than 8 MiB'});
+    throw new HpchaError({code: 'config', where: path, what: t('it is larger than 8 MiB')});
   await access(path, constants.R_OK).catch((cause: unknown) => {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: 'it cannot be read',
+      what: t('it cannot be read'),
       hint: `whoami; ls -l ${path}`,
       cause,
     });

@@ -1,5 +1,8 @@
 // A message about the configuration: where in the file, which key, what was expected, and what to do.
 
+import {concat, type Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
+
 export type ConfigMessage = {
   readonly level: 'error' | 'warning';
   readonly file: string;
@@ -8,8 +11,8 @@ export type ConfigMessage = {
   readonly column: number;
   /** `nodes.controllers[1].priority`; '' for the whole file. */
   readonly key: string;
-  readonly what: string;
-  readonly hint?: string;
+  readonly what: Text;
+  readonly hint?: Text;
 };
 
 export type KeyPath = readonly (string | number)[];
@@ -22,16 +25,15 @@ export function keyName(path: KeyPath): string {
 }
 
 /** A message about the file as a whole. */
-export function fileMessage(file: string, level: ConfigMessage['level'], what: string, hint: string): ConfigMessage {
+export function fileMessage(file: string, level: ConfigMessage['level'], what: Text, hint: Text): ConfigMessage {
   return {level, file, line: 0, column: 0, key: '', what, hint};
 }
 
 /** One message as the command line prints it: `file:line:column key: what` and the hint on a line of its own. */
-export function formatMessage(message: ConfigMessage): string {
-  const place = message.line === 0 ? message.file : `${message.file}:${message.line}:${message.column}`;
-  const key = message.key === '' ? '' : ` ${message.key}:`;
-  const hint = message.hint === undefined ? '' : `\n    do: ${message.hint}`;
-  return `${place}:${key} ${message.what}${hint}`;
+export function formatMessage({file, line, column, key, what, hint}: ConfigMessage): Text {
+  const position = line === 0 ? file : `${file}:${line}:${column}`;
+  const remedy = hint === undefined ? '' : concat`\n    ${t('do: {hint}', {hint})}`;
+  return concat`${position}:${key === '' ? '' : ` ${key}:`} ${what}${remedy}`;
 }
 
 /** Whether a password or a key may stand there: what is written there is never shown. */
@@ -42,7 +44,7 @@ export function holdsSecret(path: KeyPath): boolean {
 // What a check of the whole configuration hands its messages to, and how it finds a host's place in the file.
 
 /** The position in the file comes from the path. */
-export type Report = (level: ConfigMessage['level'], path: KeyPath, what: string, hint?: string) => void;
+export type Report = (level: ConfigMessage['level'], path: KeyPath, what: Text, hint?: Text) => void;
 
 /** Resolved hosts are sorted; this finds where the file has them. */
 export type Places = {readonly controller: (name: string) => KeyPath; readonly compute: (name: string) => KeyPath};

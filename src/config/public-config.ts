@@ -5,6 +5,7 @@ import {addressAfter, memoized} from '../core/many.ts';
 import {isSame} from '../core/plan.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {foldHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
@@ -50,14 +51,14 @@ export function readPublicConfig(text: string, where = publicConfigPath): Cluste
   if (parsed.success) return resolveConfig(parsed.data, {});
   const [first] = parsed.error.issues;
   const what = `${first?.path.join('.') ?? ''}: ${first?.message ?? 'not a configuration'}`;
-  throw new HpchaError({code: 'config', where, what, hint: 'hpcha-tui start --phase 6 writes it anew'});
+  throw new HpchaError({code: 'config', where, what, hint: t('hpcha-tui start --phase 6 writes it anew')});
 }
 
 function parseJson(text: string, where: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new HpchaError({code: 'config', where, what: 'this is not JSON', cause});
+    throw new HpchaError({code: 'config', where, what: t('this is not JSON'), cause});
   }
 }
 

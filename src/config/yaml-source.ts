@@ -13,6 +13,8 @@ import {
   visit,
   type YAMLError,
 } from 'yaml';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {type ConfigMessage, fileMessage, holdsSecret, type KeyPath, keyName} from './message.ts';
 
 // From the bytes of a file as people save it to text that a YAML parser reads: encodings, line ends, blanks of chat windows.
@@ -97,27 +99,27 @@ function plainBlanks(line: string): string {
 
 // What is wrong with a file as YAML, in sentences that never show a value: it may be half of a password.
 
-export type YamlFault = {readonly offset: number; readonly what: string; readonly hint: string};
+export type YamlFault = {readonly offset: number; readonly what: Text; readonly hint: Text};
 
-const quotes = "put the value in single quotation marks, with '' for each ' in it";
+const quotes = t("put the value in single quotation marks, with '' for each ' in it");
 const unquoted: Pick<YamlFault, 'what' | 'hint'> = {
-  what: 'the value has a character that means something else to YAML',
+  what: t('the value has a character that means something else to YAML'),
   hint: quotes,
 };
 const structure: Pick<YamlFault, 'what' | 'hint'> = {
-  what: 'this line is no key with a colon and a blank behind it',
-  hint: 'write it as key: value',
+  what: t('this line is no key with a colon and a blank behind it'),
+  hint: t('write it as key: value'),
 };
 
 /** By the parser's code. Whatever is not here stands in the middle of a value. */
 const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' | 'hint'>>>> = {
-  TAB_AS_INDENT: {what: 'a tab stands where only blanks may indent', hint: 'replace the tab by blanks'},
+  TAB_AS_INDENT: {what: t('a tab stands where only blanks may indent'), hint: t('replace the tab by blanks')},
   BAD_INDENT: {
-    what: 'the line is indented like no section above it',
-    hint: 'begin all keys of a section in the same column',
+    what: t('the line is indented like no section above it'),
+    hint: t('begin all keys of a section in the same column'),
   },
-  DUPLICATE_KEY: {what: 'this key stands twice in its section', hint: 'remove one of the two'},
-  MULTIPLE_DOCS: {what: 'a second document begins here', hint: 'remove the line with ---'},
+  DUPLICATE_KEY: {what: t('this key stands twice in its section'), hint: t('remove one of the two')},
+  MULTIPLE_DOCS: {what: t('a second document begins here'), hint: t('remove the line with ---')},
   MULTILINE_IMPLICIT_KEY: structure,
   KEY_OVER_1024_CHARS: structure,
   MISSING_CHAR: structure,
@@ -145,10 +147,10 @@ function beginningOf(error: YAMLError, text: string): number {
 
 function sentenceOf(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {
   if (/closing/.test(error.message)) {
-    return {what: 'a quotation mark is opened and never closed', hint: quotes};
+    return {what: t('a quotation mark is opened and never closed'), hint: quotes};
   }
   // `key: {abc`: the parser misses the end of the brackets, at the next line or here.
-  if (/^Flow/.test(error.message)) return {what: 'a bracket is opened and never closed', hint: quotes};
+  if (/^Flow/.test(error.message)) return {what: t('a bracket is opened and never closed'), hint: quotes};
   const line = text.slice(start, text.indexOf('\n', start) + 1 || undefined);
   const hasValue = /^\s*(- +)*[\w.-]+:\s+\S/.test(line);
   const known = byCode[error.code];
@@ -171,7 +173,7 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
   const fault = (node: Pick<Scalar, 'range'>, sign: string): void => {
     faults.push({
       offset: node.range?.[0] ?? 0,
-      what: `a value that begins with ${sign} means something else to YAML`,
+      what: t('a value that begins with {sign} means something else to YAML', {sign}),
       hint: quotes,
     });
   };
@@ -188,8 +190,8 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
       if (isAlias(node)) return;
       if (node.tag !== undefined && !coreTags.has(node.tag)) fault(node, '!');
       if (isScalar(node) && node.type === 'PLAIN' && /^[“”„‟‘’‚‛«]/.test(String(node.source))) {
-        const hint = `write " or ' instead`;
-        faults.push({offset: node.range?.[0] ?? 0, what: 'the quotation marks are those of a word processor', hint});
+        const hint = t("write {double} or ' instead", {double: '"'});
+        faults.push({offset: node.range?.[0] ?? 0, what: t('the quotation marks are those of a word processor'), hint});
       }
     },
   });
@@ -285,8 +287,8 @@ function toPlain(file: string, document: ReturnType<typeof parseDocument>): Pick
   } catch (error) {
     // The parser's way to say that aliases refer to aliases without end.
     if (!(error instanceof ReferenceError)) throw error;
-    const what = 'the file repeats parts of itself too often';
-    const hint = 'write out what stands behind the * signs';
+    const what = t('the file repeats parts of itself too often');
+    const hint = t('write out what stands behind the * signs');
     return {value: undefined, errors: [fileMessage(file, 'error', what, hint)]};
   }
 }
@@ -296,8 +298,8 @@ export function messageAt(
   source: YamlSource,
   path: KeyPath,
   level: ConfigMessage['level'],
-  what: string,
-  hint?: string,
+  what: Text,
+  hint?: Text,
 ): ConfigMessage {
   return {
     level,

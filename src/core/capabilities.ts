@@ -2,7 +2,6 @@
 // for a distribution; another release is right as soon as its versions are known.
 
 import type {SurveyFacts} from './facts/host.ts';
-import type {ServiceId} from './service.ts';
 
 /** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
 const packagesOf = {
@@ -88,40 +87,17 @@ export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts,
   };
 }
 
-/** The oldest versions that the phases can work with, and what earlier ones lack. */
-const least: readonly {
-  readonly service: ServiceId;
-  readonly program: Program;
-  readonly from: string;
-  readonly reason: (version: string) => string;
-}[] = [
-  {
-    service: 'mariadb',
-    program: 'mariadb',
-    from: '10.5',
-    reason: (version) =>
-      `MariaDB ${version}, and 10.5 with Galera 4 is the least (separate monitoring rights, safe bootstrap)`,
-  },
-  {
-    service: 'redis',
-    program: 'redis',
-    from: '6.0',
-    reason: (version) => `Redis ${version}, and 6.0 is the least (access control lists)`,
-  },
-  {
-    service: 'slurm',
-    program: 'slurm',
-    from: '20.11',
-    reason: (version) =>
-      `Slurm ${version}, and 20.11 is the least; an installation of your own under slurm.prefix is accepted`,
-  },
-];
+/** The oldest versions that the phases can work with. */
+const least = {mariadb: '10.5', redis: '6.0', slurm: '20.11'} as const;
+const versioned = ['mariadb', 'redis', 'slurm'] as const;
 
-/** Why services cannot be deployed with these versions; refused before anything is touched. */
-export function tooOld(versions: Versions): readonly {readonly service: ServiceId; readonly reason: string}[] {
-  return least
-    .filter(({program, from}) => !isAtLeast(versions[program], from))
-    .map(({service, program, reason}) => ({service, reason: reason(shownVersion(versions[program]))}));
+/** Services that cannot be deployed with these versions; refused before anything is touched. */
+export function tooOld(
+  versions: Versions,
+): readonly {readonly service: keyof typeof least; readonly version: string}[] {
+  return versioned
+    .filter((service) => !isAtLeast(versions[service], least[service]))
+    .map((service) => ({service, version: shownVersion(versions[service])}));
 }
 
 /** Long-term series in their order; only neighbours may be in one Galera cluster (MariaDB's upgrade guides for Galera). */

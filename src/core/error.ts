@@ -1,5 +1,7 @@
 // The one error type: what went wrong, where, what to do about it, in a shape that screen, JSON and text share.
 
+import {concat, type Text} from './message.ts';
+
 /** Kinds of failure. The command line maps each to an exit code; everything else is shown as written. */
 export type ErrorCode =
   | 'usage'
@@ -22,9 +24,9 @@ export type ErrorDetail = {
   /** Controller, file, or part of the program that the failure belongs to. */
   readonly where: string;
   /** One sentence in the present or past tense: what happened. */
-  readonly what: string;
+  readonly what: Text;
   /** What the operator does next; a command where one helps. */
-  readonly hint?: string;
+  readonly hint?: Text;
   readonly cause?: unknown;
 };
 
@@ -32,8 +34,8 @@ export type ErrorDetail = {
 export class HpchaError extends Error {
   readonly code: ErrorCode;
   readonly where: string;
-  readonly what: string;
-  readonly hint: string | undefined;
+  readonly what: Text;
+  readonly hint: Text | undefined;
   readonly isHpchaError = true;
 
   constructor(detail: ErrorDetail) {
@@ -45,7 +47,12 @@ export class HpchaError extends Error {
     this.hint = detail.hint;
   }
 
-  toJSON(): {code: ErrorCode; where: string; what: string; hint?: string; cause?: string} {
+  /** `message` for people. */
+  get text(): Text {
+    return concat`${this.where}: ${this.what}`;
+  }
+
+  toJSON(): {code: ErrorCode; where: string; what: Text; hint?: Text; cause?: string} {
     return {
       code: this.code,
       where: this.where,

@@ -1,5 +1,6 @@
 // A Finding: one judged fact with a stable code, a level, its proof and its remedy. Its text comes from the message catalogue.
 
+import type {Params} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
@@ -44,8 +45,6 @@ export function exitCodeOf(level: Level): 0 | 1 | 2 | 3 {
   return ({ok: 0, warning: 1, critical: 2, unknown: 3} as const)[level];
 }
 
-export type FindingParams = Readonly<Record<string, string | number>>;
-
 /** What was asked and what came back, so that nobody has to believe a verdict. */
 export type Evidence = {
   /** Command line or query as sent. */
@@ -62,7 +61,7 @@ export type Finding = {
   readonly where: HostName | 'cluster';
   readonly service?: ServiceId;
   /** Fills the holes of the code's message; `{host}` is always `where`. */
-  readonly params: FindingParams;
+  readonly params: Params;
   readonly evidence?: Evidence;
   /** Id of the action or command that helps. */
   readonly remedy?: string;

@@ -1,21 +1,78 @@
-// A sentence in every language of the product: its shape, how its holes are filled, and the Korean particles after a name.
-
-import type {FindingParams} from './finding.ts';
+// Texts in every language of the product: their shapes, how holes are filled, and the Korean particles after a name.
 
 export const languages = ['en', 'ko'] as const;
 export type Language = (typeof languages)[number];
 
-/** One sentence a language; `{name}` is filled from the finding's parameters, `{host}` from where it is. */
+/** One sentence a language. In a catalogue it may have `{holes}`. */
 export type Message = {readonly en: string; readonly ko: string};
 export type Messages = Readonly<Record<string, Message>>;
 
-// What a catalogue of plan texts is: the English template, as it stands in an action, to its Korean one.
-
 /**
- * Holes of the English template, named the same in the Korean one:
- * `{host}` a word, or a list of words with commas; `{*path}` any text, read too where it is known; `{=title}` a text that is itself in the catalogue.
+ * Our own words with their holes filled, made by `t()`. As a string and in JSON it is the English sentence: plan hashes, step ids
+ * and other programs know no other. `storedJson` (json.ts) writes the Korean one beside it.
  */
-export type PlanTexts = Readonly<Record<string, string>>;
+export class Phrase implements Message {
+  readonly en: string;
+  #ko: string | (() => string);
+
+  /** `ko` as a function is called when it is first read: most phrases never are. */
+  constructor(en: string, ko: string | (() => string)) {
+    this.en = en;
+    this.#ko = ko;
+  }
+
+  get ko(): string {
+    if (typeof this.#ko !== 'string') this.#ko = this.#ko();
+    return this.#ko;
+  }
+
+  toString(): string {
+    return this.en;
+  }
+
+  toJSON(): string {
+    return this.en;
+  }
+}
+
+/** What a person reads. A string is a name, a command or the output of a program: the same in every language. */
+export type Text = string | Phrase;
+
+/** What fills holes. */
+export type Params = Readonly<Record<string, Text | number>>;
+
+export function translate(text: string | Message, language: Language): string {
+  return typeof text === 'string' ? text : text[language];
+}
+
+export function isText(value: unknown): value is Text {
+  return typeof value === 'string' || value instanceof Phrase;
+}
+
+/** `parts.join(separator)` in every language. */
+export function joinTexts(parts: readonly Text[], separator = ''): Text {
+  const all = (language: Language): string => parts.map((part) => translate(part, language)).join(separator);
+  return parts.some((part) => part instanceof Phrase) ? new Phrase(all('en'), () => all('ko')) : all('en');
+}
+
+/** A tag for templates that have no words of their own: concat`${host}: ${why}`. */
+export function concat(signs: TemplateStringsArray, ...parts: readonly (Text | number)[]): Text {
+  return joinTexts(
+    signs.flatMap((sign, index) => {
+      const part = parts[index] ?? '';
+      return [sign, typeof part === 'number' ? String(part) : part];
+    }),
+  );
+}
+
+/** The same change in every language: cutting, cleaning, masking. */
+export function mapText(text: Text, change: (sentence: string) => string): Text {
+  return typeof text === 'string' ? change(text) : new Phrase(change(text.en), () => change(text.ko));
+}
+
+export function firstLine(text: Text): Text {
+  return mapText(text, (lines) => lines.split('\n')[0] ?? '');
+}
 
 // Korean particles that depend on the sound before them: `server1이(가)` is said `server1이`, `server2이(가)` `server2가`.
 
@@ -79,33 +136,42 @@ export function withParticles(text: string): string {
   });
 }
 
-// Fills the holes of a template of any catalogue.
-
-/** Fills the `{holes}` of a template. A hole without a value stays visible as `{name}`: better ugly than silently wrong. */
-export function fillTemplate(template: string, params: FindingParams): string {
-  const filled = template.replace(/\{(\w+)\}/g, (hole, name: string) => {
-    const value = params[name];
-    return value === undefined ? hole : String(value);
+/** Fills the `{holes}` of a message. A hole without a value stays visible as `{name}`: better ugly than silently wrong. */
+export function fill(message: Message, language: Language, params: Params = {}): string {
+  const filled = message[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
+    const value = params[name] ?? hole;
+    return typeof value === 'number' ? String(value) : translate(value, language);
   });
-  return withParticles(filled);
+  return language === 'ko' ? withParticles(filled) : filled;
 }
 
-// A table of texts whose holes the compiler checks: English and Korean have the same ones, and every call fills them.
+// Catalogues whose holes the compiler checks: English and Korean have the same ones, and every call fills them.
 
 type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes<Rest> : never;
-type SameHoles<M extends Message> = [Holes<M['en']>, Holes<M['ko']>] extends [Holes<M['ko']>, Holes<M['en']>]
-  ? M
-  : never;
-/** The rest of a call's arguments: a value for each hole of either language. */
-export type ParamsOf<M extends Message> = [Holes<M['en'] | M['ko']>] extends [never]
-  ? [FindingParams?]
-  : [FindingParams & Readonly<Record<Holes<M['en'] | M['ko']>, FindingParams[string]>>];
+type IfSameHoles<En, Ko, Then> = [Holes<En>, Holes<Ko>] extends [Holes<Ko>, Holes<En>] ? Then : never;
 
+/** The rest of a call's arguments: a value for each hole of the template. */
+export type ParamsOf<Template> = [Holes<Template>] extends [never]
+  ? [Params?]
+  : [Params & Readonly<Record<Holes<Template>, Params[string]>>];
+
+/** A catalogue by ids, as the function that says one of its texts. */
 export function defineTexts<const Table extends Messages>(
-  table: Table & {readonly [Id in keyof Table]: SameHoles<Table[Id]>},
+  table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
 ) {
-  return <Id extends keyof Table & string>(language: Language, id: Id, ...[params]: ParamsOf<Table[Id]>): string => {
+  return <Id extends keyof Table & string>(
+    language: Language,
+    id: Id,
+    ...[params]: ParamsOf<Table[Id]['en']>
+  ): string => {
     const messages: Messages = table;
-    return fillTemplate(messages[id]?.[language] ?? id, params ?? {});
+    return fill(messages[id] ?? {en: id, ko: id}, language, params);
   };
+}
+
+/** A catalogue for `t()`: as in gettext, the English template is the id of the Korean one. */
+export function definePhrases<const Table extends Readonly<Record<string, string>>>(
+  table: Table & {readonly [En in keyof Table]: IfSameHoles<En, Table[En], Table[En]>},
+): Table {
+  return table;
 }

@@ -2,7 +2,8 @@
 
 import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
-import type {Text} from './secret.ts';
+import type {Text} from './message.ts';
+import type {Content} from './secret.ts';
 import type {HostName} from './service.ts';
 
 /**
@@ -15,7 +16,7 @@ export type MarkName = string;
 /** A whole file that is ours. */
 export type ManagedFile = {
   readonly path: string;
-  readonly content: Text;
+  readonly content: Content;
   /** Octal string such as '0644'. */
   readonly mode: string;
   readonly owner: string;
@@ -43,7 +44,7 @@ export type BlockOperation = {
   readonly kind: 'block';
   readonly path: string;
   readonly name: string;
-  readonly content: Text;
+  readonly content: Content;
   readonly marks?: readonly MarkName[];
 };
 
@@ -128,8 +129,8 @@ export type MountOperation = {
 export type SqlOperation = {
   readonly kind: 'sql';
   /** Not needed when this query's rows, joined by tabs and newlines, are exactly `expect`. */
-  readonly look: {readonly query: Text; readonly expect: Text};
-  readonly statements: readonly Text[];
+  readonly look: {readonly query: Content; readonly expect: Content};
+  readonly statements: readonly Content[];
 };
 
 /** Redis commands on one instance of the controller. Each command is a list of words. */
@@ -157,7 +158,7 @@ export type Expectation =
 export type ExecOperation = {
   readonly kind: 'exec';
   readonly argv: Argv;
-  readonly stdin?: Text;
+  readonly stdin?: Content;
   /** Login user's rights are raised to root; set for another account, e.g. 'mysql'. */
   readonly user?: string;
   readonly unless: {readonly argv: Argv; readonly expect: Expectation};
@@ -228,7 +229,7 @@ export type Check = {
 };
 
 /** `unknown` is not `no`: it could not be asked. `saw` says what was seen, for the journal and the screen. */
-export type CheckResult = {readonly holds: 'yes' | 'no' | 'unknown'; readonly saw: string};
+export type CheckResult = {readonly holds: 'yes' | 'no' | 'unknown'; readonly saw: Text};
 
 // A Permit: the capability to change something. Only the Runner makes one (held by a test), so watching cannot change.
 

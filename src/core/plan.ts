@@ -3,6 +3,7 @@
 import {createHash} from 'node:crypto';
 import type {Finding} from './finding.ts';
 import {memoized} from './many.ts';
+import {Phrase, type Text} from './message.ts';
 import type {Check, Operation} from './operation.ts';
 import type {HostName} from './service.ts';
 
@@ -14,7 +15,7 @@ export type Danger = 'safe' | 'disruptive' | 'destructive';
  */
 export type Stage = {
   readonly id: string;
-  readonly title: string;
+  readonly title: Text;
   readonly mode: 'parallel' | 'rolling';
   /** The phase it belongs to, 0–7, for the log copied to the controllers. Absent for other actions. */
   readonly phase?: number;
@@ -40,7 +41,7 @@ export type Step = {
   readonly stage: string;
   readonly on: HostName;
   /** Imperative, lower case: `install packages`, `write galera.cnf`. */
-  readonly title: string;
+  readonly title: Text;
   readonly operation: Operation;
   /** Asked again at that moment, never remembered; if one does not hold the step fails before it acts. */
   readonly before: readonly Check[];
@@ -60,21 +61,21 @@ export type Step = {
 };
 
 /** What was seen, as a table: one row a candidate or a node. Shown before anything is asked; no part of the plan's hash. */
-export type EvidenceTable = {
-  readonly head: readonly string[];
-  readonly rows: readonly (readonly string[])[];
+export type EvidenceTable<Cell = Text> = {
+  readonly head: readonly Cell[];
+  readonly rows: readonly (readonly Cell[])[];
 };
 
 export type Plan = {
   readonly action: string;
-  readonly title: string;
+  readonly title: Text;
   readonly danger: Danger;
   /** What a disruptive or destructive confirmation must name: a host or the cluster. */
   readonly target: string;
   readonly stages: readonly Stage[];
   readonly steps: readonly Step[];
   /** One sentence: what may be lost. */
-  readonly mayLose: string;
+  readonly mayLose: Text;
   /** What the operator should know beside the steps; warnings do not stop it. */
   readonly notes: readonly Finding[];
   readonly evidence?: EvidenceTable;
@@ -91,7 +92,7 @@ export type Plan = {
 /** A third answer of an action: a small safe plan that collects what is missing, after which it is asked again. */
 export type PlanResult =
   | {readonly kind: 'plan'; readonly plan: Plan}
-  | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: string}
+  | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: Text}
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]; readonly evidence?: EvidenceTable};
 
 /** Covers the steps and the facts that decided them; compared again with fresh evidence just before a run. */
@@ -107,6 +108,7 @@ export function planHash(plan: Plan): string {
 }
 
 function canonicalJson(value: unknown): string {
+  if (value instanceof Phrase) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
   if (typeof value === 'object' && value !== null) {
     const entries = Object.entries(value)

@@ -1,12 +1,13 @@
 // A Reading: what we know about one thing, and how sure we are. Silence is never health.
 
 import type {ErrorCode} from './error.ts';
+import type {Text} from './message.ts';
 
 /** Milliseconds since the epoch, on the clock of the machine that runs this program. */
 export type Instant = number;
 
 /** Why something could not be read, as plain data. */
-export type ReadError = {readonly code: ErrorCode; readonly what: string; readonly hint?: string};
+export type ReadError = {readonly code: ErrorCode; readonly what: Text; readonly hint?: Text};
 
 export type Reading<T> =
   /** Not asked, or the service is not enabled or not deployed there. No say in any verdict. */

@@ -5,6 +5,7 @@ import type {StreamTick} from './drill/timeline.ts';
 import type {ErrorCode} from './error.ts';
 import type {Finding} from './finding.ts';
 import {memoized} from './many.ts';
+import type {Text} from './message.ts';
 import type {Plan, Stage, Step} from './plan.ts';
 import {isLarge, operationJson} from './plan.ts';
 import type {Instant} from './reading.ts';
@@ -28,7 +29,7 @@ export type RunCounts = {
 export type Actor = {readonly user: string; readonly sudoUser?: string; readonly console: string};
 
 /** Why a run ended before its first step or between two steps: the command line turns `code` into its exit code. */
-export type RunStop = {readonly code: ErrorCode; readonly what: string; readonly hint?: string};
+export type RunStop = {readonly code: ErrorCode; readonly what: Text; readonly hint?: Text};
 
 type At = {readonly at: Instant; readonly seq: number};
 
@@ -50,7 +51,7 @@ export type RunEvent = At &
     | {readonly type: 'stage-finished'; readonly stage: string}
     | {readonly type: 'step-started'; readonly step: string}
     /** What a step waits for and until when; a line of progress. */
-    | {readonly type: 'step-progress'; readonly step: string; readonly line: string}
+    | {readonly type: 'step-progress'; readonly step: string; readonly line: Text}
     | {
         readonly type: 'step-finished';
         readonly step: string;
@@ -59,7 +60,7 @@ export type RunEvent = At &
         /** What changed, secrets masked. */
         readonly diff?: string;
         /** What was seen, above all when it failed: check results, command, exit code, last lines of output. */
-        readonly saw?: string;
+        readonly saw?: Text;
       }
     /** A drill goes over into another state; milliseconds since it began, on the Runner's monotonic clock. */
     | {readonly type: 'drill-state'; readonly step: string; readonly state: DrillState; readonly elapsedMs: number}
@@ -80,7 +81,7 @@ export type RunEvent = At &
         readonly counts: RunCounts;
         readonly tookMs: number;
         /** What is true now, in words, when it did not end in `done`. */
-        readonly account?: string;
+        readonly account?: Text;
         /** Set when something other than a step ended it: the lock is held, the plan no longer fits … */
         readonly stop?: RunStop;
       }
@@ -100,9 +101,9 @@ export type StepProgress = {
   readonly startedAt: Instant | null;
   readonly tookMs: number | null;
   /** What it waits for, while it runs. */
-  readonly line: string | null;
+  readonly line: Text | null;
   readonly diff: string | null;
-  readonly saw: string | null;
+  readonly saw: Text | null;
 };
 
 export type RunProgress = {
@@ -116,7 +117,7 @@ export type RunProgress = {
   readonly finished: {
     readonly result: RunResult;
     readonly tookMs: number;
-    readonly account: string | null;
+    readonly account: Text | null;
     readonly stop: RunStop | null;
   } | null;
 };
@@ -222,13 +223,13 @@ function endOf(event: RunEventOf<'run-finished'>): RunProgress['finished'] {
 export type PastOperation = {
   readonly runId: string;
   readonly action: string;
-  readonly title: string;
+  readonly title: Text;
   /** When it ended, by the clock of the console that carried it out. */
   readonly at: Instant;
   /** `done`, `failed`, `unknown`, `cancelled`, as its audit line says it. */
   readonly result: string;
   /** Why it did not come to its end; null where it did, or where nobody said. */
-  readonly stop: string | null;
+  readonly stop: Text | null;
   readonly operator: string;
   /** false: it ended before its first step, or found nothing to do; true also where that is not known. */
   readonly touched: boolean;

@@ -62,24 +62,24 @@ export type SecretForm = 'plain' | 'mysql-native' | 'sha256' | `token-seed/${str
 export type SecretRef = {readonly secret: string; readonly form?: SecretForm};
 
 /** Text with holes where secrets go: file contents, SQL statements, stdin. Plain parts are safe to show. */
-export type Text = readonly (string | SecretRef)[];
+export type Content = readonly (string | SecretRef)[];
 
 /** Values by the names that references use. Lives only in memory and in the pipe to the Runner. */
 export type SecretValues = ReadonlyMap<string, Secret>;
 
 /** The names of all secrets that a text refers to. */
-export function secretsIn(text: Text): readonly string[] {
-  return text.flatMap((part) => (typeof part === 'string' ? [] : [part.secret]));
+export function secretsIn(content: Content): readonly string[] {
+  return content.flatMap((part) => (typeof part === 'string' ? [] : [part.secret]));
 }
 
 /** The text as it may be shown: every secret is •••. */
-export function maskText(text: Text): string {
-  return text.map((part) => (typeof part === 'string' ? part : '•••')).join('');
+export function maskContent(content: Content): string {
+  return content.map((part) => (typeof part === 'string' ? part : '•••')).join('');
 }
 
 /** Fills the holes. Throws a plain Error naming the missing secret (never its value). */
-export function revealText(text: Text, values: SecretValues): string {
-  return text
+export function revealContent(content: Content, values: SecretValues): string {
+  return content
     .map((part) => {
       if (typeof part === 'string') return part;
       const value = values.get(part.secret);

@@ -1,9 +1,11 @@
 // From one machine to all that its services name, and to those that they name.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
 import {isAddress} from '../probes/host-names.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
+import {t} from '../text/phrases.ts';
 import type {Machine, MemberService, Mention} from './machine.ts';
 
 export type Member = {
@@ -14,7 +16,7 @@ export type Member = {
   readonly services: Machine['services'];
   /** Absent where it could not be asked: it is then described by what its peers say. */
   readonly machine?: Machine;
-  readonly unreached?: string;
+  readonly unreached?: Text;
 };
 
 /** A pool of storage servers is not a row of head nodes. */
@@ -26,7 +28,7 @@ export async function explore(
   visit: (mention: Mention) => Promise<Machine>,
 ): Promise<readonly Member[]> {
   const machines = [first];
-  const failures = new Map<string, string>();
+  const failures = new Map<string, Text>();
   const mentions = (): readonly Mention[] => {
     const floating = floatingAddresses(machines);
     return machines
@@ -43,7 +45,7 @@ export async function explore(
       throw new HpchaError({
         code: 'refused',
         where: first.hostname,
-        what: `its services name more than ${mostMembers} machines`,
+        what: t('its services name more than {count} machines', {count: mostMembers}),
         hint: 'hpcha-tui config init',
       });
     try {
@@ -81,7 +83,7 @@ function memberOf(
   hostname: HostName,
   mentions: readonly Mention[],
   machines: readonly Machine[],
-  failures: ReadonlyMap<string, string>,
+  failures: ReadonlyMap<string, Text>,
 ): Member {
   const machine = machines.find((each) => each.hostname === hostname);
   const own = machine?.addresses.find(

@@ -13,9 +13,9 @@ import {assertSpace, prepareHost, raiseLimits, sealClock} from './host-check.ts'
 import {makeLabKeys, writeKnownHosts} from './identity.ts';
 import {assertLabName, chooseIndex, isTaken, MAX_COMPUTE, MAX_CONTROLLERS, machineSpecs} from './naming.ts';
 import {hostNetworks, makeSwitch, removeSwitch} from './network.ts';
+import {ensureRepo} from './packages.ts';
 import {fileExists, HOST_LOCK, type LabPaths, type LabRoot, labPaths, withLock} from './paths.ts';
 import {clearRemains} from './power-off.ts';
-import {ensureRepo} from './repo.ts';
 import {kindOf, type LabState, type MachineState, readAllStates, readState, stateStore, writeState} from './state.ts';
 import {throwIfCancelled} from './wait-until.ts';
 

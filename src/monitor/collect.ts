@@ -21,6 +21,7 @@ import {attempt, type ClusterProbeContext, lostReading, type OwnWords} from '../
 import {PeerPings, ReachGate, withPings} from '../probes/reach.ts';
 import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
 import {gatherUnits, withUnitNames} from '../probes/units.ts';
+import {t} from '../text/phrases.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 
 // Reads a cluster-wide probe from one elected controller, and from the next one where that fails (docs/services.md#principles).
@@ -95,7 +96,7 @@ function readFrom<P extends PerClusterProbe>(
 }
 
 function noObserver(order: readonly HostName[]): HpchaError {
-  const what = `none of ${order.join(', ')} could be asked`;
+  const what = t('none of {hosts} could be asked', {hosts: order.join(', ')});
   return new HpchaError({code: 'unreachable', where: 'cluster', what});
 }
 

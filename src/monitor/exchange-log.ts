@@ -87,7 +87,7 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
       write(command, 'answer', text(answer), at);
       return answer;
     } catch (thrown) {
-      write(command, 'failed', toHpchaError(thrown, reader.host).what, at);
+      write(command, 'failed', String(toHpchaError(thrown, reader.host).what), at);
       throw thrown;
     }
   };
@@ -130,7 +130,7 @@ function resultText(result: ReadResult): {
   readonly text: string;
   readonly tookMs?: number;
 } {
-  if (result.kind === 'error') return {kind: 'failed', text: result.error.what};
+  if (result.kind === 'error') return {kind: 'failed', text: String(result.error.what)};
   return {kind: 'answer', text: outputText(result.output), tookMs: result.output.tookMs};
 }
 

@@ -3,6 +3,7 @@
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import {type Instant, type ReadError, type Reading, withLast} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {
@@ -169,7 +170,7 @@ export type ChangeWatchDeps = {
   /** Without keys: everything. */
   poke(keys: readonly string[] | undefined): void;
   /** Told whenever the streams of a controller begin or cease to be heard. */
-  told(host: HostName, open: boolean, why: string | null): void;
+  told(host: HostName, open: boolean, why: Text | null): void;
 };
 
 /** Of those who told of the change: behind the costly questions about everything else their answers would wait. */

@@ -2,7 +2,8 @@
 
 import type {Finding} from '../core/finding.ts';
 import {currentStage} from '../core/incident.ts';
-import type {Language, Message} from '../core/message.ts';
+import {storedJson} from '../core/json.ts';
+import {type Language, type Message, Phrase} from '../core/message.ts';
 import {managedServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {incidentJson, storyLine} from '../incidents/story.ts';
@@ -10,10 +11,19 @@ import {findingText} from '../text/findings.ts';
 
 /** Programs read it: its words are English whatever the operator speaks. */
 export function statusJson(judgement: Judgement, evidenceAgeMs?: number): string {
+  return JSON.stringify({...statusOf(judgement), evidenceAgeMs});
+}
+
+/** The same for the pages, with Korean beside our words. */
+export function bilingualStatusJson(judgement: Judgement): string {
+  return storedJson(statusOf(judgement));
+}
+
+function statusOf(judgement: Judgement): object {
   const {services} = judgement;
   const tolerance: Record<string, number | null> = {cluster: judgement.tolerance};
   for (const id of managedServices) tolerance[id] = services[id].tolerance;
-  return JSON.stringify({
+  return {
     schema: 1,
     cluster: judgement.cluster,
     at: new Date(judgement.at).toISOString(),
@@ -42,14 +52,13 @@ export function statusJson(judgement: Judgement, evidenceAgeMs?: number): string
     ...(judgement.incidents === undefined
       ? {}
       : {incidents: judgement.incidents.filter((each) => currentStage(each) !== 'over').map(incidentJson)}),
-    evidenceAgeMs,
-  });
+  };
 }
 
 function serviceJson(verdict: ServiceVerdict): object {
   return {
     verdict: verdict.level,
-    line: verdict.line.en,
+    line: new Phrase(verdict.line.en, verdict.line.ko),
     facts: verdict.facts,
     controllers: Object.fromEntries(
       Object.entries(verdict.controllers).map(([host, cell]) => [
@@ -57,7 +66,7 @@ function serviceJson(verdict: ServiceVerdict): object {
         {
           reading: cell.reading,
           verdict: cell.level,
-          word: cell.word.en,
+          word: new Phrase(cell.word.en, cell.word.ko),
           at: cell.at === null ? null : new Date(cell.at).toISOString(),
           facts: cell.facts,
         },

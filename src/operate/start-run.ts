@@ -2,6 +2,7 @@
 
 import type {LoadedConfig} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
+import {withKorean, withPhrases} from '../core/json.ts';
 import {type Plan, packPlan, planHash} from '../core/plan.ts';
 import type {Actor} from '../core/run-event.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
@@ -21,14 +22,14 @@ export function packSecrets(value: object): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, name: string, plain: unknown) {
     // `plain` has been through Secret.toJSON already and is dots; the holder still has the Secret itself.
     const original = this[name];
-    return original instanceof Secret ? {[key]: original.reveal()} : plain;
+    return original instanceof Secret ? {[key]: original.reveal()} : withKorean(plain);
   });
 }
 
 /** The reverse. What comes out is as trustworthy as the process that wrote it: our own parent. */
 export function unpackSecrets<T>(text: string): T {
   return JSON.parse(text, (_name: string, value: unknown) => {
-    if (typeof value !== 'object' || value === null || !(key in value)) return value;
+    if (typeof value !== 'object' || value === null || !(key in value)) return withPhrases(value);
     const inner = value[key];
     return typeof inner === 'string' && Object.keys(value).length === 1 ? new Secret(inner) : value;
   });

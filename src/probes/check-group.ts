@@ -1,24 +1,25 @@
 // What one service's checks are: names mapped to how each is asked, and the few answers that they share.
 
+import type {Text} from '../core/message.ts';
 import type {Check, CheckResult} from '../core/operation.ts';
 import type {AskCheck} from '../transport/host.ts';
 
 export type CheckGroup = Readonly<Record<string, AskCheck>>;
 
-export function yes(saw: string): CheckResult {
+export function yes(saw: Text): CheckResult {
   return {holds: 'yes', saw};
 }
 
-export function no(saw: string): CheckResult {
+export function no(saw: Text): CheckResult {
   return {holds: 'no', saw};
 }
 
-export function unknown(saw: string): CheckResult {
+export function unknown(saw: Text): CheckResult {
   return {holds: 'unknown', saw};
 }
 
 /** `yes` or `no` by a condition, saying what was seen either way. */
-export function holds(condition: boolean, saw: string): CheckResult {
+export function holds(condition: boolean, saw: Text): CheckResult {
   return condition ? yes(saw) : no(saw);
 }
 

@@ -1,8 +1,10 @@
 // The registry of all checks that plans may name, and those of phase 7, which compare controllers; an error is `unknown`, never `no`.
 
 import {isHpchaError, toHpchaError} from '../core/error.ts';
+import {concat} from '../core/message.ts';
 import type {Check, CheckResult} from '../core/operation.ts';
 import {services} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {AskCheck, CheckContext, CheckRegistry} from '../transport/host.ts';
 import {type CheckGroup, holds, listArg, textArg, unknown} from './check-group.ts';
 import {watchedServices} from './services.ts';
@@ -17,7 +19,10 @@ function same(found: readonly Found[]): CheckResult {
   const values = new Set(found.map(({value}) => value));
   const agreed = found.length > 0 && values.size === 1 && !values.has(null);
   const each = found.map(({host, value}) => `${host} ${value === null ? 'nothing' : value.slice(0, 8)}`);
-  return holds(agreed, agreed ? `the same on ${found.map(({host}) => host).join(', ')}` : each.join(', '));
+  return holds(
+    agreed,
+    agreed ? t('the same on {hosts}', {hosts: found.map(({host}) => host).join(', ')}) : each.join(', '),
+  );
 }
 
 /** path, hosts */
@@ -39,7 +44,10 @@ async function noFile(context: CheckContext, args: Args, signal: AbortSignal): P
     ),
   );
   const having = found.flat();
-  return holds(having.length === 0, having.length === 0 ? `${path} is gone` : `${having.join(', ')} still has ${path}`);
+  return holds(
+    having.length === 0,
+    having.length === 0 ? t('{path} is gone', {path}) : t('{hosts} still has {path}', {hosts: having.join(', '), path}),
+  );
 }
 
 /** database, hosts: none of them has it (any more). */
@@ -52,7 +60,10 @@ async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal
     }),
   );
   const having = found.flat();
-  const saw = having.length === 0 ? `no host has ${database}` : `${having.join(', ')} still has ${database}`;
+  const saw =
+    having.length === 0
+      ? `no host has ${database}`
+      : t('{hosts} still has {path}', {hosts: having.join(', '), path: database});
   return holds(having.length === 0, saw);
 }
 
@@ -104,7 +115,7 @@ async function ownsKey(
   try {
     return typeof (await context.inspector(host).redis(port, ['GET', key], signal)) === 'string';
   } catch (thrown) {
-    if (isHpchaError(thrown) && thrown.code === 'command' && thrown.what.includes('MOVED')) return false;
+    if (isHpchaError(thrown) && thrown.code === 'command' && String(thrown.what).includes('MOVED')) return false;
     throw thrown;
   }
 }
@@ -132,7 +143,7 @@ function guarded(ask: AskCheck): AskCheck {
       return await ask(context, args, signal);
     } catch (thrown) {
       const error = toHpchaError(thrown, context.host);
-      return unknown(`${error.where}: ${error.what}`);
+      return unknown(concat`${error.where}: ${error.what}`);
     }
   };
 }

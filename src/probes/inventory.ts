@@ -6,6 +6,7 @@ import {HpchaError, isHpchaError} from '../core/error.ts';
 import {type InventoryFacts, type RedisFile, takeoverFolder} from '../core/facts/host.ts';
 import {unquoted} from '../core/quoting.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {HostReader} from '../transport/host.ts';
 import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
 import {keepalivedConfCommand} from './keepalived/read.ts';
@@ -49,8 +50,8 @@ function whole<T>(reader: HostReader, read: T | null): T {
   throw new HpchaError({
     code: 'parse',
     where: reader.host,
-    what: 'its settings could not be read whole',
-    hint: 'log in as root, or as an account with full sudo',
+    what: t('its settings could not be read whole'),
+    hint: t('log in as root, or as an account with full sudo'),
   });
 }
 

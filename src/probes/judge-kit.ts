@@ -110,7 +110,7 @@ function lostFinding(service: ServiceId, host: HostName, reading: LostReading): 
     where: host,
     service,
     params: {service, error: reading.error.what, reason: reading.error.code},
-    evidence: {command: `read ${service}`, raw: reading.error.what, at: reading.at},
+    evidence: {command: `read ${service}`, raw: String(reading.error.what), at: reading.at},
   };
 }
 

@@ -6,6 +6,7 @@ import type {GlusterFacts} from '../core/facts/services.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {HostReader} from '../transport/host.ts';
 
 type ProbeTiming = {
@@ -130,12 +131,12 @@ function rejectionOf(signal: AbortSignal, where: string): Promise<never> {
 function reasonOf(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (reason instanceof Error && 'isHpchaError' in reason) return toHpchaError(reason, where);
-  return new HpchaError({code: 'cancelled', where, what: 'the question was given up'});
+  return new HpchaError({code: 'cancelled', where, what: t('the question was given up')});
 }
 
 function timedOut(options: AttemptOptions): HpchaError {
-  const what = `no answer within ${(options.timeoutMs / 1000).toFixed(1)} s`;
-  return new HpchaError({code: 'timeout', where: options.where, what, hint: 'a slow login may need --timeout'});
+  const what = t('no answer within {seconds} s', {seconds: (options.timeoutMs / 1000).toFixed(1)});
+  return new HpchaError({code: 'timeout', where: options.where, what, hint: t('a slow login may need --timeout')});
 }
 
 // Waits a moment, or stops waiting as soon as nobody wants the answer any more.
@@ -144,7 +145,7 @@ function timedOut(options: AttemptOptions): HpchaError {
 export function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const cancelled = (): HpchaError =>
-      new HpchaError({code: 'cancelled', where: 'probe', what: 'given up while waiting'});
+      new HpchaError({code: 'cancelled', where: 'probe', what: t('given up while waiting')});
     if (signal.aborted) return reject(cancelled());
     const onAbort = (): void => {
       clearTimeout(timer);

@@ -6,6 +6,7 @@ import type {ReachFacts} from '../core/facts/host.ts';
 import type {ReadError, Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {PerHostProbe} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
 import type {HostReader} from '../transport/host.ts';
 import {peerPingCommand} from './host/commands.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
@@ -78,7 +79,7 @@ export class ReachGate {
   giveUp(host: HostName): void {
     const gate = this.#gates.get(host);
     if (gate?.state !== 'open') return;
-    const what = 'no answer, and none to the pings of its peers';
+    const what = t('no answer, and none to the pings of its peers');
     gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
   }
 
@@ -97,7 +98,7 @@ export class ReachGate {
     if (this.#patience) return;
     this.#patience = true;
     const seconds = (this.#options.patienceMs / 1000).toFixed(1);
-    const what = `no answer within ${seconds} s after the first controller answered`;
+    const what = t('no answer within {seconds} s after the first controller answered', {seconds});
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) {
         if (gate.state === 'open') gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
@@ -118,7 +119,7 @@ export class ReachGate {
     const {afterLossUntilMs} = this.#options;
     if (this.#hurry || afterLossUntilMs === undefined) return;
     this.#hurry = true;
-    const what = 'no answer, and not waited for any longer while a controller is lost';
+    const what = t('no answer, and not waited for any longer while a controller is lost');
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) gate.rest.abort(new HpchaError({code: 'timeout', where: host, what}));
     };

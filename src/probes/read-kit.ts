@@ -2,6 +2,7 @@
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import type {Output, ReadResult} from '../transport/host.ts';
 
 /** Long enough for a loaded controller, short enough that one hung command is noticed within a refresh. */
@@ -40,10 +41,15 @@ export function answersOf(results: readonly ReadResult[]): Answers {
 /** The output of a look without which there are no facts. Throws its own error: silence is never an empty list. */
 export function mustHave(answers: Answers, look: Pick<ReadCommand, 'name'>, where: string): Output {
   const result = answers.get(look.name);
-  if (result === undefined) throw new Failure({code: 'bug', where, what: `${look.name} was not asked`});
+  if (result === undefined)
+    throw new Failure({code: 'bug', where, what: t('{command} was not asked', {command: look.name})});
   if (result.kind === 'error') throw result.error;
   if (result.output.truncated) {
-    throw new Failure({code: 'parse', where, what: `the answer of ${look.name} is too long and was cut`});
+    throw new Failure({
+      code: 'parse',
+      where,
+      what: t('the answer of {name} is too long and was cut', {name: look.name}),
+    });
   }
   return result.output;
 }
@@ -57,7 +63,7 @@ export function mayLack(answers: Answers, look: Pick<ReadCommand, 'name'>, where
 
 /** Exit 127 is a shell's word for "no such program"; transports that notice it themselves say `missing`. */
 function isAbsence(error: HpchaError): boolean {
-  return error.code === 'missing' || (error.code === 'command' && /\b127\b|not found/i.test(error.what));
+  return error.code === 'missing' || (error.code === 'command' && /\b127\b|not found/i.test(String(error.what)));
 }
 
 /** Lines of `grep -H ''`: file → its lines. Files without lines are absent: they are empty or not there. */

@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import type {UnitFacts} from '../core/facts/host.ts';
+import {t} from '../text/phrases.ts';
 import type {HostReader, ReadResult} from '../transport/host.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
@@ -103,7 +104,11 @@ function outputOf(result: ReadResult) {
 }
 
 function missing(look: ReadCommand, where: string): ReadResult {
-  return {kind: 'error', look, error: new HpchaError({code: 'bug', where, what: `${look.name} has no answer`})};
+  return {
+    kind: 'error',
+    look,
+    error: new HpchaError({code: 'bug', where, what: t('{command} has no answer', {command: look.name})}),
+  };
 }
 
 class UnitGathering {

@@ -1,6 +1,7 @@
 // Carries a plan out: stages in order, hosts side by side or one at a time, and a stop at the first thing that fails.
 
 import {fewAtATime, hostsAtOnce} from '../core/many.ts';
+import type {Text} from '../core/message.ts';
 import type {Plan, Stage, Step} from '../core/plan.ts';
 import type {RunCounts, RunEventBody, RunResult, StepResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
@@ -17,9 +18,9 @@ export type Execution = {
   readonly counts: RunCounts;
   readonly results: ReadonlyMap<string, StepResult>;
   /** Steps that failed or ended unknown, in the order in which they did, with what was seen. */
-  readonly bad: readonly {readonly step: Step; readonly result: StepResult; readonly saw: string}[];
+  readonly bad: readonly {readonly step: Step; readonly result: StepResult; readonly saw: Text}[];
   /** What `stopRequested` said, when that ended it. */
-  readonly stoppedBy: string | null;
+  readonly stoppedBy: Text | null;
 };
 
 /** Resolves when every step has ended or was skipped; never rejects because of a step. */
@@ -45,8 +46,8 @@ class PlanRun {
   private readonly deps: ExecuteDeps;
   private readonly signal: AbortSignal;
   private readonly results = new Map<string, StepResult>();
-  private readonly bad: {step: Step; result: StepResult; saw: string}[] = [];
-  private stoppedBy: string | null = null;
+  private readonly bad: {step: Step; result: StepResult; saw: Text}[] = [];
+  private stoppedBy: Text | null = null;
   private readonly failAlone: ReadonlySet<HostName>;
   private readonly givenUp = new Set<HostName>();
   private readonly fatal: Step[] = [];
@@ -132,7 +133,7 @@ class PlanRun {
     this.deps.emit({type: 'step-finished', step: step.id, tookMs, ...outcome});
   }
 
-  private tell(step: Step, line: string): void {
+  private tell(step: Step, line: Text): void {
     this.deps.emit({type: 'step-progress', step: step.id, line});
   }
 

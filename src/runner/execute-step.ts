@@ -2,12 +2,14 @@
 
 import type {DrillSpec} from '../core/drill/drill.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
+import {concat, firstLine, joinTexts, type Text} from '../core/message.ts';
 import type {Check, CheckResult, Permit} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
 import {fewOf} from '../core/quantity.ts';
 import type {StepResult} from '../core/run-event.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {CheckRegistry, HostConnection, HostInspector, HostReader} from '../transport/host.ts';
 import type {Clock} from './clock.ts';
 import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
@@ -28,7 +30,7 @@ export type ChecksSeen = {
   /** `yes`: all hold. `no`: at least one was seen not to. `unknown`: none was refuted, at least one could not be asked. */
   readonly holds: CheckResult['holds'];
   /** One line a check that does not hold; all of them when all do. */
-  readonly saw: string;
+  readonly saw: Text;
   /** Names of those that do not hold. */
   readonly waitingFor: string;
 };
@@ -54,14 +56,17 @@ export async function askChecks(
   const shown = failing.length === 0 ? answers : failing;
   return {
     holds: failing.length === 0 ? 'yes' : failing.some(({result}) => result.holds === 'no') ? 'no' : 'unknown',
-    saw: shown.map(({check, result}) => `${checkText(check)}: ${result.saw}`).join('\n'),
+    saw: joinTexts(
+      shown.map(({check, result}) => concat`${checkText(check)}: ${result.saw}`),
+      '\n',
+    ),
     waitingFor: failing.map(({check}) => checkText(check)).join(', '),
   };
 }
 
 export type WaitOptions = {
   readonly timeoutMs: number;
-  readonly progress: (line: string) => void;
+  readonly progress: (line: Text) => void;
   /** Whether somebody no longer wants to wait. */
   readonly isEnough: () => boolean;
 };
@@ -83,8 +88,14 @@ export async function waitForChecks(
     if (seen.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.isEnough()) return seen;
     if (now - said >= progressEveryMs) {
       said = now;
-      const of = `${seconds(now - start)} s of ${seconds(options.timeoutMs)} s`;
-      options.progress(`waiting for ${seen.waitingFor}, ${of}: ${seen.saw.split('\n')[0] ?? ''}`);
+      const times = {passed: seconds(now - start), limit: seconds(options.timeoutMs)};
+      options.progress(
+        t('waiting for {checks}, {passed} s of {limit} s: {saw}', {
+          checks: seen.waitingFor,
+          ...times,
+          saw: firstLine(seen.saw),
+        }),
+      );
     }
     await deps.clock.sleep(Math.min(pause, Math.max(1, options.timeoutMs - (now - start))), signal);
     pause = Math.min(longestPauseMs, pause * 1.5);
@@ -93,14 +104,14 @@ export async function waitForChecks(
 
 async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortSignal): Promise<CheckResult> {
   const question = deps.checks.get(check.name);
-  if (question === undefined) return {holds: 'unknown', saw: 'this program knows no check of that name'};
+  if (question === undefined) return {holds: 'unknown', saw: t('this program knows no check of that name')};
   const host = check.on ?? home;
   const bounded = AbortSignal.any([signal, AbortSignal.timeout(askTimeoutMs)]);
   const context = {host, reader: deps.reader, inspector: deps.inspector};
   try {
     return await question(context, check.args, bounded);
   } catch (thrown) {
-    return {holds: 'unknown', saw: toHpchaError(thrown, host).message};
+    return {holds: 'unknown', saw: toHpchaError(thrown, host).text};
   }
 }
 
@@ -121,16 +132,16 @@ export type StepDeps = CheckDeps & {
   readonly permit: Permit;
   connection(host: HostName): HostConnection;
   /** A reason not to begin another step, nor to wait for what this one leads to; null: go on. */
-  stopRequested(): string | null;
+  stopRequested(): Text | null;
   /** What a `program` operation sends, when the Runner was given it. */
   readonly program?: ProgramSource;
   /** Called before a step changes anything; resolves with what went wrong in it, or null. */
-  readonly announce?: (step: Step, signal: AbortSignal) => Promise<string | null>;
+  readonly announce?: (step: Step, signal: AbortSignal) => Promise<Text | null>;
   /** What carries out drills, when the Runner was given what that takes. */
   readonly drill?: (
     step: Step,
     spec: DrillSpec,
-    progress: (line: string) => void,
+    progress: (line: Text) => void,
     signal: AbortSignal,
   ) => Promise<Applied>;
 };
@@ -139,7 +150,7 @@ export type StepOutcome = {
   /** `skipped`: only a wait, which was ended by a request to stop. */
   readonly result: StepResult;
   readonly diff?: string;
-  readonly saw?: string;
+  readonly saw?: Text;
 };
 
 /** After the connection broke in the middle of a change: how long to wait for the host before calling it unknown. */
@@ -149,7 +160,7 @@ const settleTimeoutMs = 20_000;
 
 const longestTransferMs = 24 * 3_600_000;
 
-type Progress = (line: string) => void;
+type Progress = (line: Text) => void;
 
 /** Never throws: whatever happens is an outcome that says what was seen. */
 export async function executeStep(
@@ -189,7 +200,7 @@ class StepRun {
     if (step.before.length > 0) {
       const before = await askChecks(step.before, step.on, deps, signal);
       if (before.holds !== 'yes')
-        return {result: 'failed', saw: `not begun, because this must hold before:\n${before.saw}`};
+        return {result: 'failed', saw: joined(t('not begun, because this must hold before:'), before.saw)};
     }
     return this.change(inspection);
   }
@@ -216,8 +227,8 @@ class StepRun {
     if (receives === undefined) return applyOperation(operation, context, this.signal);
     const tell = (): void => {
       context.inspector.inspect(['du', '-sh', receives], {timeoutMs: askTimeoutMs}, this.signal).then(
-        ({stdout}) => this.progress(`${stdout.split('\t')[0]} received so far`),
-        (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).message),
+        ({stdout}) => this.progress(t('{size} received so far', {size: stdout.split('\t')[0] ?? ''})),
+        (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).text),
       );
     };
     const timer = setInterval(tell, 30_000);
@@ -234,21 +245,28 @@ class StepRun {
     const inTheDark = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
     if (!inTheDark) return {result: 'failed', saw: errorText(error)};
     if (leavesAsItWas(this.step)) return {result: 'unknown', saw: errorText(error)};
-    this.progress(`${error.what}; looking whether it happened all the same`);
+    this.progress(t('{what}; looking whether it happened all the same', {what: error.what}));
     const until = this.deps.clock.now() + Math.min(returnTimeoutMs, Math.max(0, this.left()));
     do {
       try {
         const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
-        if (!again.needed) return await this.settled('changed', {saw: `${error.what}; it was seen to have happened`});
-        return {result: 'unknown', saw: `${errorText(error)}\nit is not done (yet): running the same again is safe`};
+        if (!again.needed)
+          return await this.settled('changed', {saw: t('{what}; it was seen to have happened', {what: error.what})});
+        return {
+          result: 'unknown',
+          saw: joined(errorText(error), t('it is not done (yet): running the same again is safe')),
+        };
       } catch (thrown) {
-        this.progress(toHpchaError(thrown, this.step.on).message);
+        this.progress(toHpchaError(thrown, this.step.on).text);
       }
       await this.deps.clock.sleep(1_000, this.signal);
     } while (this.deps.clock.now() < until && !this.signal.aborted);
     return {
       result: 'unknown',
-      saw: `${errorText(error)}\n${this.step.on} did not answer again: whether it happened is not known`,
+      saw: joined(
+        errorText(error),
+        t('{host} did not answer again: whether it happened is not known', {host: this.step.on}),
+      ),
     };
   }
 
@@ -261,28 +279,28 @@ class StepRun {
       const seen = await waitForChecks(this.step.after, this.step.on, options, this.deps, this.signal);
       const stop = this.deps.stopRequested();
       if (seen.holds !== 'yes' && stop !== null && this.left() > 0) {
-        const what = joined(applied.saw, `${stop}\nthese were not waited for any longer:\n${seen.saw}`);
+        const what = joined(applied.saw, stop, t('these were not waited for any longer:'), seen.saw);
         return {result: leavesAsItWas(this.step) ? 'skipped' : 'unknown', saw: what};
       }
       if (seen.holds !== 'yes') {
-        const what = joined(applied.saw, `these did not come true in time:\n${seen.saw}`);
+        const what = joined(applied.saw, t('these did not come true in time:'), seen.saw);
         return {result: seen.holds === 'no' ? 'failed' : 'unknown', saw: what};
       }
     } else if (result === 'changed' && provesItself(this.step)) {
       const open = await this.stillNeeded();
       if (open !== null)
-        return {result: 'failed', saw: joined(applied.saw, `the command ended well, but nothing came of it:\n${open}`)};
+        return {result: 'failed', saw: joined(applied.saw, t('the command ended well, but nothing came of it:'), open)};
     }
     for (const mark of applied.clears ?? []) await clearMark(mark, this.acting(), this.signal);
     return {result, ...saw};
   }
 
-  private async stillNeeded(): Promise<string | null> {
+  private async stillNeeded(): Promise<Text | null> {
     const until = this.deps.clock.now() + Math.min(settleTimeoutMs, Math.max(0, this.left()));
     for (;;) {
       const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
       if (!again.needed) return null;
-      if (this.deps.clock.now() >= until || this.signal.aborted) return again.diff ?? 'it is still needed';
+      if (this.deps.clock.now() >= until || this.signal.aborted) return again.diff ?? t('it is still needed');
       await this.deps.clock.sleep(300, this.signal);
     }
   }
@@ -327,11 +345,14 @@ function marksOf({operation}: Step): readonly string[] {
   return 'marks' in operation ? (operation.marks ?? []) : [];
 }
 
-function errorText(error: HpchaError): string {
-  const place = error.where === '' ? '' : `${error.where}: `;
-  return error.hint === undefined ? `${place}${error.what}` : `${place}${error.what}\ndo: ${error.hint}`;
+function errorText({where, what, text, hint}: HpchaError): Text {
+  return joined(where === '' ? what : text, hint && t('do: {hint}', {hint}));
 }
 
-function joined(first: string | undefined, second: string): string {
-  return first === undefined || first === '' ? second : `${first}\n${second}`;
+/** One below the other. */
+function joined(...lines: readonly (Text | undefined)[]): Text {
+  return joinTexts(
+    lines.flatMap((line) => line || []),
+    '\n',
+  );
 }

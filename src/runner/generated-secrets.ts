@@ -4,8 +4,9 @@ import {generateKeyPairSync, type KeyObject, randomBytes, randomInt, sign} from 
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Operation, Permit} from '../core/operation.ts';
 import type {Plan} from '../core/plan.ts';
-import {Secret, type SecretValues, secretsIn, type Text} from '../core/secret.ts';
+import {type Content, Secret, type SecretValues, secretsIn} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {HostConnection, HostInspector} from '../transport/host.ts';
 
 const directory = '/etc/hpcha/secrets';
@@ -47,7 +48,7 @@ export function secretNames(operation: Operation): readonly string[] {
         .flat()
         .flatMap((word) => (typeof word === 'object' && 'secret' in word ? [word.secret] : []));
     case 'exec':
-      return secretsIn(operation.stdin ?? ([] satisfies Text));
+      return secretsIn(operation.stdin ?? ([] satisfies Content));
     // Named one by one: a kind that carries texts must not be able to slip through.
     case 'line':
     case 'directory':
@@ -142,8 +143,10 @@ function conflict(name: string, hosts: readonly HostName[]): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: hosts.join(', '),
-    what: `the controllers keep different values of ${name}; which one is in use cannot be told from here`,
-    hint: `keep ${fileOf(name)} on the controller whose service works, remove it on the others, then run the same again`,
+    what: t('the controllers keep different values of {name}; which one is in use cannot be told from here', {name}),
+    hint: t('keep {path} on the controller whose service works, remove it on the others, then run the same again', {
+      path: fileOf(name),
+    }),
   });
 }
 

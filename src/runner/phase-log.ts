@@ -31,7 +31,7 @@ export function phaseLogText(plan: Plan, phase: number, events: readonly RunEven
     const step = steps.get(event.step);
     if (step === undefined) continue;
     lines.push(`${time(event.at)} ${step.on} ${event.result} ${step.title} (${(event.tookMs / 1000).toFixed(1)} s)`);
-    for (const detail of [event.diff, event.saw]) if (detail !== undefined) lines.push(indented(detail));
+    for (const detail of [event.diff, event.saw]) if (detail !== undefined) lines.push(indented(String(detail)));
   }
   const text = `${lines.join('\n')}\n`;
   return text.length <= longest ? text : `${text.slice(0, longest)}\n… cut; the journal of the run has the rest\n`;

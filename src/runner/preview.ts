@@ -2,6 +2,7 @@
 
 import {toHpchaError} from '../core/error.ts';
 import {fewAtATime} from '../core/many.ts';
+import {mapText, type Text} from '../core/message.ts';
 import {isLarge, type Plan, type Step} from '../core/plan.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
@@ -21,7 +22,7 @@ export type StepPreview = {
   /** What would change, secrets as •••. */
   readonly diff?: string;
   /** Why it would fail or cannot be seen yet. */
-  readonly why?: string;
+  readonly why?: Text;
 };
 
 export type PreviewDeps = {
@@ -104,7 +105,7 @@ async function previewStep(
     if (!needed) return {step, would: 'nothing'};
     return {step, would: 'change', ...(diff === undefined ? {} : {diff})};
   } catch (thrown) {
-    const why = toHpchaError(thrown, step.on).message;
+    const why = toHpchaError(thrown, step.on).text;
     return {step, would: changed ? 'later' : 'fail', why};
   }
 }
@@ -121,6 +122,6 @@ function masked(preview: StepPreview, redact: (text: string) => string): StepPre
   return {
     ...preview,
     ...(preview.diff === undefined ? {} : {diff: redact(preview.diff)}),
-    ...(preview.why === undefined ? {} : {why: redact(preview.why)}),
+    ...(preview.why === undefined ? {} : {why: mapText(preview.why, redact)}),
   };
 }

@@ -2,9 +2,12 @@
 
 import {createHash} from 'node:crypto';
 import {isHpchaError} from '../core/error.ts';
+import {storedJson} from '../core/json.ts';
+import {concat, joinTexts, mapText, type Text} from '../core/message.ts';
 import {isLarge, type Plan} from '../core/plan.ts';
 import {type RunEvent, stepOf} from '../core/run-event.ts';
 import {foldHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
 import type {HostInspector} from '../transport/host.ts';
 import type {AuditBody} from './audit/chain.ts';
 import {type Execution, hostsOfPlan} from './execute-plan.ts';
@@ -32,40 +35,50 @@ export async function seePending(inspectors: readonly HostInspector[], signal: A
 }
 
 /** A few lines for a person: each is a sentence about the cluster, not about this program. */
-export function accountOf(plan: Plan, execution: Execution, pending: Pending): string {
+export function accountOf(plan: Plan, execution: Execution, pending: Pending): Text {
   const {counts, bad, results, stoppedBy} = execution;
   // One cause once, with all its machines.
-  const causes = Map.groupBy(bad, ({step, result, saw}) => {
-    const how = result === 'unknown' ? 'it is not known how it ended' : 'failed';
-    return `${step.title}: ${how}: ${saw.startsWith(`${step.on}: `) ? saw.slice(step.on.length + 2) : saw}`;
+  const causes = bad.map(({step, result, saw}) => {
+    const how = result === 'unknown' ? t('it is not known how it ended') : t('failed');
+    const here = `${step.on}: `;
+    const seen = mapText(saw, (text) => (text.startsWith(here) ? text.slice(here.length) : text));
+    return {on: step.on, cause: concat`${step.title}: ${how}: ${seen}`};
   });
-  const lines = [...causes].map(([cause, steps]) => `${steps.map(({step}) => step.on).join(', ')}: ${cause}`);
+  const lines = [...Map.groupBy(causes, ({cause}) => String(cause)).values()].map(
+    (same) => concat`${same.map(({on}) => on).join(', ')}: ${same[0]?.cause ?? ''}`,
+  );
   const nodes = new Set(plan.failAlone);
   const failed = bad.map(({step}) => step.on).sort();
   if (failed.length > 0 && failed.every((host) => nodes.has(host)))
-    lines.push(`these alone again: hpcha-tui setup --nodes '${foldHosts(failed)}'`);
-  if (stoppedBy !== null) lines.push(`stopped before the next step: ${stoppedBy}`);
+    lines.push(t('these alone again: hpcha-tui setup --nodes {nodes}', {nodes: `'${foldHosts(failed)}'`}));
+  if (stoppedBy !== null) lines.push(t('stopped before the next step: {why}', {why: stoppedBy}));
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),
   );
   const open = plan.stages.filter((stage) => !done.includes(stage));
   lines.push(
-    `${counts.changed} steps changed something, ${counts.unchanged} had nothing to change, ${counts.skipped} were not begun`,
+    t('{changed} steps changed something, {unchanged} had nothing to change, {skipped} were not begun', {
+      changed: counts.changed,
+      unchanged: counts.unchanged,
+      skipped: counts.skipped,
+    }),
   );
-  if (open.length > 0) lines.push(`not finished: ${few(open.map((stage) => stage.title))}`);
+  if (open.length > 0) lines.push(t('not finished: {titles}', {titles: few(open.map((stage) => stage.title))}));
   for (const [host, marks] of pending) {
-    if (marks === null) lines.push(`${host} does not answer: what is true there is not known`);
+    if (marks === null) lines.push(t('{host} does not answer: what is true there is not known', {host}));
     else if (marks.length > 0)
-      lines.push(`${host}: still to be restarted because its configuration changed: ${marks.join(', ')}`);
+      lines.push(
+        t('{host}: still to be restarted because its configuration changed: {units}', {host, units: marks.join(', ')}),
+      );
   }
-  lines.push('nothing is rolled back; running the same again does what is still missing');
-  return lines.join('\n');
+  lines.push(t('nothing is rolled back; running the same again does what is still missing'));
+  return joinTexts(lines, '\n');
 }
 
 /** The first few by name: what comes after them is known from the plan. */
-function few(titles: readonly string[]): string {
-  const shown = titles.slice(0, 4).join('; ');
-  return titles.length <= 4 ? shown : `${shown}; and ${titles.length - 4} stages after that`;
+function few(titles: readonly Text[]): Text {
+  const rest = titles.length <= 4 ? [] : [t('and {count} stages after that', {count: titles.length - 4})];
+  return joinTexts([...titles.slice(0, 4), ...rest], '; ');
 }
 
 function isDone(result: string | undefined): boolean {
@@ -90,7 +103,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
     operator: actorText(actor),
     reason: reason === undefined ? null : redact(reason),
     action: plan.action,
-    title: redact(plan.title),
+    title: redact(String(plan.title)),
     danger: plan.danger,
     targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
     planHash,
@@ -98,7 +111,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
     saw: sawLines(request, events, redact),
     journal: events
       .reduce(
-        (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
+        (hash, event, index) => hash.update((index === 0 ? '' : ',') + storedJson(event)),
         createHash('sha256').update('['),
       )
       .update(']')
@@ -114,7 +127,9 @@ function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redac
       const step = stepOf(plan, event.step);
       if (step === undefined) return [];
       const tells = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
-      return tells ? [`${step.on}: ${step.title}: ${event.result}: ${redact(event.saw).slice(0, longestLine)}`] : [];
+      return tells
+        ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, longestLine)}`]
+        : [];
     })
     .slice(0, mostLines);
 }

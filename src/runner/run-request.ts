@@ -1,10 +1,12 @@
 // What a Runner is given: which confirmed plan, by whom, and what it needs to carry it out.
 
 import {hostname, userInfo} from 'node:os';
+import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Actor} from '../core/run-event.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {CheckRegistry, Transport} from '../transport/host.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
@@ -66,7 +68,11 @@ export function lockRecord(request: RunRequest, startedAt: number): Omit<OpRecor
 }
 
 /** What whoever finds the cluster locked reads: `stage 3 of 14: install packages`. */
-export function stageText({plan: {stages}}: RunRequest, id: string): string {
+export function stageText({plan: {stages}}: RunRequest, id: string): Text {
   const index = stages.findIndex((stage) => stage.id === id);
-  return `stage ${index + 1} of ${stages.length}: ${stages[index]?.title ?? id}`;
+  return t('stage {number} of {count}: {title}', {
+    number: index + 1,
+    count: stages.length,
+    title: stages[index]?.title ?? id,
+  });
 }

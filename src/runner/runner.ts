@@ -3,12 +3,14 @@
 import {script} from '../core/argv.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
+import {joinTexts, mapText, type Text} from '../core/message.ts';
 import type {Permit} from '../core/operation.ts';
 import {orderOf, ordersFolder} from '../core/order.ts';
 import {isLarge, type Plan, type PlanResult, planHash, type Step} from '../core/plan.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
 import type {Secret} from '../core/secret.ts';
-import {findingText} from '../text/findings.ts';
+import {findingPhrase} from '../text/findings.ts';
+import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import {writeAudit} from './audit/copies.ts';
 import {drillStep} from './drill/drill-step.ts';
@@ -47,7 +49,7 @@ class Runner {
   private readonly stops: StopReasons;
   private readonly startedAt: number;
   private meta: RunMeta | null = null;
-  private doing = 'beginning';
+  private doing: Text = t('beginning');
 
   constructor(request: RunRequest, deps: RunnerDeps, signal: AbortSignal) {
     this.request = request;
@@ -113,9 +115,9 @@ class Runner {
     permit: Permit,
     lock: LockHeartbeat,
   ): Promise<Ended> {
-    this.doing = 'comparing the plan with fresh evidence';
+    this.doing = t('comparing the plan with fresh evidence');
     mustStillFit(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
-    this.doing = 'reading generated secrets';
+    this.doing = t('reading generated secrets');
     const provide = async (plan: Plan, signal: AbortSignal): Promise<void> => {
       const generated = await provideGenerated(generatedNames(plan), controllers, permit, signal);
       for (const [name, value] of generated) this.secrets.set(name, value);
@@ -170,11 +172,11 @@ class Runner {
   /** While the lock is held, so that nobody appends to the copies beside us. What cannot be written is said, and fails nothing. */
   private async audit(ended: Ended, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
     const {counts, stop, result} = this.outcome(ended);
-    this.doing = 'writing the audit journal';
+    this.doing = t('writing the audit journal');
     const redact = redactor(this.secrets);
     const body = auditBody(this.request, this.journal.events(), redact);
     const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
-    const end = {epoch, result, counts, tookMs, stop: stop === null ? null : redact(stop.what)};
+    const end = {epoch, result, counts, tookMs, stop: stop === null ? null : redact(String(stop.what))};
     const missed = await writeAudit({...body, ...end}, this.request.state, locked, permit).catch((thrown: unknown) => [
       `the console (${toHpchaError(thrown, 'audit').what})`,
     ]);
@@ -199,7 +201,7 @@ class Runner {
     return result;
   }
 
-  private async account(execution: Execution): Promise<string> {
+  private async account(execution: Execution): Promise<Text> {
     const {plan} = this.request;
     const inspectors = (isLarge(plan) ? this.deps.controllers : hostsOfPlan(plan)).map(
       (host) => this.deps.transport.connection(host).inspector,
@@ -218,8 +220,8 @@ function notAudited(copy: string): Finding {
 }
 
 function stopOf(thrown: unknown): RunStop {
-  const {code, message, what, where, hint} = toHpchaError(thrown, 'runner');
-  const said = code === 'locked' ? what : where === '' ? message : `${where}: ${what}`;
+  const {code, text, what, where, hint} = toHpchaError(thrown, 'runner');
+  const said = code === 'locked' || where === '' ? what : text;
   return hint === undefined ? {code, what: said} : {code, what: said, hint};
 }
 
@@ -230,7 +232,7 @@ function stopOf(thrown: unknown): RunStop {
 const shown = 5;
 
 /** Facts that decided them first, then the steps; at most a handful. */
-function planDifference(before: Plan, now: Plan): string {
+function planDifference(before: Plan, now: Plan): Text {
   const keys = [...new Set([...Object.keys(before.decidedBy), ...Object.keys(now.decidedBy)])];
   const facts = keys
     .filter((key) => before.decidedBy[key] !== now.decidedBy[key])
@@ -238,19 +240,24 @@ function planDifference(before: Plan, now: Plan): string {
       (key) => `${key}: ${String(before.decidedBy[key] ?? 'not known')} → ${String(now.decidedBy[key] ?? 'not known')}`,
     );
   const all = [...facts, ...stepDifferences(before.steps, now.steps)];
-  if (all.length === 0) return 'its stages are arranged differently';
-  return all.length <= shown ? all.join('; ') : `${all.slice(0, shown).join('; ')}; and ${all.length - shown} more`;
+  if (all.length === 0) return t('its stages are arranged differently');
+  const rest = all.length <= shown ? [] : [t('and {count} more', {count: all.length - shown})];
+  return joinTexts([...all.slice(0, shown), ...rest], '; ');
 }
 
-function stepDifferences(before: readonly Step[], now: readonly Step[]): readonly string[] {
+function stepDifferences(before: readonly Step[], now: readonly Step[]): readonly Text[] {
   const old = new Map(before.map((step) => [step.id, step]));
   const fresh = new Map(now.map((step) => [step.id, step]));
   return [
-    ...before.filter((step) => !fresh.has(step.id)).map((step) => `no longer: ${step.on} ${step.title}`),
-    ...now.filter((step) => !old.has(step.id)).map((step) => `new: ${step.on} ${step.title}`),
+    ...before
+      .filter((step) => !fresh.has(step.id))
+      .map((step) => t('no longer: {host} {title}', {host: step.on, title: step.title})),
+    ...now
+      .filter((step) => !old.has(step.id))
+      .map((step) => t('new: {host} {title}', {host: step.on, title: step.title})),
     ...now
       .filter((step) => old.has(step.id) && JSON.stringify(old.get(step.id)) !== JSON.stringify(step))
-      .map((step) => `different: ${step.on} ${step.title}`),
+      .map((step) => t('different: {host} {title}', {host: step.on, title: step.title})),
   ];
 }
 
@@ -259,13 +266,15 @@ function mustStillFit(confirmed: Plan, hash: string, fresh: PlanResult): void {
   if (fresh.kind !== 'refusal' && planHash(fresh.plan) === hash) return;
   const now =
     fresh.kind === 'refusal'
-      ? `it is now refused: ${fresh.findings.map((finding) => findingText(finding)).join('; ')}`
-      : `another plan would be made now (${planDifference(confirmed, fresh.plan)})`;
+      ? t('it is now refused: {why}', {why: joinTexts(fresh.findings.map(findingPhrase), '; ')})
+      : t('another plan would be made now ({difference})', {difference: planDifference(confirmed, fresh.plan)});
   throw new HpchaError({
     code: 'refused',
     where: confirmed.target,
-    what: `the cluster changed since the plan was shown: ${now.replace(/\.$/, '')}. Nothing was begun`,
-    hint: 'run the same again: it plans with what is true now',
+    what: t('the cluster changed since the plan was shown: {now}. Nothing was begun', {
+      now: mapText(now, (text) => text.replace(/\.$/, '')),
+    }),
+    hint: t('run the same again: it plans with what is true now'),
   });
 }
 
@@ -281,7 +290,7 @@ function announcer(
   plan: Plan,
   controllers: readonly HostConnection[],
   permit: Permit,
-): (step: Step, signal: AbortSignal) => Promise<string | null> {
+): (step: Step, signal: AbortSignal) => Promise<Text | null> {
   const left = new Set<string>();
   return async (step, signal) => {
     const order = orderOf(plan, step);
@@ -291,9 +300,9 @@ function announcer(
     const argv = script('hpcha-order', announceScript, ordersFolder, order.service, order.action);
     try {
       const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
-      return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).message;
+      return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).text;
     } catch (thrown) {
-      return toHpchaError(thrown, step.on).message;
+      return toHpchaError(thrown, step.on).text;
     }
   };
 }

@@ -9,8 +9,10 @@ import {gzip} from 'node:zlib';
 import {programText} from '../assets.ts';
 import {script} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import type {Permit, UploadOperation} from '../core/operation.ts';
 import {byteProgress, fewOf, formatBytes} from '../core/quantity.ts';
+import {t} from '../text/phrases.ts';
 import type {HostWriter} from '../transport/host.ts';
 import {
   type ApplyContext,
@@ -22,7 +24,7 @@ import {
 } from './operations/contract.ts';
 
 /** Where the executable of this very build lies on this machine; null: there is none, and why. From the composition root. */
-export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: string}>;
+export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;
 
 /**
  * Pieces of the packed program; as base64 they are a third longer. The connection's sign of life waits behind a piece that is under way: on
@@ -189,7 +191,7 @@ async function changed(
       code: 'missing',
       where: source,
       what: cause.message,
-      hint: 'correct the source under files: in the configuration',
+      hint: t('correct the source under files: in the configuration'),
       cause,
     });
   });
@@ -202,8 +204,8 @@ async function changed(
     throw new HpchaError({
       code: 'refused',
       where: path,
-      what: 'it holds too many files to compare',
-      hint: 'put them on the shared volume',
+      what: t('it holds too many files to compare'),
+      hint: t('put them on the shared volume'),
     });
   const there = new Set(stdout.split('\n'));
   return items.filter((item) => !there.has(`${item.size} ${item.seconds} ${Number(mode)} ${item.path}`));

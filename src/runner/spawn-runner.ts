@@ -6,6 +6,8 @@ import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import {isSea} from 'node:sea';
 import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {makeRunDirectory} from './record/run-directory.ts';
 
 // Reads the end of a file that may not be there yet.
@@ -121,11 +123,11 @@ async function hasJournal(directory: string): Promise<boolean> {
   return (await readTail(join(directory, 'journal.jsonl'), 1)) !== '';
 }
 
-function notStarted(directory: string, why: string): HpchaError {
+function notStarted(directory: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'bug',
     where: 'runner',
-    what: `the Runner did not start: ${why}`,
+    what: t('the Runner did not start: {why}', {why}),
     hint: `cat ${join(directory, 'runner.log')}`,
   });
 }

@@ -1,6 +1,8 @@
 // Everything that may end a run between two steps: a request, a lost lock, a journal on a full disk, a machine going down.
 
+import type {Text} from '../core/message.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
+import {t} from '../text/phrases.ts';
 import type {Clock} from './clock.ts';
 import type {Journal} from './record/journal.ts';
 import {cancelRequestedBy} from './record/run-directory.ts';
@@ -14,7 +16,7 @@ export class StopReasons {
   private readonly signal: AbortSignal;
   private readonly askedBy: () => Promise<string | null>;
   private cancelledBy: string | null = null;
-  private lost: string | null = null;
+  private lost: Text | null = null;
 
   constructor(run: {readonly state: string; readonly runId: string}, journal: Journal, signal: AbortSignal) {
     this.journal = journal;
@@ -34,21 +36,24 @@ export class StopReasons {
     }
   }
 
-  lockLost(why: string): void {
+  lockLost(why: Text): void {
     this.lost = why;
   }
 
   /** Why no further step may begin; null: go on. */
-  reason(): string | null {
+  reason(): Text | null {
     return this.stop()?.what ?? null;
   }
 
   stop(): RunStop | null {
     const failure = this.journal.failure();
-    if (failure !== null) return {code: 'command', what: `the journal cannot be written: ${failure.what}`};
+    if (failure !== null)
+      return {code: 'command', what: t('the journal cannot be written: {why}', {why: failure.what})};
     if (this.lost !== null) return {code: 'locked', what: this.lost};
-    if (this.signal.aborted) return {code: 'cancelled', what: 'the machine of the Runner is shutting down'};
-    return this.cancelledBy === null ? null : {code: 'cancelled', what: `cancelled by ${this.cancelledBy}`};
+    if (this.signal.aborted) return {code: 'cancelled', what: t('the machine of the Runner is shutting down')};
+    return this.cancelledBy === null
+      ? null
+      : {code: 'cancelled', what: t('cancelled by {who}', {who: this.cancelledBy})};
   }
 
   /** Steps that were left out because of a wish are a cancel; because of anything else they are a failure. */

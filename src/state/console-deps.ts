@@ -5,7 +5,7 @@ import type {Exchange} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
 import type {LogLine} from '../core/facts/host.ts';
 import type {Incident} from '../core/incident.ts';
-import type {Message} from '../core/message.ts';
+import type {Message, Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import type {RunCounts, RunEvent, RunResult} from '../core/run-event.ts';
@@ -52,7 +52,7 @@ export type StepPreview = {
   /** `unknown`: it depends on steps before it. `fail`: it could not be done now; `diff` says why. */
   readonly verdict: 'change' | 'same' | 'unknown' | 'fail';
   /** Unified diff or a sentence, secrets masked; '' where there is nothing to show. */
-  readonly diff: string;
+  readonly diff: Text;
 };
 
 export type ActionPlan = {readonly result: PlanResult; readonly preview: readonly StepPreview[]};
@@ -65,7 +65,7 @@ export type RunState = 'running' | 'orphaned' | RunResult;
 
 export type RunSummary = {
   readonly runId: string;
-  readonly title: string;
+  readonly title: Text;
   readonly actor: string;
   readonly startedAt: Instant;
   /** Why, in the words of whoever started it; null: no reason was given. */
@@ -104,7 +104,7 @@ export type ConsoleDeps = {
   watch(
     listener: (judgement: Judgement, snapshot?: Snapshot) => void,
     failed: (thrown: unknown) => void,
-    heard: (host: HostName, open: boolean, why: string | null) => void,
+    heard: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
   /** What was last asked for that reading, as sent, with the raw answers; [] where nothing is kept of it. */
   recall(probe: ProbeId, host: HostName | 'cluster'): readonly Exchange[];
@@ -120,7 +120,7 @@ export type ConsoleDeps = {
   followLogs?(
     span: LogSpan,
     onLines: (lines: readonly LogLine[]) => void,
-    onSource: (host: HostName, open: boolean, why: string | null) => void,
+    onSource: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
   /** The flight recorder: told of everything that the reducer sees. */
   record?(event: ConsoleEvent): void;

@@ -4,9 +4,9 @@ import type {ActionRequest} from '../core/action-offer.ts';
 import type {Exchange} from '../core/argv.ts';
 import type {CommandId} from '../core/command.ts';
 import type {LogLine} from '../core/facts/host.ts';
-import type {CellLevel, FindingParams} from '../core/finding.ts';
+import type {CellLevel} from '../core/finding.ts';
 import type {Incident} from '../core/incident.ts';
-import type {Language, Message} from '../core/message.ts';
+import type {Language, Message, Params, Text} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
@@ -32,7 +32,7 @@ export type Mode =
   | {readonly kind: 'operate'; readonly lastKeyAt: Instant};
 
 /** One line for the operator that goes away by itself. */
-export type Notice = {readonly text: UiTextId; readonly params: FindingParams; readonly until: Instant};
+export type Notice = {readonly text: UiTextId; readonly params: Params; readonly until: Instant};
 
 export type ConsoleState = {
   readonly summary: ConsoleSummary;
@@ -84,7 +84,7 @@ export type ConsoleState = {
   readonly sites: readonly SiteSummary[];
   readonly notice: Notice | null;
   /** Controllers whose changes are not told at once, only found by polling, and why; absent: heard, or not tried yet. */
-  readonly unheard: Readonly<Record<HostName, string>>;
+  readonly unheard: Readonly<Record<HostName, Text>>;
   /** Set while a recording is played. */
   readonly replay: ReplayView | null;
   /** Kept while the log's page is open. */
@@ -196,7 +196,7 @@ export type ConsoleEvent =
       readonly at: Instant;
       readonly host: HostName;
       readonly open: boolean;
-      readonly why: string | null;
+      readonly why: Text | null;
     }
   /** A recording is at another moment. `rewound`: an earlier one. */
   | {
@@ -206,7 +206,7 @@ export type ConsoleEvent =
       readonly rewound: boolean;
     }
   | {readonly type: 'logged'; readonly lines: readonly LogLine[]}
-  | {readonly type: 'log-source'; readonly host: HostName; readonly open: boolean; readonly why: string | null}
+  | {readonly type: 'log-source'; readonly host: HostName; readonly open: boolean; readonly why: Text | null}
   | {readonly type: 'ticket-saved'; readonly path: string}
   | {readonly type: 'tick'; readonly at: Instant; readonly zoneOffsetMinutes: number}
   | {readonly type: 'resized'; readonly columns: number; readonly rows: number}
@@ -247,7 +247,7 @@ export function withEffect(state: ConsoleState, ...effects: readonly Effect[]): 
 }
 
 /** Shows one line for a few seconds or until the next key. */
-export function notify(state: ConsoleState, text: UiTextId, params: FindingParams = {}): ConsoleState {
+export function notify(state: ConsoleState, text: UiTextId, params: Params = {}): ConsoleState {
   return {...state, notice: {text, params, until: state.now + noticeMs}};
 }
 

@@ -3,7 +3,7 @@
 import type {CellLevel} from '../core/finding.ts';
 import type {IncidentStage} from '../core/incident.ts';
 import {currentStage, isOrdered} from '../core/incident.ts';
-import type {Message} from '../core/message.ts';
+import type {Message, Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import {type Cell, type Judgement, type VipPlace, vipPlaceOf} from '../core/verdict.ts';
@@ -23,7 +23,7 @@ export type FeedEntry = {readonly at: Instant; readonly level: CellLevel} & (
       readonly to: CellSummary;
     }
   | {readonly kind: 'stream'; readonly host: HostName; readonly open: boolean}
-  | {readonly kind: 'run'; readonly runId: string; readonly title: string; readonly state: RunState}
+  | {readonly kind: 'run'; readonly runId: string; readonly title: Text; readonly state: RunState}
   | {readonly kind: 'incident'; readonly host: HostName; readonly id: string; readonly stage: IncidentStage}
   | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
 );

@@ -2,6 +2,7 @@
 // business (src/cli/console/command-line.ts), doing what they say is the reducer's.
 
 import type {ActionRequest} from '../core/action-offer.ts';
+import type {Text} from '../core/message.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {type ConsoleState, notify, type Reduction, settled, withEffect} from './console-state.ts';
 import {atStart, openPage} from './layers.ts';
@@ -24,7 +25,7 @@ export type LineMeaning =
   | {readonly kind: 'quit'}
   /** A command that answers on stdout and has nothing to show here. */
   | {readonly kind: 'elsewhere'; readonly command: string}
-  | {readonly kind: 'wrong'; readonly what: string};
+  | {readonly kind: 'wrong'; readonly what: Text};
 
 /** The line has been read. What is wrong stays in the prompt, to be put right; everything else closes it. */
 export function lineRead(state: ConsoleState, line: string, meaning: LineMeaning): Reduction {

@@ -1,6 +1,7 @@
 // The merged log of all controllers: the newest lines by time, in fixed memory. Pure.
 
 import type {LogLine} from '../core/facts/host.ts';
+import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
 
 /** At most so many lines and characters are kept; the oldest go first. */
@@ -10,7 +11,7 @@ export const logLimit = {lines: 10_000, characters: 3_000_000} as const;
 export const logSpans = ['recent', '10min', '1h', '6h', '1d'] as const;
 export type LogSpan = (typeof logSpans)[number];
 
-export type LogSource = {readonly open: boolean; readonly why: string | null};
+export type LogSource = {readonly open: boolean; readonly why: Text | null};
 
 export type Logs = {
   readonly span: LogSpan;

@@ -4,7 +4,10 @@
 //   {"t":1250,"j":DELTA}                                       a judgement with its snapshot, as what differs from the one before
 //   {"t":1300,"e":{"type":"heard",…}}                          any other event; t is milliseconds since the head's `at`
 
+import {hasKorean, holdsPhrase, withKorean, withPhrases} from '../core/json.ts';
+import {Phrase} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
+import {recognizedMember} from '../text/stored.ts';
 import type {ConsoleSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-state.ts';
 
@@ -18,12 +21,15 @@ type Members = Readonly<Record<string, unknown>>;
 /** Plain data only: whatever is no plain object, array or primitive is replaced whole and written by its own toJSON. */
 export function deltaOf(before: unknown, after: unknown): Delta | undefined {
   if (Object.is(before, after)) return undefined;
+  if (before instanceof Phrase && after instanceof Phrase && before.en === after.en) return undefined;
   if (!hasMembers(before) || !hasMembers(after) || !isComparable(before, after)) return [0, after];
   const changed: Record<string, Delta> = {};
   for (const key of Object.keys(after)) {
     // A member that is undefined is not there: JSON has no word for it.
     if (after[key] === undefined) continue;
     const delta = before[key] === undefined ? ([0, after[key]] as const) : deltaOf(before[key], after[key]);
+    // Its Korean stands beside it in the object, which is therefore written whole.
+    if (holdsPhrase(delta)) return [0, after];
     if (delta !== undefined) changed[key] = delta;
   }
   const gone = Object.keys(before).filter((key) => before[key] !== undefined && after[key] === undefined);
@@ -74,14 +80,16 @@ export function encodeValue(value: unknown): string {
   return JSON.stringify(value, (_key, one: unknown) => {
     if (typeof one === 'bigint') return {[numberKey]: `${one}n`};
     if (typeof one === 'number' && !Number.isFinite(one)) return {[numberKey]: String(one)};
-    return one;
+    return withKorean(one);
   });
 }
 
 /** Throws SyntaxError where the line is no JSON. */
 export function decodeValue(line: string): unknown {
-  return JSON.parse(line, (_key, one: unknown) => {
-    if (typeof one !== 'object' || one === null || !(numberKey in one)) return one;
+  const isBilingual = hasKorean(line);
+  return JSON.parse(line, (key, one: unknown) => {
+    if (typeof one !== 'object' || one === null || !(numberKey in one))
+      return isBilingual ? withPhrases(one) : recognizedMember(key, one);
     const written = String(Reflect.get(one, numberKey));
     return /^-?\d+n$/.test(written) ? BigInt(written.slice(0, -1)) : Number(written);
   });

@@ -305,6 +305,6 @@ export function showDrill(state: ConsoleState, runId: string): ConsoleState {
 }
 
 function newestDrill(runs: readonly RunSummary[]): RunSummary | undefined {
-  const drills = runs.filter(({title}) => drillTitle.test(title)).toSorted((a, b) => b.startedAt - a.startedAt);
+  const drills = runs.filter(({title}) => drillTitle.test(String(title))).toSorted((a, b) => b.startedAt - a.startedAt);
   return drills.find(({state}) => state === 'running') ?? drills[0];
 }

@@ -1,6 +1,7 @@
 // Everything that is typed: into a confirmation, a field of an action, a command after `:` and a filter after `/`.
 
 import type {CommandId} from '../core/command.ts';
+import type {Text} from '../core/message.ts';
 import {type ConsoleState, type Reduction, settled, topLayer, withEffect} from './console-state.ts';
 import {type Layer, replaceTop} from './layers.ts';
 import {filterWords, withFilterWords} from './reduce-logs.ts';
@@ -19,7 +20,7 @@ export type Prompt =
       /** What Tab found, where it found several. */
       readonly candidates: readonly string[];
       /** Why the last Enter was not taken. */
-      readonly fault: string | null;
+      readonly fault: Text | null;
     }
   | {readonly kind: 'filter'; readonly text: string; readonly before: string};
 

@@ -1,6 +1,7 @@
 // The one reducer: everything that happens goes through here, and nothing else makes a new state. Pure.
 
 import {type Incident, withIncidents} from '../core/incident.ts';
+import {concat} from '../core/message.ts';
 import type {ReadError} from '../core/reading.ts';
 import type {RunResult} from '../core/run-event.ts';
 import type {Snapshot} from '../core/snapshot.ts';
@@ -162,7 +163,7 @@ function runsListed(state: ConsoleState, runs: readonly RunSummary[]): ConsoleSt
 /** Its journal cannot be followed any more: what it told so far stays, and why it ended is said. */
 function runLost(state: ConsoleState, runId: string, {what, hint}: ReadError): ConsoleState {
   if (state.run?.runId !== runId) return state;
-  return {...state, run: {...state.run, fault: hint === undefined ? what : `${what} (${hint})`}};
+  return {...state, run: {...state.run, fault: hint === undefined ? what : concat`${what} (${hint})`}};
 }
 
 /** Whoever follows a run that ended badly is led to the top of its list: what failed and what is true now stand there. */

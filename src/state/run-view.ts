@@ -2,22 +2,24 @@
 
 import {foldDrill, type LiveDrill} from '../core/drill/timeline.ts';
 import type {Finding} from '../core/finding.ts';
+import {concat, type Text} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import type {RunCounts, RunEvent, RunEventOf, RunResult, StepResult} from '../core/run-event.ts';
 import {withEntry} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 
 export type StepState = 'waiting' | 'running' | StepResult;
 
 export type StepView = {
   readonly state: StepState;
   /** What it waits for now. */
-  readonly line: string;
+  readonly line: Text;
   readonly startedAt: Instant | null;
   readonly tookMs: number | null;
   readonly diff: string;
-  readonly saw: string;
+  readonly saw: Text;
 };
 
 export type RunView = {
@@ -37,14 +39,14 @@ export type RunView = {
     readonly result: RunResult;
     readonly counts: RunCounts;
     readonly tookMs: number;
-    readonly account: string;
+    readonly account: Text;
   } | null;
   /** The drill that it is, while it happens and after it; null: it is none. */
   readonly drill: LiveDrill | null;
   /** Sequence number of the newest event folded; replays of the same event change nothing. */
   readonly seq: number;
   /** Why the journal cannot be followed. */
-  readonly fault: string | null;
+  readonly fault: Text | null;
 };
 
 const waiting: StepView = {state: 'waiting', line: '', startedAt: null, tookMs: null, diff: '', saw: ''};
@@ -120,9 +122,9 @@ export function foldRun(view: RunView, event: RunEvent): RunView {
 }
 
 /** A run that was stopped before its first step has no account: what kept it from beginning is all there is to tell. */
-function reasonOf({stop}: RunEventOf<'run-finished'>): string {
+function reasonOf({stop}: RunEventOf<'run-finished'>): Text {
   if (stop === undefined) return '';
-  return stop.hint === undefined ? stop.what : `${stop.what}\ndo: ${stop.hint}`;
+  return stop.hint === undefined ? stop.what : concat`${stop.what}\n${t('do: {hint}', {hint: stop.hint})}`;
 }
 
 function started(view: RunView, event: RunEventOf<'run-started'>): RunView {

@@ -1,6 +1,6 @@
 // The few words of a cell and the line of a service, in English and Korean: what the judges say beside their findings.
 
-import {fillTemplate, type Language, type Message, type ParamsOf} from '../core/message.ts';
+import {fill, type Language, type Message, type ParamsOf} from '../core/message.ts';
 
 const same = (text: string): Message => ({en: text, ko: text});
 
@@ -111,9 +111,8 @@ export const wordTexts = {
 export type WordId = keyof typeof wordTexts;
 
 /** The text of that id in both languages, its `{holes}` filled. */
-export function word<Id extends WordId>(id: Id, ...[params = {}]: ParamsOf<(typeof wordTexts)[Id]>): Message {
-  const {en, ko}: Message = wordTexts[id];
-  return {en: fillTemplate(en, params), ko: fillTemplate(ko, params)};
+export function word<Id extends WordId>(id: Id, ...[params]: ParamsOf<(typeof wordTexts)[Id]['en']>): Message {
+  return {en: fill(wordTexts[id], 'en', params), ko: fill(wordTexts[id], 'ko', params)};
 }
 
 /** What a program said itself: the same in every language. */

@@ -1,7 +1,6 @@
 // The words of the console itself in English and Korean. Findings have their own catalogue (findings.ts).
 
-import type {FindingParams} from '../core/finding.ts';
-import {fillTemplate, type Language, type Message} from '../core/message.ts';
+import {fill, type Language, type Message, type Params} from '../core/message.ts';
 import {actionTexts, dialogTexts, drillTexts, runTexts} from './console/actions.ts';
 import {keyTexts} from './console/keys.ts';
 import {logTexts, moveTexts, overviewTexts, replayTexts} from './console/overview.ts';
@@ -24,8 +23,8 @@ export const uiTexts = {
 export type UiTextId = keyof typeof uiTexts;
 
 /** The text of that id with its `{holes}` filled. */
-export function uiText(language: Language, id: UiTextId, params: FindingParams = {}): string {
-  return fillTemplate(uiTexts[id][language], params);
+export function uiText(language: Language, id: UiTextId, params: Params = {}): string {
+  return fill(uiTexts[id], language, params);
 }
 
 /** The text of an id that may not exist (a fact nobody named yet); undefined where there is none. */

@@ -3,10 +3,10 @@
 import type {Moments} from '../core/drill/measure.ts';
 import type {DrillReport, ServiceReport} from '../core/drill/report.ts';
 import type {SliceKind, Timeline} from '../core/drill/timeline.ts';
-import {defineTexts, type Language} from '../core/message.ts';
+import {defineTexts, type Language, translate} from '../core/message.ts';
 import {levelText, runText} from './commands.ts';
 import {findingText} from './findings.ts';
-import {translateStored} from './plans.ts';
+import {phraseOf} from './phrases.ts';
 
 export const drillText = defineTexts({
   'result.passed': {en: 'passed', ko: '통과'},
@@ -93,13 +93,13 @@ export function reportMarkdown(report: DrillReport, language: Language = 'en'): 
 
 function head(report: DrillReport, language: Language): readonly string[] {
   const {drill, title, cluster, target, result, startedAt, by, reason, runId, vantage, vantageWhy} = report;
-  const why = vantageWhy === null ? drillText(language, 'notPossible') : translateStored(vantageWhy, language);
+  const why = vantageWhy === null ? drillText(language, 'notPossible') : translate(vantageWhy, language);
   return [
-    `# ${drill} ${translateStored(title, language)}: ${drillText(language, `result.${result}`)}`,
+    `# ${drill} ${translate(title, language)}: ${drillText(language, `result.${result}`)}`,
     '',
     `- ${drillText(language, 'cluster', {cluster, target, kind: report.class})}`,
-    `- ${drillText(language, 'started', {at: startedAt, by, because: reason == null ? '' : runText(language, 'because', {reason: reason}), run: runId})}`,
-    `- ${vantage === null ? drillText(language, 'watchedAlone', {why: why}) : drillText(language, 'watched', {observer: vantage})}`,
+    `- ${drillText(language, 'started', {at: startedAt, by, because: reason == null ? '' : runText(language, 'because', {reason}), run: runId})}`,
+    `- ${vantage === null ? drillText(language, 'watchedAlone', {why}) : drillText(language, 'watched', {observer: vantage})}`,
     `- ${healed(report, language)}`,
   ];
 }
@@ -149,7 +149,7 @@ function details(
   const codes = seen.map(({code, where, at}) => `${code} (${where}, ${seconds(at)})`);
   const passed = states.map(({state, at}) => `${drillName(language, state)} ${seconds(at)}`);
   const held = Object.entries(conditions).map(
-    ([name, value]) => `${translateStored(name, language)} ${translateStored(String(value), language)}`,
+    ([name, value]) => `${phraseOf(name)[language]} ${typeof value === 'number' ? value : translate(value, language)}`,
   );
   return [
     ...(list.length === 0 ? [drillText(language, 'agrees')] : list),

@@ -1,7 +1,7 @@
 // The message catalogue: turns a finding's code and parameters into a sentence, in English or Korean.
 
-import type {Finding, FindingParams} from '../core/finding.ts';
-import {fillTemplate, type Language, type Messages} from '../core/message.ts';
+import type {Finding} from '../core/finding.ts';
+import {fill, type Language, type Messages, Phrase} from '../core/message.ts';
 import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/galera.ts';
 import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
 import {hostMessages} from './findings/host.ts';
@@ -13,7 +13,6 @@ import {drillMessages, runMessages} from './findings/runs.ts';
 import {slurmMessages} from './findings/slurm.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';
-import {translateStored} from './plans.ts';
 
 export const catalogue: Messages = {
   ...hostMessages,
@@ -37,22 +36,14 @@ export const catalogue: Messages = {
   ...lifecycleMessages,
 };
 
-/** Holes that an action fills with words of its own, not with names or numbers. */
-const worded = new Set(['why', 'state', 'role', 'title', 'reason', 'error', 'databases', 'result']);
-
 /** The finding as a sentence. A code without a message prints its code and parameters. */
 export function findingText(finding: Finding, language: Language = 'en'): string {
   const message = catalogue[finding.code];
   if (message === undefined) return `${finding.code} ${JSON.stringify(finding.params)}`;
-  return fillTemplate(message[language], {host: finding.where, ...wordsOf(finding.params, language)});
+  return fill(message, language, {host: finding.where, ...finding.params});
 }
 
-function wordsOf(params: FindingParams, language: Language): FindingParams {
-  if (language === 'en') return params;
-  return Object.fromEntries(
-    Object.entries(params).map(([name, value]) => [
-      name,
-      typeof value === 'string' && worded.has(name) ? translateStored(value, language) : value,
-    ]),
-  );
+/** The finding as a part of another text. */
+export function findingPhrase(finding: Finding): Phrase {
+  return new Phrase(findingText(finding), () => findingText(finding, 'ko'));
 }

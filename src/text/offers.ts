@@ -3,9 +3,9 @@
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
 import type {ActionForm} from '../core/action-offer.ts';
+import {drillIds} from '../core/drill/drill.ts';
 import {managedServices} from '../core/service.ts';
 import {siteOffers} from './offers-site.ts';
-import {drillTitles} from './plans/runs.ts';
 
 const storageOffers = [
   {
@@ -357,7 +357,7 @@ export const offers = [
       {
         name: 'drill',
         kind: 'choice',
-        choices: Object.keys(drillTitles),
+        choices: drillIds,
         title: {en: 'which drill (drill list explains them)', ko: '훈련 번호 (drill list에 설명)'},
         required: true,
       },

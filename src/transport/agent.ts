@@ -4,6 +4,7 @@ import type {Writable} from 'node:stream';
 import {programText} from '../assets.ts';
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {lookTimeout, withEnvironment} from './command.ts';
 import {abortError, lastWords, lostError, timeoutError} from './errors.ts';
 import {type Link, outputLimitBytes, type RawOutput} from './link.ts';
@@ -269,7 +270,7 @@ class RunningAgent {
 
   #neverStarted(id: number, asked: PendingRead): void {
     const ms = asked.look.timeoutMs + startMs;
-    asked.settle({kind: 'error', error: timeoutError(this.#link.host, 'waiting for a free channel', ms)});
+    asked.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free channel'), ms)});
     asked.leave();
     this.#asked.delete(id);
     this.#giveUp();
@@ -302,7 +303,7 @@ class RunningAgent {
   #take(chunk: Buffer): void {
     for (const frame of this.#frames.read(chunk)) this.#apply(frame);
     if (!this.#frames.broken) return;
-    const what = 'the answer to a look was unreadable (does a login script print something?)';
+    const what = t('the answer to a look was unreadable (does a login script print something?)');
     this.#ended({kind: 'error', error: lostError(this.#link.host, what)});
     this.#stop.abort();
   }
@@ -324,7 +325,9 @@ class RunningAgent {
     // A restricted account may ask its own list of questions, one by one, and run no program as root.
     if (raw.exitCode === 127 || sudoRefusal(raw)?.kind === 'denied') return {kind: 'no-perl'};
     const said = lastWords(cleanBytes(raw.stderr));
-    const what = `the program that answers looks ended (exit ${raw.exitCode}${said === '' ? '' : `: ${said}`})`;
+    const what = t('the program that answers looks ended (exit {how})', {
+      how: `${raw.exitCode}${said === '' ? '' : `: ${said}`}`,
+    });
     return {kind: 'error', error: lostError(this.#link.host, what)};
   }
 

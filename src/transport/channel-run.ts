@@ -3,6 +3,7 @@
 import {constants} from 'node:os';
 import type {ClientChannel} from 'ssh2';
 import {quoteArgv} from '../core/argv.ts';
+import {t} from '../text/phrases.ts';
 import {lostError, messageOf} from './errors.ts';
 import type {ExecRequest, RawOutput} from './link.ts';
 import {BoundedBytes} from './output.ts';
@@ -124,7 +125,8 @@ export class ChannelRun {
       died = signal;
     });
     channel.on('close', () => {
-      if (code === undefined) reject(lostError(this.#host, `${request.argv[0]} ended without an exit code`));
+      if (code === undefined)
+        reject(lostError(this.#host, t('{name} ended without an exit code', {name: request.argv[0]})));
       else resolve(this.#output(exitNumber(code, died)));
     });
     request.onFlow?.({pause: () => channel.pause(), resume: () => channel.resume()});

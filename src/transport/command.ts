@@ -2,7 +2,9 @@
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
-import {lastWords, seconds} from './errors.ts';
+import {concat} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
+import {inSeconds, lastWords} from './errors.ts';
 import type {Output} from './host.ts';
 import type {RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
@@ -52,16 +54,27 @@ export function lookFailure(look: ReadCommand, output: Output, where: string): H
   const tail = said === '' ? '' : `: ${said}`;
   if (isTimeoutExit(look, output)) return lookTimeout(look, where);
   if (output.exitCode === 127 || (output.exitCode === 1 && /^sudo: .*command not found/m.test(output.stderr))) {
-    return new HpchaError({code: 'missing', where, what: `there is no program ${program}${tail}`});
+    return new HpchaError({
+      code: 'missing',
+      where,
+      what: concat`${t('there is no program {name}', {name: program})}${tail}`,
+    });
   }
-  return new HpchaError({code: 'command', where, what: `${command} exited ${output.exitCode}${tail}`});
+  return new HpchaError({
+    code: 'command',
+    where,
+    what: concat`${t('{command} exited {code}', {command, code: output.exitCode})}${tail}`,
+  });
 }
 
 export function lookTimeout(look: ReadCommand, where: string): HpchaError {
   return new HpchaError({
     code: 'timeout',
     where,
-    what: `${look.argv.join(' ').slice(0, 200)} did not answer within ${seconds(look.timeoutMs)}`,
+    what: t('{place} did not answer within {seconds} s', {
+      place: look.argv.join(' ').slice(0, 200),
+      seconds: inSeconds(look.timeoutMs),
+    }),
   });
 }
 

@@ -1,6 +1,8 @@
 // The failures that every way of reaching a host shares, and the deadlines that end in one.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {cleanText} from './output.ts';
 
 /** The caller gave up. A signal that carries a timeout or one of our own errors says so instead. */
@@ -8,23 +10,27 @@ export function abortError(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (isHpchaError(reason)) return reason;
   if (reason instanceof Error && reason.name === 'TimeoutError') {
-    return new HpchaError({code: 'timeout', where, what: 'no answer in the time that was given', cause: reason});
+    return new HpchaError({code: 'timeout', where, what: t('no answer in the time that was given'), cause: reason});
   }
-  return new HpchaError({code: 'cancelled', where, what: 'cancelled before it was answered'});
+  return new HpchaError({code: 'cancelled', where, what: t('cancelled before it was answered')});
 }
 
 /** `what` did not end within `ms`. */
-export function timeoutError(where: string, what: string, ms: number): HpchaError {
-  return new HpchaError({code: 'timeout', where, what: `${what}: no answer within ${seconds(ms)}`});
+export function timeoutError(where: string, what: Text, ms: number): HpchaError {
+  return new HpchaError({
+    code: 'timeout',
+    where,
+    what: t('{what}: no answer within {time}', {what, time: seconds(ms)}),
+  });
 }
 
 /** The connection went away while something was under way: what it did on the host is not known. */
-export function lostError(where: string, why: string): HpchaError {
+export function lostError(where: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'unreachable',
     where,
-    what: `the connection was lost: ${why}`,
-    hint: 'it is made again by itself; what was under way may or may not have happened',
+    what: t('the connection was lost: {why}', {why}),
+    hint: t('it is made again by itself; what was under way may or may not have happened'),
   });
 }
 
@@ -39,8 +45,13 @@ export function messageOf(thrown: unknown): string {
   return cleanText(thrown instanceof Error ? thrown.message : String(thrown));
 }
 
+/** To a tenth. */
+export function inSeconds(ms: number): number {
+  return Number((ms / 1000).toFixed(1));
+}
+
 export function seconds(ms: number): string {
-  return `${Number((ms / 1000).toFixed(1))} s`;
+  return `${inSeconds(ms)} s`;
 }
 
 /** The last lines of what a command said, for an error's sentence. */

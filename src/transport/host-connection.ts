@@ -4,6 +4,7 @@ import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {Permit} from '../core/operation.ts';
 import type {SecretValues} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {followCommand} from './follow.ts';
 import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output, ReadResult} from './host.ts';
@@ -32,7 +33,7 @@ export async function measurePing(
   const now = Date.now();
   const nanoseconds = answer.stdout.trim();
   if (user === '' || !/^\d{16,20}$/.test(nanoseconds)) {
-    throw new HpchaError({code: 'parse', where: host, what: 'date and id did not answer as expected'});
+    throw new HpchaError({code: 'parse', where: host, what: t('date and id did not answer as expected')});
   }
   const remote = Number(BigInt(nanoseconds) / 1_000_000n);
   return {rttMs: answer.tookMs, clockOffsetMs: Math.round(remote - now + answer.tookMs / 2), user};
@@ -150,6 +151,9 @@ async function runAsRoot(
   throw new HpchaError({
     code: 'timeout',
     where: link.host,
-    what: `${argv.join(' ').slice(0, 200)} was ended after ${timeoutMs / 1000} s`,
+    what: t('{command} was ended after {seconds} s', {
+      command: argv.join(' ').slice(0, 200),
+      seconds: timeoutMs / 1000,
+    }),
   });
 }

@@ -5,6 +5,8 @@ import {mkdir, open, readFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {matchesGlob} from '../core/glob.ts';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {messageOf, systemCode} from './errors.ts';
 
 // Reads known_hosts files (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT) and says what they know about one host's key. Pure.
@@ -151,7 +153,12 @@ export async function readOptional(path: string): Promise<string | undefined> {
   } catch (error) {
     const code = systemCode(error);
     if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
-    throw new HpchaError({code: 'config', where: path, what: `cannot be read: ${messageOf(error)}`, cause: error});
+    throw new HpchaError({
+      code: 'config',
+      where: path,
+      what: t('cannot be read: {why}', {why: messageOf(error)}),
+      cause: error,
+    });
   }
 }
 
@@ -196,27 +203,38 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
       if (policy.mode === 'accept-new') return appendKey(policy, offered);
       throw refusal(
         policy,
-        `its host key is not known yet; it offers ${describe(offered)}`,
+        t('its host key is not known yet; it offers {key}', {key: describe(offered)}),
         unknownHint(policy),
         notKnownYet,
       );
     case 'changed':
       throw refusal(
         policy,
-        `HOST KEY CHANGED: it offers ${describe(offered)}, but ${place(verdict.known)} holds ${describe(verdict.known.key)}`,
-        `someone may be listening in between. If the machine was reinstalled: ${removeCommand(policy, verdict.known)}`,
+        t('HOST KEY CHANGED: it offers {offered}, but {file} holds {known}', {
+          offered: describe(offered),
+          file: place(verdict.known),
+          known: describe(verdict.known.key),
+        }),
+        t('someone may be listening in between. If the machine was reinstalled: {command}', {
+          command: removeCommand(policy, verdict.known),
+        }),
       );
     case 'other-types':
       throw refusal(
         policy,
-        `it offers ${describe(offered)}, but only ${verdict.known.map((one) => `${one.type} (${place(one)})`).join(', ')} is known`,
-        `compare the fingerprint on its console (ssh-keygen -lf /etc/ssh/ssh_host_*.pub), then: ${scanCommand(policy)}`,
+        t('it offers {offered}, but only {known} is known', {
+          offered: describe(offered),
+          known: verdict.known.map((one) => `${one.type} (${place(one)})`).join(', '),
+        }),
+        t('compare the fingerprint on its console (ssh-keygen -lf /etc/ssh/ssh_host_*.pub), then: {command}', {
+          command: scanCommand(policy),
+        }),
       );
     case 'revoked':
       throw refusal(
         policy,
-        `its host key ${describe(offered)} is marked @revoked in ${place(verdict.by)}`,
-        'give the host a new key (ssh-keygen -A after removing /etc/ssh/ssh_host_*); never remove the mark',
+        t('its host key {key} is marked @revoked in {file}', {key: describe(offered), file: place(verdict.by)}),
+        t('give the host a new key (ssh-keygen -A after removing /etc/ssh/ssh_host_*); never remove the mark'),
       );
   }
 }
@@ -229,7 +247,7 @@ export function isFirstSight(error: HpchaError): boolean {
   return error.cause === notKnownYet;
 }
 
-function refusal(policy: HostKeyPolicy, what: string, hint: string, cause?: Error): HpchaError {
+function refusal(policy: HostKeyPolicy, what: Text, hint: Text, cause?: Error): HpchaError {
   return new HpchaError({code: 'host-key', where: policy.where, what, hint, ...(cause === undefined ? {} : {cause})});
 }
 
@@ -241,9 +259,12 @@ function place(key: KnownKey): string {
   return `${key.file}:${key.line}`;
 }
 
-function unknownHint(policy: HostKeyPolicy): string {
+function unknownHint(policy: HostKeyPolicy): Text {
   const port = policy.port === 22 ? '' : `-p ${policy.port} `;
-  return `log in once and compare the fingerprint: ssh ${port}${policy.address}; or: ${scanCommand(policy)}; or set host_key: accept-new`;
+  return t('log in once and compare the fingerprint: {command}; or: {scan}; or set host_key: accept-new', {
+    command: `ssh ${port}${policy.address}`,
+    scan: scanCommand(policy),
+  });
 }
 
 function scanCommand(policy: HostKeyPolicy): string {
@@ -274,8 +295,8 @@ async function appendKey(policy: HostKeyPolicy, offered: Buffer): Promise<void> 
   } catch (error) {
     throw refusal(
       policy,
-      `its new host key cannot be written to ${path}: ${messageOf(error)}`,
-      'make that file writable, or set ssh.known_hosts',
+      t('its new host key cannot be written to {path}: {why}', {path, why: messageOf(error)}),
+      t('make that file writable, or set ssh.known_hosts'),
     );
   }
 }

@@ -2,6 +2,7 @@
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';
@@ -55,7 +56,7 @@ export class HostServices {
     // Neither account lets us in: root by the socket is what a server has that nobody has set up otherwise.
     return orElse(
       asked,
-      ({code, what}) => code === 'auth' || what.includes(monitorSecretFile),
+      ({code, what}) => code === 'auth' || String(what).includes(monitorSecretFile),
       () => this.#byClient(sql, timeoutMs, signal),
     );
   }
@@ -108,7 +109,7 @@ export class HostServices {
   #throughSudo(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
     return orElse(
       this.#byClient(sql, timeoutMs, signal),
-      ({what}) => what.includes('ERROR 1045'),
+      ({what}) => String(what).includes('ERROR 1045'),
       () => this.#changingSql.query(sql, timeoutMs, signal),
     );
   }
@@ -134,12 +135,18 @@ export class HostServices {
 
 function clientFailure(exitCode: number, said: string, where: string): HpchaError {
   if (exitCode === 0)
-    return new HpchaError({code: 'parse', where, what: 'the answer of the mariadb client was longer than the limit'});
-  if (exitCode === 124) return new HpchaError({code: 'timeout', where, what: 'the SQL server did not answer in time'});
-  if (exitCode === 127) return new HpchaError({code: 'missing', where, what: 'there is no program mariadb'});
+    return new HpchaError({
+      code: 'parse',
+      where,
+      what: t('the answer of the mariadb client was longer than the limit'),
+    });
+  if (exitCode === 124)
+    return new HpchaError({code: 'timeout', where, what: t('the SQL server did not answer in time')});
+  if (exitCode === 127)
+    return new HpchaError({code: 'missing', where, what: t('there is no program {name}', {name: 'mariadb'})});
   if (/ERROR 2002|Can't connect/.test(said))
-    return new HpchaError({code: 'missing', where, what: `the SQL server does not listen: ${said}`});
-  return new HpchaError({code: 'command', where, what: `the SQL server answered: ${said}`});
+    return new HpchaError({code: 'missing', where, what: t('the SQL server does not listen: {said}', {said})});
+  return new HpchaError({code: 'command', where, what: t('the SQL server answered: {said}', {said})});
 }
 
 const rootLogin: Omit<SqlLogin, 'prepare'> = {

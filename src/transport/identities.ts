@@ -6,7 +6,9 @@ import {basename, dirname, join} from 'node:path';
 import type {AnyAuthMethod, IdentityCallback, KeyboardInteractiveAuthMethod, ParsedKey, PublicKeyEntry} from 'ssh2';
 import ssh2 from 'ssh2';
 import {HpchaError} from '../core/error.ts';
+import {joinTexts, type Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {messageOf} from './errors.ts';
 import {fingerprint, keyType, readOptional} from './host-keys.ts';
 import {sshSurroundings} from './open-transport.ts';
@@ -28,7 +30,7 @@ export type Identities = {
   /** What will be tried, in words. */
   readonly tried: readonly string[];
   /** What could not be tried, in words, with what to do about it. */
-  readonly skipped: readonly string[];
+  readonly skipped: readonly Text[];
 };
 
 /** The public keys that will be offered, in that order; an agent that does not answer has none. */
@@ -65,7 +67,7 @@ type FileKey = {
   readonly asked: boolean;
   readonly blob?: Buffer;
   readonly key?: ParsedKey;
-  readonly problem?: string;
+  readonly problem?: Text;
 };
 
 /**
@@ -107,7 +109,7 @@ async function readKey({path, asked}: {path: string; asked: boolean}): Promise<F
   } catch (error) {
     return {path, asked, problem: messageOf(error)};
   }
-  if (text === undefined) return asked ? {path, asked, problem: `${path} does not exist`} : undefined;
+  if (text === undefined) return asked ? {path, asked, problem: t('{path} does not exist', {path})} : undefined;
   const blob = publicBlob(await readOptional(`${path}.pub`).catch(() => undefined));
   const key = ssh2.utils.parseKey(text);
   if (key instanceof Error) return {path, asked, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
@@ -195,10 +197,10 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
   if (first !== undefined) return {publicKey: `${keyType(first) ?? ''} ${first.toString('base64')} ${comment}`};
   const asked = settings.identityFiles.find((file) => file.asked)?.path;
   const path = asked ?? join(around.home, '.ssh', 'id_ed25519');
-  const unusable = identities.skipped.filter((problem) => problem !== `${path} does not exist`);
+  const unusable = identities.skipped.filter((problem) => String(problem) !== `${path} does not exist`);
   if (unusable.length > 0) {
-    const hint = 'load it into an agent (ssh-add), or name another one: ssh.identity_file';
-    throw new HpchaError({code: 'auth', where: 'ssh', what: unusable.join('; '), hint});
+    const hint = t('load it into an agent (ssh-add), or name another one: ssh.identity_file');
+    throw new HpchaError({code: 'auth', where: 'ssh', what: joinTexts(unusable, '; '), hint});
   }
   // Files of the replaced scripts name ~/.ssh/id_rsa, and other programs go by that name.
   const pair = basename(path).includes('rsa')
@@ -214,7 +216,7 @@ async function writePair(path: string, pair: {readonly private: string; readonly
     await writeFile(path, pair.private, {mode: 0o600, flag: 'wx'});
     await writeFile(`${path}.pub`, `${pair.public.trim()}\n`, {mode: 0o644});
   } catch (cause) {
-    const what = `the new key cannot be written to ${path}: ${messageOf(cause)}`;
-    throw new HpchaError({code: 'config', where: 'ssh', what, hint: 'set ssh.identity_file', cause});
+    const what = t('the new key cannot be written to {path}: {why}', {path, why: messageOf(cause)});
+    throw new HpchaError({code: 'config', where: 'ssh', what, hint: t('set ssh.identity_file'), cause});
   }
 }

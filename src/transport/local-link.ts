@@ -4,6 +4,7 @@ import {connect} from 'node:net';
 import {networkInterfaces, userInfo} from 'node:os';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {exitNumber} from './channel-run.ts';
 import {abortError, bounded, messageOf, systemCode, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
@@ -52,7 +53,7 @@ export class LocalLink implements Link {
 
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
     const name = describeTarget(target);
-    const onTimeout = (): HpchaError => timeoutError(this.host, `opening ${name}`, openStreamMs);
+    const onTimeout = (): HpchaError => timeoutError(this.host, t('opening {name}', {name}), openStreamMs);
     return bounded<Duplex>({signal, timeoutMs: openStreamMs, where: this.host, onTimeout}, (resolve, reject) => {
       const socket =
         target.kind === 'unix'
@@ -60,7 +61,9 @@ export class LocalLink implements Link {
           : connect({host: '127.0.0.1', port: target.port, noDelay: true});
       const fail = (error: Error): void => {
         const absent = ['ENOENT', 'ECONNREFUSED'].includes(systemCode(error) ?? '');
-        const what = absent ? `nothing listens on ${name}` : `${name} cannot be opened: ${messageOf(error)}`;
+        const what = absent
+          ? t('nothing listens on {name}', {name})
+          : t('{what} cannot be opened: {why}', {what: name, why: messageOf(error)});
         reject(new HpchaError({code: absent ? 'missing' : 'auth', where: this.host, what, cause: error}));
       };
       socket.once('error', fail);
@@ -118,7 +121,7 @@ function runLocally(
         new HpchaError({
           code: absent ? 'missing' : 'command',
           where: host,
-          what: `${file} cannot be started: ${messageOf(result.cause)}`,
+          what: t('{program} cannot be started: {why}', {program: file, why: messageOf(result.cause)}),
         }),
       );
       return;

@@ -5,6 +5,7 @@ import type {ClusterConfig, SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
 import type {HostConnection, Transport} from './host.ts';
 import {openFaces} from './host-connection.ts';
 import type {Link} from './link.ts';
@@ -68,7 +69,7 @@ class ClusterTransport implements Transport {
     if (known !== undefined) return known;
     const node = this.#nodes.get(host);
     if (node === undefined) {
-      throw new HpchaError({code: 'bug', where: host, what: 'is no host of this cluster'});
+      throw new HpchaError({code: 'bug', where: host, what: t('is no host of this cluster')});
     }
     const link = this.#link(node);
     const faces = openFaces(link, new RootRights(link, node.ssh.become, this.#passwords), this.#secrets);

@@ -4,6 +4,7 @@ import {Duplex, PassThrough} from 'node:stream';
 import {connect, type TLSSocket} from 'node:tls';
 import type {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
 import {BoundedBytes} from './output.ts';
@@ -239,7 +240,8 @@ export class PeerLink implements Link {
 
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
     const line = await this.#connected(signal);
-    const onTimeout = (): HpchaError => timeoutError(this.host, `opening ${describeTarget(target)}`, streamMs);
+    const onTimeout = (): HpchaError =>
+      timeoutError(this.host, t('opening {name}', {name: describeTarget(target)}), streamMs);
     return bounded<Duplex>({signal, timeoutMs: streamMs, where: this.host, onTimeout}, (resolve, reject) => {
       const stream = peerStream(line, this.host, target, () => resolve(stream), reject);
       return () => stream.destroy();

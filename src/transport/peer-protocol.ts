@@ -2,6 +2,7 @@
 
 import {type ErrorCode, HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 
 /**
  * `hello` opens the conversation (JSON), `ready` lets it begin. `exec` (JSON), `stdin`, `end`, `kill` and `exit` (JSON) belong to a
@@ -89,7 +90,7 @@ export function peerFailure(frame: PeerFrame, host: string): HpchaError {
   return new HpchaError({
     code: passedOn.find((code) => code === field('code')) ?? 'unreachable',
     where: host,
-    what: typeof what === 'string' ? what.slice(0, 500) : `its helper said ${frame.kind}`,
+    what: typeof what === 'string' ? what.slice(0, 500) : t('its helper said {what}', {what: frame.kind}),
   });
 }
 

@@ -2,6 +2,7 @@
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {type AskedResult, type PendingRead, ReadAgent} from './agent.ts';
 import {answerOf, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
 import {abortError} from './errors.ts';
@@ -90,7 +91,10 @@ export class BatchedReads {
   }
 
   async #unasked(look: ReadCommand): Promise<AskedResult> {
-    return {kind: 'error', error: new HpchaError({code: 'bug', where: this.#host, what: `${look.name} was not sent`})};
+    return {
+      kind: 'error',
+      error: new HpchaError({code: 'bug', where: this.#host, what: t('{command} was not sent', {command: look.name})}),
+    };
   }
 }
 
@@ -183,8 +187,11 @@ export class Reads {
     return new HpchaError({
       code: 'timeout',
       where: this.#link.host,
-      what: `${look.argv.join(' ').slice(0, 200)} has been hanging for ${age} s; it is not asked again until it ends`,
-      hint: 'a command that cannot even be killed usually waits for a dead mount or disk: look for state D in ps',
+      what: t('{name} has been hanging for {seconds} s; it is not asked again until it ends', {
+        name: look.argv.join(' ').slice(0, 200),
+        seconds: age,
+      }),
+      hint: t('a command that cannot even be killed usually waits for a dead mount or disk: look for state D in ps'),
     });
   }
 

@@ -5,6 +5,7 @@ import type {Duplex} from 'node:stream';
 import type {Redis} from 'ioredis';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {lostError, messageOf, timeoutError, waitFor} from './errors.ts';
 import type {RedisReply} from './host.ts';
 import type {Link} from './link.ts';
@@ -56,7 +57,8 @@ export class RedisClient {
       redis.disconnect();
       stream.destroy();
     };
-    const onTimeout = (): HpchaError => timeoutError(this.#link.host, `logging in to ${this.#name()}`, loginMs);
+    const onTimeout = (): HpchaError =>
+      timeoutError(this.#link.host, t('logging in to {name}', {name: this.#name()}), loginMs);
     try {
       await waitFor({signal, timeoutMs: loginMs, where: this.#link.host, onTimeout}, this.#login(redis));
       return {client: redis, stream, dispose};
@@ -85,12 +87,12 @@ export class RedisClient {
       return new HpchaError({
         code: 'auth',
         where,
-        what: `${this.#name()} does not let us in: ${said}`,
-        hint: 'is redis.password the one that the server was set up with?',
+        what: t('{address} does not let {user} in: {tried}', {address: this.#name(), user: 'us', tried: said}),
+        hint: t('is redis.password the one that the server was set up with?'),
       });
     }
     if (error instanceof Error && error.name === 'ReplyError') {
-      return new HpchaError({code: 'command', where, what: `${this.#name()} answered: ${said}`});
+      return new HpchaError({code: 'command', where, what: t('{name} answered: {said}', {name: this.#name(), said})});
     }
     return lostError(where, `${this.#name()}: ${said}`);
   }

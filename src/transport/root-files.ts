@@ -5,6 +5,8 @@ import {randomBytes} from 'node:crypto';
 import {programText} from '../assets.ts';
 import {withConstants} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
 import {lastWords} from './errors.ts';
 import {outputLimitBytes, type RawOutput} from './link.ts';
@@ -71,7 +73,7 @@ export async function readRootFiles(
   if (output.exitCode !== 0) throw readFailure(output, names, where);
   const files = output.truncated ? null : parseFiles(output.stdout, names.length);
   if (files !== null) return files;
-  throw new HpchaError({code: 'parse', where, what: `${names.join(', ')}: the answer is cut off`});
+  throw new HpchaError({code: 'parse', where, what: t('{path}: the answer is cut off', {path: names.join(', ')})});
 }
 
 /** null when it is not whole: the connection broke, or a file changed while it was read. */
@@ -106,7 +108,8 @@ function readFailure(output: RawOutput, paths: readonly string[], where: string)
     124: `${paths.join(', ')} could not be read in time`,
   };
   const what =
-    reasons[output.exitCode] ?? `${paths.join(', ')} cannot be read: ${lastWords(cleanBytes(output.stderr))}`;
+    reasons[output.exitCode] ??
+    t('{path} cannot be read: {why}', {path: paths.join(', '), why: lastWords(cleanBytes(output.stderr))});
   return new HpchaError({code, where, what});
 }
 
@@ -154,13 +157,13 @@ export async function writeRootFiles(
   throw new HpchaError({
     code: output.exitCode === 124 ? 'timeout' : 'command',
     where,
-    what: `${files.map(({path}) => path).join(', ')} not written: ${why}`,
+    what: t('{path} not written: {why}', {path: files.map(({path}) => path).join(', '), why}),
     ...diskHint(said),
   });
 }
 
-function diskHint(said: string): {hint?: string} {
-  return /No space left/i.test(said) ? {hint: 'the disk is full: df -h and df -i on that host'} : {};
+function diskHint(said: string): {hint?: Text} {
+  return /No space left/i.test(said) ? {hint: t('the disk is full: df -h and df -i on that host')} : {};
 }
 
 /** Lines that are no UTF-8 (a comment in CP949) keep each high byte as a lone surrogate, which no text has: written back, they are as they were. */

@@ -5,6 +5,7 @@ import type {SshConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {withEnvironment} from './command.ts';
 import {lastWords, messageOf, timeoutError, waitFor} from './errors.ts';
 import type {ExecRequest, Link, RawOutput} from './link.ts';
@@ -93,8 +94,12 @@ export class RootRights {
     return new HpchaError({
       code: 'auth',
       where: this.#link.host,
-      what: `sudo does not let ${this.#link.user} run ${argv.join(' ').slice(0, 200)}: ${said}`,
-      hint: 'add it to the sudoers file of the account',
+      what: t('sudo does not let {user} run {command}: {said}', {
+        user: this.#link.user,
+        command: argv.join(' ').slice(0, 200),
+        said,
+      }),
+      hint: t('add it to the sudoers file of the account'),
     });
   }
 
@@ -123,7 +128,7 @@ export class RootRights {
     throw new HpchaError({
       code: 'auth',
       where: this.#link.host,
-      what: `sudo did not ask for the password it wanted before: ${argv[0]} was not run`,
+      what: t('sudo did not ask for the password it wanted before: {command} was not run', {command: argv[0]}),
     });
   }
 
@@ -149,8 +154,8 @@ export class RootRights {
       throw new HpchaError({
         code: 'auth',
         where: host,
-        what: `sudo did not accept the password of ${user} that is right on another host`,
-        hint: 'give the account the same password everywhere, or allow sudo without one',
+        what: t('sudo did not accept the password of {user} that is right on another host', {user}),
+        hint: t('give the account the same password everywhere, or allow sudo without one'),
       });
     });
     acquired.catch((error: unknown) => {
@@ -171,8 +176,8 @@ export class RootRights {
       throw new HpchaError({
         code: 'auth',
         where: host,
-        what: `${user} may not become root: sudo has no rule for that account`,
-        hint: `as root there: usermod -aG sudo ${user} (RHEL: wheel), or set ssh.user to an account that may`,
+        what: t('{user} may not become root: sudo has no rule for that account', {user}),
+        hint: t('as root there: usermod -aG sudo {user} (RHEL: wheel), or set ssh.user to an account that may', {user}),
       });
     }
     // sudo checks the password before it says that an account may not run this one.
@@ -255,18 +260,20 @@ export class SudoPasswords {
     throw new HpchaError({
       code: 'auth',
       where,
-      what: `sudo did not accept the password of ${user} ${tries} times`,
-      hint: 'start again and type it anew',
+      what: t('sudo did not accept the password of {user} {count} times', {user, count: tries}),
+      hint: t('start again and type it anew'),
     });
   }
 
   async #askOnce(user: string, where: string, round: number): Promise<Secret> {
-    const hint = `start this in a terminal, or allow it without one: ${user} ALL=(ALL:ALL) NOPASSWD: ALL in /etc/sudoers.d/hpcha`;
+    const hint = t('start this in a terminal, or allow it without one: {rule} in /etc/sudoers.d/hpcha', {
+      rule: `${user} ALL=(ALL:ALL) NOPASSWD: ALL`,
+    });
     if (this.#ask === undefined) {
       throw new HpchaError({
         code: 'auth',
         where,
-        what: `sudo wants the password of ${user}, and there is nobody to ask`,
+        what: t('sudo wants the password of {user}, and there is nobody to ask', {user}),
         hint,
       });
     }
@@ -276,7 +283,7 @@ export class SudoPasswords {
       throw new HpchaError({
         code: 'auth',
         where,
-        what: `no sudo password of ${user} was given: ${messageOf(error)}`,
+        what: t('no sudo password of {user} was given: {why}', {user, why: messageOf(error)}),
         hint,
       });
     }

@@ -4,6 +4,7 @@ import type {Duplex} from 'node:stream';
 import type {Connection, QueryError} from 'mysql2';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
 import type {SqlRow} from './host.ts';
 import type {Link, StreamTarget} from './link.ts';
@@ -88,7 +89,7 @@ export class SqlClient {
   }
 
   #step(signal: AbortSignal, act: (done: (error: QueryError | null) => void) => void): Promise<void> {
-    const onTimeout = (): HpchaError => timeoutError(this.#link.host, 'logging in to the SQL server', loginMs);
+    const onTimeout = (): HpchaError => timeoutError(this.#link.host, t('logging in to the SQL server'), loginMs);
     return bounded<void>({signal, timeoutMs: loginMs, where: this.#link.host, onTimeout}, (resolve, reject) => {
       act((error) => (error === null ? resolve() : reject(this.#failure(error))));
       return () => undefined;
@@ -99,14 +100,18 @@ export class SqlClient {
     const where = this.#link.host;
     const said = this.#redact(messageOf(error));
     if (error.errno === 1045 || error.errno === 1698) {
-      return new HpchaError({code: 'auth', where, what: `the SQL server does not let us in: ${said}`});
+      return new HpchaError({code: 'auth', where, what: t('the SQL server does not let us in: {why}', {why: said})});
     }
     // The message alone: the driver's error object carries the whole statement, which may hold a password.
     if (error.errno !== undefined && error.sqlState !== undefined) {
       return new HpchaError({
         code: 'command',
         where,
-        what: `the SQL server answered ${error.errno} (${cleanText(error.sqlState)}): ${said}`,
+        what: t('the SQL server answered {code} ({name}): {what}', {
+          code: error.errno,
+          name: cleanText(error.sqlState),
+          what: said,
+        }),
       });
     }
     return lostError(where, `SQL: ${said}`);
@@ -220,7 +225,7 @@ export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
   const start = text.lastIndexOf('<resultset');
   if (start < 0) return [];
   if (!text.slice(start).includes('</resultset>')) {
-    throw new HpchaError({code: 'parse', where, what: 'the answer of the mariadb client is cut off'});
+    throw new HpchaError({code: 'parse', where, what: t('the answer of the mariadb client is cut off')});
   }
   return [...text.slice(start).matchAll(/<row>(.*?)<\/row>/gs)].map(([, row = '']) => parseRow(row));
 }

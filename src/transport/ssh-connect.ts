@@ -4,8 +4,10 @@ import {connect as connectTcp} from 'node:net';
 import type {Duplex} from 'node:stream';
 import type {AnyAuthMethod, Client} from 'ssh2';
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import {joinTexts, type Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
-import {bounded, messageOf, seconds, systemCode} from './errors.ts';
+import {type PhraseId, phraseOf, t} from '../text/phrases.ts';
+import {bounded, inSeconds, messageOf, systemCode} from './errors.ts';
 import {type HostKeyCheck, openHostKeyCheck} from './host-keys.ts';
 import type {Identities, IdentitySettings} from './identities.ts';
 import type {SshSettings} from './ssh-settings.ts';
@@ -25,51 +27,64 @@ export type ConnectPlace = {
   readonly user: string;
 };
 
-const tcpFailures: Readonly<Record<string, {readonly what: string; readonly hint: string}>> = {
+const tcpFailures: Readonly<Record<string, {readonly what: PhraseId; readonly hint: Text}>> = {
   ECONNREFUSED: {
-    what: 'refused the connection',
-    hint: 'the machine answers but no sshd listens there: systemctl status ssh on its console',
+    what: '{name} refused the connection',
+    hint: t('the machine answers but no sshd listens there: systemctl status ssh on its console'),
   },
   EHOSTUNREACH: {
-    what: 'cannot be reached (no route to host)',
-    hint: 'is it powered on and on this network? ping it from its neighbour',
+    what: '{name} cannot be reached (no route to host)',
+    hint: t('is it powered on and on this network? ping it from its neighbour'),
   },
   ENETUNREACH: {
-    what: 'cannot be reached (no route to that network)',
-    hint: 'check the routes of this machine: ip route get',
+    what: '{name} cannot be reached (no route to that network)',
+    hint: t('check the routes of this machine: ip route get'),
   },
-  ETIMEDOUT: {what: 'did not answer', hint: 'it is powered off, cut off, or a firewall drops the packets'},
+  ETIMEDOUT: {what: '{name} did not answer', hint: t('it is powered off, cut off, or a firewall drops the packets')},
   ECONNRESET: {
-    what: 'reset the connection before login',
-    hint: 'sshd is overloaded (MaxStartups), or a firewall cuts in',
+    what: '{name} reset the connection before login',
+    hint: t('sshd is overloaded (MaxStartups), or a firewall cuts in'),
   },
-  EPIPE: {what: 'closed the connection before login', hint: 'sshd is overloaded (MaxStartups), or a firewall cuts in'},
+  EPIPE: {
+    what: '{name} closed the connection before login',
+    hint: t('sshd is overloaded (MaxStartups), or a firewall cuts in'),
+  },
   ENOTFOUND: {
-    what: 'is a name that nothing resolves',
-    hint: 'write its address, or give it a HostName in ~/.ssh/config',
+    what: '{name} is a name that nothing resolves',
+    hint: t('write its address, or give it a HostName in ~/.ssh/config'),
   },
-  EAI_AGAIN: {what: 'is a name that cannot be resolved now', hint: 'write its address, or check the name servers'},
+  EAI_AGAIN: {
+    what: '{name} is a name that cannot be resolved now',
+    hint: t('write its address, or check the name servers'),
+  },
 };
 
 /** The deadline passed. A hung sshd accepts TCP and then says nothing, which must not read like a powered-off machine. */
 export function connectTimeout(place: ConnectPlace, stage: ConnectStage, ms: number): HpchaError {
   const name = `${place.address}:${place.port}`;
-  const words: Readonly<Record<ConnectStage, readonly [string, string]>> = {
+  const words: Readonly<Record<ConnectStage, readonly [Text, Text]>> = {
     tcp: [
-      `${name} did not answer within ${seconds(ms)}`,
-      'it is powered off, cut off, or a firewall drops the packets',
+      t('{place} did not answer within {seconds} s', {place: name, seconds: inSeconds(ms)}),
+      t('it is powered off, cut off, or a firewall drops the packets'),
     ],
     banner: [
-      `${name} accepts connections but sshd says nothing (no banner within ${seconds(ms)})`,
-      'sshd is stopped or the machine is overloaded: look at its console; sessions that are open may still work',
+      t('{place} accepts connections but sshd says nothing (no banner within {seconds} s)', {
+        place: name,
+        seconds: inSeconds(ms),
+      }),
+      t('sshd is stopped or the machine is overloaded: look at its console; sessions that are open may still work'),
     ],
     handshake: [
-      `${name} did not finish the key exchange within ${seconds(ms)}`,
-      'the machine or the network is overloaded',
+      t('{place} did not finish the key exchange within {seconds} s', {place: name, seconds: inSeconds(ms)}),
+      t('the machine or the network is overloaded'),
     ],
     login: [
-      `${name} did not finish the login of ${place.user} within ${seconds(ms)}`,
-      'sshd may wait for PAM, DNS (UseDNS) or a full disk',
+      t('{place} did not finish the login of {user} within {seconds} s', {
+        place: name,
+        user: place.user,
+        seconds: inSeconds(ms),
+      }),
+      t('sshd may wait for PAM, DNS (UseDNS) or a full disk'),
     ],
   };
   const [what, hint] = words[stage];
@@ -84,18 +99,20 @@ export function connectFailure(place: ConnectPlace, stage: ConnectStage, thrown:
     return new HpchaError({
       code: 'unreachable',
       where: place.host,
-      what: `${name} ${known.what}`,
+      what: phraseOf(known.what, {name}),
       hint: known.hint,
       cause: thrown,
     });
   }
   const closed =
-    stage === 'banner' ? 'closed the connection before login' : `ended the connection (${messageOf(thrown)})`;
+    stage === 'banner'
+      ? t('{name} closed the connection before login', {name})
+      : t('{place} ended the connection ({why})', {place: name, why: messageOf(thrown)});
   return new HpchaError({
     code: 'unreachable',
     where: place.host,
-    what: `${name} ${closed}`,
-    hint: 'look at its sshd: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)',
+    what: closed,
+    hint: t('look at its sshd: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)'),
   });
 }
 
@@ -106,14 +123,20 @@ export type Refusal = {readonly notes: readonly string[]; readonly taken: readon
 export function authFailure(place: ConnectPlace, identities: Identities, {notes, taken}: Refusal): HpchaError {
   const copy = `ssh-copy-id ${place.port === 22 ? '' : `-p ${place.port} `}${place.user}@${place.address}`;
   if (identities.methods.some(({type}) => type === 'password')) return passwordFailure(place, taken, copy);
-  const tried = identities.tried.length === 0 ? 'nothing to try' : `tried ${identities.tried.join(', ')}`;
-  const problems = [...identities.skipped, ...notes];
-  const also = problems.length === 0 ? '' : `; ${problems.join('; ')}`;
+  const tried =
+    identities.tried.length === 0 ? t('nothing to try') : t('tried {keys}', {keys: identities.tried.join(', ')});
   return new HpchaError({
     code: 'auth',
     where: place.host,
-    what: `${place.address} does not let ${place.user} in: ${tried}${also}`,
-    hint: `give it the key: ${copy}, or set ssh.identity_file; in a terminal, hpcha-tui setup does it for all machines`,
+    what: t('{address} does not let {user} in: {tried}', {
+      address: place.address,
+      user: place.user,
+      tried: joinTexts([tried, ...identities.skipped, ...notes], '; '),
+    }),
+    hint: t(
+      'give it the key: {command}, or set ssh.identity_file; in a terminal, hpcha-tui setup does it for all machines',
+      {command: copy},
+    ),
   });
 }
 
@@ -128,14 +151,25 @@ export function takesNoPassword(error: HpchaError): boolean {
 function passwordFailure(place: ConnectPlace, taken: readonly string[], copy: string): HpchaError {
   const {host: where, address, user} = place;
   if (taken.includes('password') || taken.includes('keyboard-interactive')) {
-    const hint = `is ${user} the right account (ssh.user), and may it log in there? Try: ssh ${user}@${address}`;
-    return new HpchaError({code: 'auth', where, what: `${address} does not accept the password of ${user}`, hint});
+    const hint = t('is {user} the right account (ssh.user), and may it log in there? Try: {command}', {
+      user,
+      command: `ssh ${user}@${address}`,
+    });
+    return new HpchaError({
+      code: 'auth',
+      where,
+      what: t('{address} does not accept the password of {user}', {address, user}),
+      hint,
+    });
   }
   return new HpchaError({
     code: 'auth',
     where,
-    what: `${address} lets nobody in by password (PasswordAuthentication no)`,
-    hint: `bring the key there from a machine that can log in: ${copy}, or on its console into ~/.ssh/authorized_keys`,
+    what: t('{address} lets nobody in by password (PasswordAuthentication no)', {address}),
+    hint: t(
+      'bring the key there from a machine that can log in: {command}, or on its console into ~/.ssh/authorized_keys',
+      {command: copy},
+    ),
     cause: noPasswords,
   });
 }

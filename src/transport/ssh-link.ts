@@ -3,8 +3,10 @@
 import type {Duplex} from 'node:stream';
 import type {Client, ClientChannel} from 'ssh2';
 import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {ChannelRun} from './channel-run.ts';
-import {abortError, bounded, lostError, messageOf, seconds, timeoutError, waitFor} from './errors.ts';
+import {abortError, bounded, inSeconds, lostError, messageOf, seconds, timeoutError, waitFor} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
 import {type ConnectProgress, connectTimeout} from './ssh-connect.ts';
 import type {SshSettings} from './ssh-settings.ts';
@@ -96,7 +98,7 @@ export class SshSession {
       throw this.#closedError();
     }
     const listeners = new Set<(error: HpchaError) => void>();
-    const lose = (why: string): void => {
+    const lose = (why: Text): void => {
       if (this.#state.kind === 'up' && this.#state.live === live) this.#state = {kind: 'idle'};
       const told = [...listeners];
       listeners.clear();
@@ -111,7 +113,7 @@ export class SshSession {
     };
     client.removeAllListeners('error').removeAllListeners('close');
     client.on('error', (error) => lose(describeLoss(error)));
-    client.on('close', () => lose('the other side closed it'));
+    client.on('close', () => lose(t('the other side closed it')));
     this.#state = {kind: 'up', live};
     this.#failures = 0;
     return live;
@@ -127,8 +129,11 @@ export class SshSession {
   }
 
   #repeated(error: HpchaError, until: number): HpchaError {
-    const left = seconds(Math.max(100, until - performance.now()));
-    const hint = error.hint === undefined ? `tried again in ${left}` : `${error.hint} (tried again in ${left})`;
+    const left = inSeconds(Math.max(100, until - performance.now()));
+    const hint =
+      error.hint === undefined
+        ? t('tried again in {seconds} s', {seconds: left})
+        : t('{hint} (tried again in {seconds} s)', {hint: error.hint, seconds: left});
     return new HpchaError({code: error.code, where: error.where, what: error.what, hint, cause: error.cause});
   }
 
@@ -136,7 +141,7 @@ export class SshSession {
     return new HpchaError({
       code: 'cancelled',
       where: this.settings.host,
-      what: 'the connection was closed by this program',
+      what: t('the connection was closed by this program'),
     });
   }
 }
@@ -156,9 +161,9 @@ function hangUp(client: Client): Promise<void> {
   });
 }
 
-function describeLoss(error: Error): string {
+function describeLoss(error: Error): Text {
   if (isHpchaError(error)) return error.what;
-  return error.message === 'Keepalive timeout' ? 'the host stopped answering' : messageOf(error);
+  return error.message === 'Keepalive timeout' ? t('the host stopped answering') : messageOf(error);
 }
 
 // Keeps the number of commands that run at once over one connection below sshd's MaxSessions (10 by default), first come first served.
@@ -212,7 +217,10 @@ export class ChannelSlots {
     return new HpchaError({
       code: 'timeout',
       where: this.#where,
-      what: `${maxChannels} commands are running on this host already; none ended within ${seconds(ms)}`,
+      what: t('{count} commands are running on this host already; none ended within {time}', {
+        count: maxChannels,
+        time: seconds(ms),
+      }),
     });
   }
 }
@@ -253,7 +261,8 @@ export class SshLink implements Link {
 
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
     const live = await this.#session.live(signal);
-    const onTimeout = (): HpchaError => timeoutError(this.host, `opening ${describeTarget(target)}`, openStreamMs);
+    const onTimeout = (): HpchaError =>
+      timeoutError(this.host, t('opening {name}', {name: describeTarget(target)}), openStreamMs);
     return bounded<Duplex>({signal, timeoutMs: openStreamMs, where: this.host, onTimeout}, (resolve, reject) => {
       let abandoned = false;
       const stopListening = live.onLost(reject);
@@ -298,10 +307,10 @@ function forwardFailure(host: string, target: StreamTarget, error: Error & {reas
     return new HpchaError({
       code: 'auth',
       where: host,
-      what: `sshd does not forward to ${name}`,
-      hint: 'allow it: AllowTcpForwarding local and AllowStreamLocalForwarding local in sshd_config',
+      what: t('sshd does not forward to {where}', {where: name}),
+      hint: t('allow it: AllowTcpForwarding local and AllowStreamLocalForwarding local in sshd_config'),
     });
   }
   if (error.reason === undefined) return lostError(host, messageOf(error));
-  return new HpchaError({code: 'missing', where: host, what: `nothing listens on ${name}`});
+  return new HpchaError({code: 'missing', where: host, what: t('nothing listens on {name}', {name})});
 }

@@ -5,6 +5,7 @@ import type {Duplex} from 'node:stream';
 import type {SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
+import {t} from '../text/phrases.ts';
 import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
 import {connectSsh, type OpenVia} from './ssh-connect.ts';
 import {SshLink, SshSession} from './ssh-link.ts';
@@ -54,7 +55,7 @@ export class SshRoutes {
       throw new HpchaError({
         code: 'config',
         where: settings.host,
-        what: `more than ${longestChain} jump hosts in a row: does one go through itself?`,
+        what: t('more than {count} jump hosts in a row: does one go through itself?', {count: longestChain}),
       });
     }
     const via = this.#via(settings, ssh, depth);
@@ -101,7 +102,9 @@ async function openThrough(jump: SshSession, target: SshSettings, signal: AbortS
   const onTimeout = (): HpchaError =>
     timeoutError(where, `${jump.settings.host} opening ${target.address}:${target.port}`, openStreamMs);
   return bounded<Duplex>({signal, timeoutMs: openStreamMs, where, onTimeout}, (resolve, reject) => {
-    const stopListening = live.onLost((error) => reject(lostError(where, `the jump host: ${error.what}`)));
+    const stopListening = live.onLost((error) =>
+      reject(lostError(where, t('the jump host: {why}', {why: error.what}))),
+    );
     try {
       live.client.forwardOut('127.0.0.1', 0, target.address, target.port, (error, channel) => {
         stopListening();
@@ -110,7 +113,7 @@ async function openThrough(jump: SshSession, target: SshSettings, signal: AbortS
       });
     } catch (error) {
       stopListening();
-      reject(lostError(where, `the jump host: ${messageOf(error)}`));
+      reject(lostError(where, t('the jump host: {why}', {why: messageOf(error)})));
     }
     return stopListening;
   });
@@ -120,7 +123,13 @@ function throughFailure(jump: SshSession, target: SshSettings, error: Error): Hp
   return new HpchaError({
     code: 'unreachable',
     where: target.host,
-    what: `the jump host ${jump.settings.host} cannot reach ${target.address}:${target.port}: ${messageOf(error)}`,
-    hint: `try it there: ssh ${jump.settings.user}@${jump.settings.address} nc -zv ${target.address} ${target.port}`,
+    what: t('the jump host {jump} cannot reach {address}: {why}', {
+      jump: jump.settings.host,
+      address: `${target.address}:${target.port}`,
+      why: messageOf(error),
+    }),
+    hint: t('try it there: {command}', {
+      command: `ssh ${jump.settings.user}@${jump.settings.address} nc -zv ${target.address} ${target.port}`,
+    }),
   });
 }

@@ -5,6 +5,7 @@ import {isAbsolute, join} from 'node:path';
 import SSHConfig from 'ssh-config';
 import type {SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {messageOf, systemCode} from './errors.ts';
 
 /** The parts of the environment that ssh looks at. */
@@ -76,7 +77,11 @@ export function parseJumps(text: string | undefined): readonly JumpSpec[] {
     const match = /^(?:ssh:\/\/)?(?:([^@\s]+)@)?(\[[^\]\s]+\]|[^:@\s[\]]+)(?::(\d{1,5}))?\/?$/.exec(part.trim());
     const host = match?.[2]?.replace(/^\[|\]$/g, '');
     if (match === null || host === undefined) {
-      throw new HpchaError({code: 'config', where: 'ssh.jump', what: `"${part}" is no [user@]host[:port]`});
+      throw new HpchaError({
+        code: 'config',
+        where: 'ssh.jump',
+        what: t('"{given}" is no [user@]host[:port]', {given: part}),
+      });
     }
     const [, user, , port] = match;
     return {host, ...(user === undefined ? {} : {user}), ...(port === undefined ? {} : {port: Number(port)})};
@@ -196,7 +201,7 @@ export function readSshConfig(path: string, home: string): SshConfigFile {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: `cannot be understood: ${messageOf(error)}`,
+      what: t('cannot be understood: {why}', {why: messageOf(error)}),
       cause: error,
     });
   }
@@ -211,7 +216,11 @@ function toOptions(computed: Record<string, string | string[]>): SshOptions {
 function readWithIncludes(path: string, home: string, depth: number): string {
   const text = readText(path);
   if (depth >= maxDepth)
-    throw new HpchaError({code: 'config', where: path, what: `more than ${maxDepth} levels of Include`});
+    throw new HpchaError({
+      code: 'config',
+      where: path,
+      what: t('more than {count} levels of Include', {count: maxDepth}),
+    });
   const lines: string[] = [];
   let block = 'Host *';
   for (const line of text.split(/\r?\n/)) {
@@ -241,6 +250,11 @@ function readText(path: string): string {
     return readFileSync(path, 'utf8');
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return '';
-    throw new HpchaError({code: 'config', where: path, what: `cannot be read: ${messageOf(error)}`, cause: error});
+    throw new HpchaError({
+      code: 'config',
+      where: path,
+      what: t('cannot be read: {why}', {why: messageOf(error)}),
+      cause: error,
+    });
   }
 }

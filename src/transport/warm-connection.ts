@@ -2,6 +2,8 @@
 
 import type {Duplex} from 'node:stream';
 import type {HpchaError} from '../core/error.ts';
+import {concat, type Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
 import {bounded, lostError, timeoutError, waitFor} from './errors.ts';
 
 /** ssh, the stream and the login together. */
@@ -39,7 +41,7 @@ export class WarmConnection<C> {
     return bounded<T>({signal, timeoutMs: timeoutMs + 1000, where: this.#where, onTimeout}, (resolve, reject) => {
       const timer = setTimeout(() => {
         fail(onTimeout());
-        this.#drop(live, 'another question hung');
+        this.#drop(live, t('another question hung'));
       }, timeoutMs);
       const settled = (): void => {
         clearTimeout(timer);
@@ -67,14 +69,15 @@ export class WarmConnection<C> {
     this.#open = undefined;
     this.#closing.abort();
     open?.then(
-      (live) => this.#drop(live, 'closed by this program'),
+      (live) => this.#drop(live, t('closed by this program')),
       () => undefined,
     );
   }
 
   async #live(signal: AbortSignal): Promise<Live<C>> {
     const open = this.#open ?? this.#start();
-    const onTimeout = (): HpchaError => timeoutError(this.#where, `connecting to ${this.#name}`, openMs);
+    const onTimeout = (): HpchaError =>
+      timeoutError(this.#where, t('connecting to {name}', {name: this.#name}), openMs);
     const live = await waitFor({signal, timeoutMs: openMs, where: this.#where, onTimeout}, open);
     return live.broken ? this.#live(signal) : live;
   }
@@ -91,18 +94,18 @@ export class WarmConnection<C> {
 
   #watch(opened: OpenedClient<C>): Live<C> {
     const live: Live<C> = {...opened, broken: false, pending: new Set()};
-    const lose = (): void => this.#drop(live, 'the server closed it');
+    const lose = (): void => this.#drop(live, t('the server closed it'));
     // An ssh channel says `end` when the server hangs up and `close` only after we have closed our side as well.
     opened.stream.on('end', lose).on('close', lose);
     if (opened.stream.readableEnded || opened.stream.destroyed) lose();
     return live;
   }
 
-  #drop(live: Live<C>, why: string): void {
+  #drop(live: Live<C>, why: Text): void {
     if (live.broken) return;
     live.broken = true;
     this.#open = undefined;
     live.dispose();
-    for (const fail of [...live.pending]) fail(lostError(this.#where, `${this.#name}: ${why}`));
+    for (const fail of [...live.pending]) fail(lostError(this.#where, concat`${this.#name}: ${why}`));
   }
 }

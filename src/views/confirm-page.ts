@@ -24,7 +24,7 @@ export function confirmPage({state, style, size}: PageContext, layer: ConfirmLay
   const tone = plan.danger === 'destructive' ? 'critical' : 'warning';
   const rows: readonly Row[] = [
     ...wrap(
-      `${style.words(plan.title)} ${style.glyphs.dash} ${style.say('plan.may-lose')}: ${style.words(plan.mayLose)}`,
+      `${style.read(plan.title)} ${style.glyphs.dash} ${style.say('plan.may-lose')}: ${style.read(plan.mayLose)}`,
       inner,
     )
       .slice(0, 4)

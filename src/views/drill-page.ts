@@ -18,7 +18,7 @@ export function drillHead(run: RunView, drill: LiveDrill, style: Style, width: n
   const {spec} = drill;
   const state = run.finished?.result ?? (run.fault === null ? 'running' : 'orphaned');
   const title: Row = [
-    span(` ${spec.drill} ${style.words(spec.title)}`, 'strong'),
+    span(` ${spec.drill} ${style.read(spec.title)}`, 'strong'),
     span(`  ${style.say('drill.on', {target: spec.target})}`),
   ];
   const right: Row = [span(`${runSign(state, style)} ${style.say(`run.state.${state}`)} `, runTone(state))];
@@ -27,7 +27,7 @@ export function drillHead(run: RunView, drill: LiveDrill, style: Style, width: n
     spread(title, right, width, style),
     pathRow(drill, isGoingOn(run), style, width),
     faultRow(run, drill, style),
-    ...(isGoingOn(run) && line !== '' ? [[span(` ${style.words(line)}`, 'dim')] satisfies Row] : []),
+    ...(isGoingOn(run) && line !== '' ? [[span(` ${style.read(line)}`, 'dim')] satisfies Row] : []),
   ];
 }
 
@@ -76,8 +76,8 @@ export function drillTail(run: RunView, style: Style, width: number): readonly R
   const seen = Object.values(run.steps).map(({saw}) => saw);
   const said = [run.fault ?? '', ...seen, run.finished?.account ?? ''].filter((text) => text !== '');
   const lines = said
-    .flatMap((text) => text.split('\n'))
-    .flatMap((text) => wrap(style.words(text), Math.max(20, width - 3)));
+    .flatMap((text) => style.read(text).split('\n'))
+    .flatMap((text) => wrap(text, Math.max(20, width - 3)));
   return [
     [span(` ${style.say('drill.ended', {result})}`, runTone(run.finished?.result ?? 'orphaned'))],
     ...lines.slice(0, 8).map((line): Row => [span(`   ${line}`)]),

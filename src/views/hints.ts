@@ -130,7 +130,7 @@ function promptRow(prompt: Prompt, afterCaret: number, style: Style, width: numb
 /** What is wrong, or what there is to choose from; null: nothing to say. */
 export function promptNoticeRow(prompt: Prompt, style: Style, width: number): Row | null {
   if (prompt.kind !== 'command') return null;
-  if (prompt.fault !== null) return [span(` ${style.glyphs.level.critical} ${prompt.fault}`, 'critical')];
+  if (prompt.fault !== null) return [span(` ${style.glyphs.level.critical} ${style.read(prompt.fault)}`, 'critical')];
   if (prompt.candidates.length === 0) return null;
   const shown: string[] = [];
   let room = width - 6;

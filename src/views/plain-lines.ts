@@ -80,7 +80,7 @@ function itemName(item: string, state: ConsoleState, style: Style): string | und
     const run = state.runs?.find(({runId}) => runId === name);
     return run === undefined
       ? name
-      : `${name}: ${style.words(run.title)}, ${style.say(`run.state.${run.state}`)}, ${run.actor}`;
+      : `${name}: ${style.read(run.title)}, ${style.say(`run.state.${run.state}`)}, ${run.actor}`;
   }
   if (item.startsWith('alert:')) {
     const alert = state.alerts.find(({id}) => id === name);

@@ -49,7 +49,7 @@ export function fullPlanPage(
 function titleOf(plan: Plan, style: Style, width: number) {
   const tone = ({safe: 'plain', disruptive: 'warning', destructive: 'critical'} as const)[plan.danger];
   const right = style.say(`danger.${plan.danger}`);
-  const said = style.words(plan.title);
+  const said = style.read(plan.title);
   const whole = `${style.say('plan.title')}: ${said}`;
   const fits = widthOf(whole) + widthOf(right) + frameCost.columns + 4 <= width;
   const left = fits ? whole : `${style.say('plan.title')}: ${plan.action}`;
@@ -100,7 +100,7 @@ function stepBlocks(
     const title: readonly Row[] =
       steps[index - 1]?.stage === step.stage
         ? []
-        : [[span(`   ${phase}${stage === undefined ? step.stage : style.words(stage.title)}`, 'strong')]];
+        : [[span(`   ${phase}${stage === undefined ? step.stage : style.read(stage.title)}`, 'strong')]];
     return {
       key: `step:${step.id}`,
       rows: (selected) => [...title, stepRow(step, verdicts.get(step.id), {selected, style, width, hostWidth})],
@@ -123,7 +123,7 @@ function stepRow(step: Step, verdict: StepPreview['verdict'] | undefined, option
   return [
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
     cell(step.on, hostWidth + 2, style, tone),
-    cell(style.words(step.title), width - hostWidth - 17, style, selected ? 'strong' : tone),
+    cell(style.read(step.title), width - hostWidth - 17, style, selected ? 'strong' : tone),
     cell(word, 12, style, verdict === 'change' ? 'accent' : verdict === 'fail' ? 'critical' : 'dim', 'right'),
   ];
 }
@@ -137,9 +137,8 @@ export function planPage(context: PageContext, layer: PlanLayer): Page {
     return noticePage(context, title, [style.say(`plan.${status.stage}`), style.say('plan.since', {age})], 'dim');
   }
   if (status.kind === 'failed') {
-    const hint =
-      status.error.hint === undefined ? [] : [`${style.say('plan.hint')}: ${style.words(status.error.hint)}`];
-    return noticePage(context, style.say('plan.failed'), [style.words(status.error.what), ...hint], 'critical');
+    const hint = status.error.hint === undefined ? [] : [`${style.say('plan.hint')}: ${style.read(status.error.hint)}`];
+    return noticePage(context, style.say('plan.failed'), [style.read(status.error.what), ...hint], 'critical');
   }
   const {result, preview} = status.plan;
   const plan = planOf(result);
@@ -188,7 +187,7 @@ function planHead(
   style: Style,
   width: number,
 ): readonly Row[] {
-  const lose = wrap(`${style.say('plan.may-lose')}: ${style.words(plan.mayLose)}`, width).slice(0, 3);
+  const lose = wrap(`${style.say('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
   const loseTone = plan.danger === 'safe' ? 'plain' : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return [
     ...evidenceRows(layer, style, width),
@@ -208,7 +207,7 @@ function evidenceRows(layer: PlanLayer, style: Style, width: number): readonly R
   if (status.kind !== 'planned' && status.kind !== 'starting') return [];
   const {result} = status.plan;
   if (result.kind !== 'needs-evidence') return [];
-  const lines = [style.say('plan.evidence', {why: style.words(result.why)}), style.say('plan.evidence-next')];
+  const lines = [style.say('plan.evidence', {why: style.read(result.why)}), style.say('plan.evidence-next')];
   return lines.flatMap((line) => wrap(line, width)).map((line) => [span(line, 'warning')]);
 }
 
@@ -281,11 +280,11 @@ export function tableRows(table: EvidenceTable | undefined, style: Style, width:
 }
 
 /** Heads and what judges say in cells, in the reader's language; names and what programs say stay. */
-function spoken({head, rows}: EvidenceTable, style: Style): EvidenceTable {
-  return {head: head.map(style.words), rows: rows.map((cells) => cells.map(style.words))};
+function spoken({head, rows}: EvidenceTable, style: Style): EvidenceTable<string> {
+  return {head: head.map(style.read), rows: rows.map((cells) => cells.map(style.read))};
 }
 
-function rowsOf(table: EvidenceTable, style: Style, width: number, most: number): readonly Row[] {
+function rowsOf(table: EvidenceTable<string>, style: Style, width: number, most: number): readonly Row[] {
   const widths = table.head.map((name, column) =>
     Math.max(widthOf(name), ...table.rows.map((row) => widthOf(clean(row[column] ?? '')))),
   );
@@ -295,14 +294,14 @@ function rowsOf(table: EvidenceTable, style: Style, width: number, most: number)
   return [...rows.slice(0, Math.max(1, most - 1)), [span(style.say('plan.table-more'), 'dim')], []];
 }
 
-function asTable({head, rows}: EvidenceTable, widths: readonly number[], style: Style): readonly Row[] {
+function asTable({head, rows}: EvidenceTable<string>, widths: readonly number[], style: Style): readonly Row[] {
   const line = (cells: readonly string[], tone: 'dim' | 'plain'): Row =>
     widths.map((width, column) => cell(cells[column] ?? '', width + gap, style, column === 0 ? 'strong' : tone));
   return [line(head, 'dim'), ...rows.map((row) => line(row, 'plain'))];
 }
 
 /** `server1: seqno 42, safe to bootstrap no, …` */
-function asSentences({head, rows}: EvidenceTable, style: Style, width: number): readonly Row[] {
+function asSentences({head, rows}: EvidenceTable<string>, style: Style, width: number): readonly Row[] {
   return rows.flatMap((cells) => {
     // Where the first column is only the mark of the one that was chosen, the name is the second.
     const names = head[0] === '' ? 2 : 1;

@@ -1,5 +1,6 @@
 // The page of a run: what it is, how far, what each controller does now, what failed, and every step.
 
+import {concat, firstLine, type Text} from '../core/message.ts';
 import type {Step} from '../core/plan.ts';
 import {formatDuration} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
@@ -7,6 +8,7 @@ import type {RunState} from '../state/console-deps.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {keyFindings} from '../state/lists.ts';
 import {countSteps, isGoingOn, type RunView, type StepState, type StepView} from '../state/run-view.ts';
+import {t} from '../text/phrases.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, rowWidth, ruleRow, type Size, span, spread} from './kit/row.ts';
@@ -17,7 +19,7 @@ import type {Page, PageContext} from './page.ts';
 
 // How a run ended that did not come to its end: what failed and what is true now, as the first entries of the run's list.
 
-export type Located = {readonly id: string; readonly on: HostName; readonly title: string; readonly view: StepView};
+export type Located = {readonly id: string; readonly on: HostName; readonly title: Text; readonly view: StepView};
 
 export function stepsIn(run: RunView, wanted: (view: StepView) => boolean): readonly Located[] {
   return (run.plan?.steps ?? []).flatMap(({id, on, title}): readonly Located[] => {
@@ -33,11 +35,11 @@ export function badSteps(run: RunView): readonly Located[] {
 /** A step that did not end well, with the first of what was seen. */
 export function badStepRows({on, title, view}: Located, style: Style, width: number, selected = false): readonly Row[] {
   const level = view.state === 'failed' ? 'critical' : 'unknown';
-  const saw = wrap(style.words(view.saw.split('\n')[0] ?? ''), width - 6).slice(0, 2);
+  const saw = wrap(style.read(firstLine(view.saw)), width - 6).slice(0, 2);
   return [
     [
       span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
-      span(`${style.glyphs.level[level]} ${on}: ${style.words(title)}`, level),
+      span(`${style.glyphs.level[level]} ${on}: ${style.read(title)}`, level),
     ],
     ...saw.filter((line) => line !== '').map((line): Row => [span(`     ${line}`)]),
   ];
@@ -50,7 +52,7 @@ export function endEntries(run: RunView, style: Style, width: number): readonly 
     (step): ListEntry => ({key: `bad:${step.id}`, rows: (selected) => badStepRows(step, style, width, selected)}),
   );
   const title: Row = [span(`   ${style.say('run.account')}`, 'strong')];
-  const lines = factsOf(run).flatMap((line) => wrap(style.words(line), width - 6));
+  const lines = factsOf(run, style).flatMap((line) => wrap(line, width - 6));
   const facts = lines.map(
     (line, index): ListEntry => ({
       key: `fact:${index}`,
@@ -64,11 +66,14 @@ export function endEntries(run: RunView, style: Style, width: number): readonly 
 }
 
 /** Lines of the account without those that tell once more, with all of their output, which steps did not end well. */
-function factsOf(run: RunView): readonly string[] {
-  const account = badSteps(run).reduce((text, {on, title, view}) => {
-    const how = view.state === 'unknown' ? 'it is not known how it ended' : 'failed';
-    return text.replace(`${on}: ${title}: ${how}: ${view.saw}`, () => '');
-  }, run.finished?.account ?? '');
+function factsOf(run: RunView, style: Style): readonly string[] {
+  const account = badSteps(run).reduce(
+    (text, {on, title, view}) => {
+      const how = view.state === 'unknown' ? t('it is not known how it ended') : t('failed');
+      return text.replace(style.read(concat`${on}: ${title}: ${how}: ${view.saw}`), () => '');
+    },
+    style.read(run.finished?.account ?? ''),
+  );
   return account.split('\n').filter((line) => line.trim() !== '');
 }
 
@@ -78,7 +83,7 @@ export function runHead(run: RunView, style: Style, size: Size): readonly Row[] 
   const state = run.finished?.result ?? (run.fault === null ? 'running' : 'orphaned');
   const title: Row = [
     span(` ${style.say('run.title', {run: run.runId})}  `, 'dim'),
-    span(style.words(run.plan?.title ?? ''), 'strong'),
+    span(style.read(run.plan?.title ?? ''), 'strong'),
   ];
   const right: Row = [
     span(`${runSign(state, style)} ${style.say(`run.state.${state}`)}`, runTone(state)),
@@ -135,7 +140,7 @@ function progressRow(run: RunView, style: Style, width: number): Row {
 
 function faultRows({fault}: RunView, style: Style, width: number): readonly Row[] {
   if (fault === null) return [];
-  return wrap(style.words(fault), width - 4).map((line): Row => [span(`   ${line}`, 'critical')]);
+  return wrap(style.read(fault), width - 4).map((line): Row => [span(`   ${line}`, 'critical')]);
 }
 
 /** A line a controller: the step it is in and what that waits for. */
@@ -151,9 +156,9 @@ function hostRows(run: RunView, style: Style, width: number): readonly Row[] {
       const left = stepsIn(run, (view) => view.state === 'waiting').some((step) => step.on === host);
       return [[...head, span(style.say(left ? 'run.idle' : 'run.done-here'), 'dim')]];
     }
-    const doing: Row = [...head, span(`${style.glyphs.running} ${style.words(now.title)}`, 'accent')];
+    const doing: Row = [...head, span(`${style.glyphs.running} ${style.read(now.title)}`, 'accent')];
     if (now.view.line === '') return [doing];
-    const line = style.words(now.view.line);
+    const line = style.read(now.view.line);
     const whole: Row = [...doing, span(`  ${line}`, 'dim')];
     // What a step waits for, and until when, is what an operator wants to read: it gets a line of its own if it must.
     if (rowWidth(whole) <= width) return [whole];
@@ -166,7 +171,7 @@ export function runPage({state, style, size}: PageContext, layer: LayerOf<'run'>
   if (run === null || run.runId !== layer.runId || run.plan === null) {
     const title = style.say('run.title', {run: layer.runId});
     const fault = run?.runId === layer.runId ? run.fault : null;
-    const what = fault === null ? style.say('run.waiting') : style.words(fault);
+    const what = fault === null ? style.say('run.waiting') : style.read(fault);
     const lines = wrap(what, size.width - 3).map(
       (line): Row => [span(`   ${line}`, fault === null ? 'dim' : 'critical')],
     );
@@ -203,7 +208,7 @@ function stepEntries(run: RunView, style: Style, width: number): readonly ListEn
       ? [
           [
             span(
-              `   ${stage?.phase === undefined ? '' : `${stage.phase} `}${stage === undefined ? step.stage : style.words(stage.title)}`,
+              `   ${stage?.phase === undefined ? '' : `${stage.phase} `}${stage === undefined ? step.stage : style.read(stage.title)}`,
               'strong',
             ),
           ],
@@ -227,7 +232,7 @@ function stepRow(step: Step, view: StepView | undefined, {style, width, hostWidt
   const state = view?.state ?? 'waiting';
   const tone = stepTone(state);
   const took = view === undefined || view.tookMs === null ? '' : formatDuration(view.tookMs);
-  const said = state === 'running' && view?.line ? view.line : style.say(`step.state.${state}`);
+  const said = state === 'running' && view?.line ? style.read(view.line) : style.say(`step.state.${state}`);
   const outcome = `${said}${took === '' ? '' : `  ${took}`}`;
   const right = Math.min(Math.max(22, Math.floor(width * 0.4)), 70);
   return [
@@ -235,7 +240,7 @@ function stepRow(step: Step, view: StepView | undefined, {style, width, hostWidt
     span(`${stepSign(state, style)} `, tone),
     cell(step.on, hostWidth + 1, style),
     cell(
-      style.words(step.title),
+      style.read(step.title),
       Math.max(8, width - hostWidth - right - 7),
       style,
       state === 'waiting' ? 'dim' : 'plain',

@@ -4,7 +4,7 @@ import {quoteArgv} from '../core/argv.ts';
 import type {Check, Operation, RedisWord} from '../core/operation.ts';
 import type {Plan, Step} from '../core/plan.ts';
 import {formatDuration} from '../core/quantity.ts';
-import {maskText} from '../core/secret.ts';
+import {maskContent} from '../core/secret.ts';
 import {topLayer} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {planBeneath, planOf} from '../state/reduce-plan.ts';
@@ -75,17 +75,17 @@ export function operationDetail(operation: Operation): string {
   switch (operation.kind) {
     case 'file':
     case 'block':
-      return maskText(operation.content);
+      return maskContent(operation.content);
     case 'files':
       return operation.files
-        .map(({path, mode, owner, group, content}) => `${path}  ${mode} ${owner}:${group}\n${maskText(content)}`)
+        .map(({path, mode, owner, group, content}) => `${path}  ${mode} ${owner}:${group}\n${maskContent(content)}`)
         .join('\n');
     case 'sql':
-      return operation.statements.map((statement) => maskText(statement)).join('\n');
+      return operation.statements.map((statement) => maskContent(statement)).join('\n');
     case 'redis':
       return operation.commands.map((command) => command.map(redisWord).join(' ')).join('\n');
     case 'exec':
-      return `unless ${quoteArgv(operation.unless.argv)}\n${operation.stdin === undefined ? '' : maskText(operation.stdin)}`.trim();
+      return `unless ${quoteArgv(operation.unless.argv)}\n${operation.stdin === undefined ? '' : maskContent(operation.stdin)}`.trim();
     case 'drill':
       return drillText(operation.spec);
     default:
@@ -117,9 +117,9 @@ export function stepRows(step: Step, plan: Plan | null, style: Style, width: num
       span(line),
     ]);
   return [
-    [span(`   ${style.words(step.title)}`, 'strong')],
+    [span(`   ${style.read(step.title)}`, 'strong')],
     ...field(style.say('step.on'), step.on),
-    ...field(style.say('step.stage'), stage === undefined ? step.stage : style.words(stage.title)),
+    ...field(style.say('step.stage'), stage === undefined ? step.stage : style.read(stage.title)),
     ...field(style.say('step.operation'), operationLine(step.operation)),
     ...field(style.say('step.timeout'), formatDuration(step.timeoutMs)),
     ...step.before.flatMap((check) => field(style.say('step.before'), checkText(check))),
@@ -170,7 +170,7 @@ export function planStepPage({state, style, size}: PageContext, id: string): Pag
   const lines = [
     ...stepRows({...step, operation: step.operation}, plan, style, size.width),
     ...word,
-    ...sectionRows(style.say('step.diff'), preview?.diff ?? style.say('step.no-diff'), size.width),
+    ...sectionRows(style.say('step.diff'), style.read(preview?.diff ?? style.say('step.no-diff')), size.width),
   ];
   return textPage(lines, topLayer(state).cursor.line, size.height);
 }
@@ -188,9 +188,9 @@ export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step
   const took = view === undefined || view.tookMs === null ? '' : `  ${formatDuration(view.tookMs)}`;
   const lines = [
     [span(` ${stepSign(state_, style)} ${style.say(`step.state.${state_}`)}${took}`, stepTone(state_))],
-    ...(view?.line ? [[span(`   ${view.line}`, 'dim' as const)]] : []),
+    ...(view?.line ? [[span(`   ${style.read(view.line)}`, 'dim' as const)]] : []),
     ...stepRows(step, run.plan, style, size.width),
-    ...sectionRows(style.say('run.saw'), view?.saw ?? '', size.width),
+    ...sectionRows(style.say('run.saw'), style.read(view?.saw ?? ''), size.width),
     ...sectionRows(style.say('run.diff'), view?.diff ?? '', size.width),
   ];
   return textPage(lines, layer.cursor.line, size.height);
@@ -209,7 +209,7 @@ export function commandsPage({state, style, size}: PageContext, layer: LayerOf<'
   const lines = [
     [
       span(` ${style.say('run.title', {run: run.runId})}  `, 'dim'),
-      span(style.words(run.plan.title), 'strong'),
+      span(style.read(run.plan.title), 'strong'),
     ] satisfies Row,
     [span(` ${undo}`, count === 0 ? 'dim' : 'accent')] satisfies Row,
     [],
@@ -230,7 +230,7 @@ function commandRows(step: Step, run: RunView, style: Style, width: number): rea
     span(` ${stepSign(state, style)} `, stepTone(state)),
     cell(step.on, 14, style, 'strong'),
     cell(took, 10, style, 'dim', 'right'),
-    span(`  ${style.words(step.title)}`, 'dim'),
+    span(`  ${style.read(step.title)}`, 'dim'),
   ];
   const command = wrap(operationLine(step.operation), width - 8).map((line): Row => [span('      '), span(line)]);
   if (step.undo === undefined || !isUndoable(step, run)) return [head, ...command];

@@ -2,6 +2,7 @@
 
 import {HpchaError} from '../core/error.ts';
 import {type WebService, type WebServiceName, webServices} from '../core/web/services.ts';
+import {t} from '../text/phrases.ts';
 import {buildApp} from './app/build-app.ts';
 import {listenOn} from './app/listen.ts';
 import type {AppDeps, RegisterService} from './app/web-app.ts';
@@ -65,8 +66,8 @@ function serviceNamed(name: string): WebService {
   throw new HpchaError({
     code: 'usage',
     where: 'serve',
-    what: `there is no web service ${name}`,
-    hint: `one of ${webServices.map((one) => one.name).join(', ')}`,
+    what: t('there is no web service {name}', {name}),
+    hint: t('one of {names}', {names: webServices.map((one) => one.name).join(', ')}),
   });
 }
 

@@ -7,11 +7,11 @@ import {plannerOf} from '../../src/actions/registry.ts';
 import {resolveConfig} from '../../src/config/resolve.ts';
 import {clusterSchema} from '../../src/config/schema.ts';
 import {HpchaError} from '../../src/core/error.ts';
+import {translate} from '../../src/core/message.ts';
 import {expandHosts, slurmEntities} from '../../src/core/slurm-conf.ts';
 import {describeCluster} from '../../src/discover/describe.ts';
 import {explore} from '../../src/discover/explore.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import {translateStored} from '../../src/text/plans.ts';
 
 const recorded = readFileSync(new URL('../fixtures/legacy-cluster.json', import.meta.url), 'utf8');
 
@@ -111,10 +111,10 @@ describe('a takeover', () => {
     expect(stages.map(({id}) => id).join(' ')).toMatch(
       /^adopt-begin adopt-mariadb .*vip-standbys adopt-vip-owner vip-first .*mariadb-restart .*adopt-slurm-control .*slurm-primary .*adopt-end$/,
     );
-    expect(new Set(steps.filter(({stage}) => stage === 'redis-ring').map(({title}) => title)).size).toBe(3);
+    expect(new Set(steps.filter(({stage}) => stage === 'redis-ring').map(({title}) => String(title))).size).toBe(3);
     expect(new Set(steps.map(({id}) => id)).size).toBe(steps.length);
     expect(
-      [...stages, ...steps].map(({title}) => title).filter((title) => translateStored(title, 'ko') === title),
+      [...stages, ...steps].map(({title}) => title).filter((title) => translate(title, 'ko') === String(title)),
     ).toEqual(['Slurm: munge']);
     expect(notes.map(({code}) => code).filter((code) => code.startsWith('Adopt'))).toEqual([
       'AdoptLeftovers',

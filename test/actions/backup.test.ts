@@ -75,13 +75,15 @@ describe('restore', () => {
       server2: seen(controller({slurmdbd: {...unit, active: 'inactive'}})),
     });
     const plan = planOf(ask('restore', {database: 'slurm_acct_db'}, snapshot));
-    const accounting = plan.steps.filter(({title}) => title.includes('slurmdbd'));
+    const accounting = plan.steps.filter(({title}) => title.toString().includes('slurmdbd'));
     expect(accounting.map(({on, title}) => `${on} ${title}`)).toContain('server1 stop slurmdbd');
     expect(accounting.map(({on}) => on)).not.toContain('server2');
     expect(plan.stages.find(({id}) => id === 'restore-resume')).toMatchObject({when: 'always'});
-    expect(planOf(ask('restore', {database: 'auth_db'}, snapshot)).steps.map(({title}) => title)).not.toContain(
-      'stop slurmdbd',
-    );
+    expect(
+      planOf(ask('restore', {database: 'auth_db'}, snapshot))
+        .steps.map(({title}) => title)
+        .map(String),
+    ).not.toContain('stop slurmdbd');
   });
 
   it('refuses a copy that nobody has, and believes whoever put one there by hand and names the controller', () => {

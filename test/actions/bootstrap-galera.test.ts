@@ -180,7 +180,7 @@ describe('B4: servers that run without a Primary', () => {
   it('are made Primary in memory, on exactly one node, and none is restarted', () => {
     const plan = planOf(ask([lonely(9n), lonely(12n), at(5n)]));
     expect(plan).toMatchObject({danger: 'destructive', decidedBy: {row: 'B4', on: 'server2', seqno: '12'}});
-    expect(plan.steps.filter(({title}) => title === 'set pc.bootstrap').map(({on}) => on)).toEqual(['server2']);
+    expect(plan.steps.filter(({title}) => String(title) === 'set pc.bootstrap').map(({on}) => on)).toEqual(['server2']);
     expect(plan.steps.some(({operation}) => operation.kind === 'unit' && operation.state === 'stopped')).toBe(false);
   });
 
@@ -244,7 +244,7 @@ describe('an arbitrator', () => {
     expect(sizes(ask([lonely(9n, 3), lonely(9n, 3)], [], config))).toEqual([two, two]);
     expect(sizes(ask([at(9n, true), at(9n)], [], config))).toEqual([one]);
     // It may have forgotten who it was, so the saved view is not waited for.
-    expect(evidenceOf(ask([again, again], [], config)).title).toMatch(/^recover the positions/);
+    expect(String(evidenceOf(ask([again, again], [], config)).title)).toMatch(/^recover the positions/);
   });
 });
 
@@ -290,16 +290,16 @@ describe('B5: a controller that cannot be seen', () => {
 
   it('attested, can only come back by a full copy: the cluster begins a new history, and the plan says so', () => {
     const plan = planOf(ask([crashed(90n), crashed(90n), unseen], ['GaleraUnseen:server3']));
-    const forgets = plan.steps.filter(({title}) => title === 'forget the old history in grastate.dat');
+    const forgets = plan.steps.filter(({title}) => String(title) === 'forget the old history in grastate.dat');
     expect(forgets.map(({on}) => on)).toEqual(['server1', 'server2']);
     // Should the run end before server2 has joined, the next one takes it in.
     const forgotten: Node = {facts: rested(-1n, false, zero)};
     const cluster: Node = {facts: running({}, historyB)};
-    expect(planOf(ask([cluster, forgotten, unseen])).title).toBe('start server2 into the running cluster');
+    expect(String(planOf(ask([cluster, forgotten, unseen])).title)).toBe('start server2 into the running cluster');
     expect(stepTitles(plan.steps)).not.toContain('set safe_to_bootstrap in grastate.dat');
-    const first = plan.steps.find(({title}) => title === 'bootstrap the cluster from here');
+    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from here');
     expect(first?.after).toContainEqual({name: 'galera-new-history', args: {old: historyA}});
-    expect(plan.mayLose).toBe(
+    expect(String(plan.mayLose)).toBe(
       'Commits after 90 that only server3 may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.',
     );
   });
@@ -366,7 +366,7 @@ describe('B9: one flag', () => {
   it('is believed when nobody is ahead, and the loss is said to be nothing', () => {
     const plan = planOf(ask([at(8n), at(9n, true), at(9n)]));
     expect(plan).toMatchObject({danger: 'destructive', decidedBy: {row: 'B9', on: 'server2', seqno: '9'}});
-    expect(plan.mayLose).toMatch(/^Nothing:/);
+    expect(String(plan.mayLose)).toMatch(/^Nothing:/);
   });
 
   it('is stale when somebody is ahead: that one leads, and the plan says why', () => {
@@ -434,7 +434,7 @@ describe('B11 to B15: a crash of all', () => {
     expect(codesOf(ask([crashed(7n), failed, crashed(6n)]))).toEqual(['GaleraRecoveryFailed@server2']);
     const plan = planOf(ask([crashed(7n), failed, crashed(6n)], ['GaleraRecoveryFailed:server2']));
     expect(plan.decidedBy).toMatchObject({on: 'server1'});
-    expect(plan.mayLose).toBe('Commits after 7 that only server2 may hold.');
+    expect(String(plan.mayLose)).toBe('Commits after 7 that only server2 may hold.');
     // As the refusal has promised: it receives a full copy, after its own data were put aside.
     const titles = plan.steps.filter(({stage}) => stage === 'bootstrap-join').map(({on, title}) => `${on} ${title}`);
     expect(titles.slice(1)).toEqual(['server2 put the data directory aside', 'server2 let mariadb start and join']);
@@ -472,7 +472,7 @@ describe('B11 to B15: a crash of all', () => {
 describe('a bootstrap', () => {
   const plan = planOf(ask([crashed(5n), crashed(9n), crashed(8n)]));
   const stageOf = (title: string) =>
-    plan.stages.findIndex(({id}) => plan.steps.some((step) => step.stage === id && step.title === title));
+    plan.stages.findIndex(({id}) => plan.steps.some((step) => step.stage === id && String(step.title) === title));
 
   it('holds all others down before the candidate is touched, and edits one line only', () => {
     expect(stageOf('stop mariadb and mask it')).toBeLessThan(stageOf('set safe_to_bootstrap in grastate.dat'));
@@ -486,7 +486,7 @@ describe('a bootstrap', () => {
   });
 
   it('looks again at that moment whether everybody is at rest, and proves history and position by SQL', () => {
-    const first = plan.steps.find(({title}) => title === 'bootstrap the cluster from here');
+    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from here');
     expect(first?.before.map(({name, on}) => `${name}@${on ?? first.on}`)).toEqual([
       'galera-at-rest@server1',
       'galera-at-rest@server3',
@@ -498,7 +498,7 @@ describe('a bootstrap', () => {
 
   it('joins the others one by one, and bootstraps nobody else', () => {
     expect(plan.stages.find(({id}) => id === 'bootstrap-join')?.mode).toBe('rolling');
-    expect(plan.steps.filter(({title}) => title === 'bootstrap the cluster from here')).toHaveLength(1);
+    expect(plan.steps.filter(({title}) => String(title) === 'bootstrap the cluster from here')).toHaveLength(1);
   });
 
   it('is another plan as soon as a position, a flag or a sight changes', () => {

@@ -46,9 +46,9 @@ describe('a controller that is a compute node too', () => {
 
   it('runs both daemons, restarts both when slurm.conf changes, and mounts the volume once', () => {
     expect(titles('server3')).toEqual(expect.arrayContaining(['start slurmctld', 'start slurmd', 'start munge']));
-    const [conf] = on('server3').filter(({title}) => title === 'write /etc/slurm/slurm.conf');
+    const [conf] = on('server3').filter(({title}) => String(title) === 'write /etc/slurm/slurm.conf');
     expect(conf?.operation).toMatchObject({marks: ['slurmctld', 'slurmd']});
-    expect(titles('server3').filter((title) => title === 'mount the volume')).toHaveLength(1);
+    expect(titles('server3').filter((title) => String(title) === 'mount the volume')).toHaveLength(1);
     const packages = on('server3').find(({operation}) => operation.kind === 'package')?.operation;
     expect(packages).toMatchObject({names: expect.arrayContaining(['slurmctld', 'slurmd', 'glusterfs-server'])});
     const text = content('server1', '/etc/slurm/slurm.conf');
@@ -57,7 +57,7 @@ describe('a controller that is a compute node too', () => {
   });
 
   it('loses a lasting mask of either daemon, which other tools leave there; machines with one role keep theirs', () => {
-    const masks = plan.steps.filter(({title}) => /mask/.test(title));
+    const masks = plan.steps.filter(({title}) => /mask/.test(String(title)));
     expect(masks.map(({on: host, title}) => `${host}: ${title}`)).toEqual([
       'server3: take the lasting mask of slurmctld away',
       'server3: take the lasting mask of slurmd away',

@@ -77,7 +77,7 @@ describe('where they cannot be watched', () => {
     const result = plan(of, deployed);
     const spec = specOf(result);
     expect(webStreams(spec)).toEqual([]);
-    expect(spec.unwatched?.web).toMatch(why);
+    expect(spec.unwatched?.web?.toString()).toMatch(why);
     expectWords(findingOf(result, 'DrillServiceUnwatched'), {
       en: [/does not watch web/, why],
       ko: [/web.*관찰하지 않습니다/, /보고서에 해당 수치가 없습니다/],

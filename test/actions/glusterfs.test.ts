@@ -23,7 +23,7 @@ function withGluster(over: object, controllers = 3): ClusterConfig {
 }
 
 function execTitled(of: Plan, title: string): ExecOperation | undefined {
-  const found = of.steps.find((step) => step.title === title)?.operation;
+  const found = of.steps.find((step) => String(step.title) === title)?.operation;
   return found?.kind === 'exec' ? found : undefined;
 }
 
@@ -51,7 +51,7 @@ describe('a new volume', () => {
     expect(execTitled(made, 'create the volume')?.argv).toEqual([
       ...['gluster', '--mode=script', 'volume', 'create', 'data_volume', 'replica', '3', ...three, 'force'],
     ]);
-    const step = made.steps.find(({title}) => title === 'create the volume');
+    const step = made.steps.find(({title}) => String(title) === 'create the volume');
     expect(step?.before.map(({name}) => name)).toEqual([
       'gluster-peers-connected',
       'gluster-brick-unused',
@@ -61,7 +61,7 @@ describe('a new volume', () => {
   });
 
   it('has its quorum before it is started', () => {
-    const titles = made.steps.map(({title}) => title);
+    const titles = made.steps.map(({title}) => String(title));
     expect(titles.indexOf('set quorum and options')).toBeLessThan(titles.indexOf('start the volume'));
     const argv = execTitled(made, 'set quorum and options')?.argv.join(' ') ?? '';
     for (const option of [
@@ -203,7 +203,7 @@ describe('an existing volume', () => {
 
   it('is started by force only where every brick is known, since an empty directory would count as a full copy', () => {
     const again = planOf(plan(withVolume(bare, three, 3), config));
-    expect(again.steps.find(({title}) => title === 'start what the volume lacks')?.before).toEqual(
+    expect(again.steps.find(({title}) => String(title) === 'start what the volume lacks')?.before).toEqual(
       ['server1', 'server2', 'server3'].map((on) => ({on, name: 'gluster-brick-known', args: {path: brick}})),
     );
     expect(again.notes).toEqual([]);
@@ -217,7 +217,7 @@ describe('an existing volume', () => {
       const result = plan(withReadings(withVolume(bare, three, 3), 'survey', {server3}), config);
       const made = planOf(result);
       expect(execTitled(made, 'start what the volume lacks')).toBeUndefined();
-      expect(made.steps.find(({title}) => title === 'start the volume')).toMatchObject({
+      expect(made.steps.find(({title}) => String(title) === 'start the volume')).toMatchObject({
         operation: {argv: ['gluster', '--mode=script', 'volume', 'start', 'data_volume', 'force']},
         before: [{on: 'server1'}, {on: 'server2'}, {on: 'server3', name: 'gluster-brick-known'}],
       });
@@ -299,7 +299,7 @@ describe('options of a volume that serves', () => {
   it('are set without the one that GlusterFS refuses to set there, which would take all others along', () => {
     const steps = volumeSteps('volume', 'server1', configOf(), {exists: true, blank: false, granular: 'on'});
     const argvOf = (title: string): readonly string[] => {
-      const operation = steps.find((step) => step.title === title)?.operation;
+      const operation = steps.find((step) => String(step.title) === title)?.operation;
       return operation?.kind === 'exec' ? operation.argv : [];
     };
     expect(argvOf('set quorum and options')).toContain('cluster.server-quorum-type');

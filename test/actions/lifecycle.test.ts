@@ -52,7 +52,9 @@ describe('node', () => {
 
   it('moves the brick of a dead one, and asks it for nothing', () => {
     const {steps, without, notes} = planOf(ask('node', swap, withThirdDead(), file(4)));
-    expect(steps.map(({title}) => title)).toContain('gluster replace-brick server3:/brick server4:/brick commit force');
+    expect(steps.map(({title}) => title).map(String)).toContain(
+      'gluster replace-brick server3:/brick server4:/brick commit force',
+    );
     expect([steps.filter(({on}) => on === 'server3'), without, notes[0]?.code]).toEqual([
       [],
       ['server3'],

@@ -119,7 +119,7 @@ describe('bringing a controller back', () => {
         'see Redis in step again',
         'be a replica like the others again',
       ]);
-      const kept = plan.steps.find(({title}) => title === 'keep it from being promoted with old data');
+      const kept = plan.steps.find(({title}) => String(title) === 'keep it from being promoted with old data');
       expect(kept?.after).toEqual([
         {
           ...{name: 'sentinel-sees-priority', on: 'server2'},

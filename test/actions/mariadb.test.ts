@@ -6,7 +6,7 @@ import {planPhases} from '../../src/actions/setup.ts';
 import {arbitratorOf, galeraSize} from '../../src/cluster/mariadb.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {Plan} from '../../src/core/plan.ts';
-import {maskText} from '../../src/core/secret.ts';
+import {maskContent} from '../../src/core/secret.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {
   bareSnapshot,
@@ -33,8 +33,8 @@ function titles(of: Plan, stage: string): readonly string[] {
 }
 
 function settingsOn(of: Plan, host: string): string {
-  const file = of.steps.find(({on, title}) => on === host && title === 'write the server settings')?.operation;
-  return file?.kind === 'file' ? maskText(file.content) : '';
+  const file = of.steps.find(({on, title}) => on === host && String(title) === 'write the server settings')?.operation;
+  return file?.kind === 'file' ? maskContent(file.content) : '';
 }
 
 describe('bare machines', () => {
@@ -111,12 +111,12 @@ describe('a running cluster', () => {
 
   it('lets a server that was alone before a loss of power ask the others first whether they serve', () => {
     const title = 'let it join a cluster that serves before it makes one of its own';
-    const file = made.steps.find((step) => step.on === 'server2' && step.title === title)?.operation;
+    const file = made.steps.find((step) => step.on === 'server2' && String(step.title) === title)?.operation;
     expect(file?.kind === 'file' && file.content.join('')).toContain('for peer in 10.0.0.101 10.0.0.103; do');
   });
 
   it('leaves a mark where settings change under a running server', () => {
-    const file = made.steps.find(({title}) => title === 'write the server settings')?.operation;
+    const file = made.steps.find(({title}) => String(title) === 'write the server settings')?.operation;
     expect(file).toMatchObject({marks: ['mariadb']});
   });
 });
@@ -160,7 +160,7 @@ describe('leftovers', () => {
       variables: {wsrep_on: 'OFF'},
     });
     const made = planOf(plan(withReadings(bare, 'mariadb', {server1: seen(standalone)})));
-    const stop = made.steps.find(({title}) => title === 'stop the server that is in no cluster');
+    const stop = made.steps.find(({title}) => String(title) === 'stop the server that is in no cluster');
     expect(stop?.before.map(({name}) => name)).toEqual(['galera-not-primary', 'galera-no-foreign-data']);
   });
 

@@ -139,7 +139,9 @@ describe('repair-vip', () => {
     (enabled) => {
       const masked = {...unit('keepalived.service', 'inactive'), enabled};
       const result = repair(withReadings(healthy(), 'keepalived', {server3: seen(vrrp({unit: masked}))}));
-      expect(planOf(result).steps.some(({on, title}) => on === 'server3' && title === 'start keepalived')).toBe(false);
+      expect(planOf(result).steps.some(({on, title}) => on === 'server3' && String(title) === 'start keepalived')).toBe(
+        false,
+      );
       const finding = findingOf(result, 'VipDaemonMasked');
       expect(finding).toMatchObject({level: 'warning', where: 'server3', params: {}});
       expectWords(finding, {
@@ -172,7 +174,7 @@ describe('switch-redis', () => {
     const left = (slave_priority: string): string => {
       const snapshot = withReadings(healthy(), 'redis', {server2: seen(redis({...replica, slave_priority}))});
       const plan = planOf(move(snapshot, 'server2'));
-      const back = plan.steps.findLast(({title}) => title === 'be a replica like the others again');
+      const back = plan.steps.findLast(({title}) => String(title) === 'be a replica like the others again');
       return JSON.stringify(back?.operation);
     };
     expect(left('70')).toContain('"replica-priority","70"');
@@ -246,7 +248,7 @@ describe('takeover-slurm', () => {
   it('goes to the next in the order of succession, by its index', () => {
     const plan = planOf(take(healthy()));
     expect(plan.target).toBe('server2');
-    const step = plan.steps.find(({title}) => title === 'take control');
+    const step = plan.steps.find(({title}) => String(title) === 'take control');
     expect(step?.operation).toMatchObject({argv: ['scontrol', 'takeover', '1']});
   });
 
@@ -254,7 +256,9 @@ describe('takeover-slurm', () => {
     const ping = hosts.map((host, index) => ({role: `${index}`, host, up: host !== 'server2'}));
     const readings = Object.fromEntries(hosts.map((host) => [host, seen(controller({ping}))]));
     const plan = planOf(take(withReadings(healthy(), 'slurm', readings)));
-    expect(plan.title).toBe('end the slurmctld of server2, which answers nobody, and keep control of Slurm on server1');
+    expect(String(plan.title)).toBe(
+      'end the slurmctld of server2, which answers nobody, and keep control of Slurm on server1',
+    );
     expect(plan.steps.map(({on, stage}) => `${stage} ${on}`)).toEqual([
       'slurm-count server1',
       'slurm-end server2',
@@ -270,7 +274,7 @@ describe('takeover-slurm', () => {
     const readings = Object.fromEntries(hosts.map((host) => [host, seen(controller({ping}))]));
     const plan = planOf(take(withReadings(healthy(), 'slurm', readings)));
     expect(plan.steps.some(({stage}) => stage === 'slurm-end')).toBe(false);
-    expect(plan.title).toBe('give control of Slurm from server1, which answers nobody, to server2');
+    expect(String(plan.title)).toBe('give control of Slurm from server1, which answers nobody, to server2');
     expectWords(findingOf({kind: 'plan', plan}, 'SlurmWriterSilent'), {
       en: [/server1 writes the heartbeat.*answers nobody/, /Look again after a minute/],
       ko: [/server1.*응답하지 않습니다/, /1분 뒤 다시 확인/],
@@ -293,8 +297,8 @@ describe('takeover-slurm', () => {
       'end slurmctld if it does not end by itself',
       'see slurmctld stay away',
     ]);
-    expect(plan.steps.findIndex(({title}) => title === 'take control')).toBeLessThan(
-      plan.steps.findIndex(({title}) => title === 'end slurmctld if it does not end by itself'),
+    expect(plan.steps.findIndex(({title}) => String(title) === 'take control')).toBeLessThan(
+      plan.steps.findIndex(({title}) => String(title) === 'end slurmctld if it does not end by itself'),
     );
     expect(findingOf({kind: 'plan', plan}, 'SlurmWriterSilentBeside')).toMatchObject({
       where: 'server1',

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {render, renderPlain, text} from '../../src/actions/render.ts';
-import {maskText, revealText, Secret} from '../../src/core/secret.ts';
+import {maskContent, revealContent, Secret} from '../../src/core/secret.ts';
 
 describe('render', () => {
   it('keeps line breaks after a value, so that two settings never become one line', () => {
@@ -21,9 +21,9 @@ describe('render', () => {
       {secret: 'redis.password'},
       {secret: 'a', form: 'sha256'},
     ]);
-    expect(maskText(rendered)).toContain('GALERA_NODES="•••"');
+    expect(maskContent(rendered)).toContain('GALERA_NODES="•••"');
     expect(
-      revealText(
+      revealContent(
         rendered,
         new Map([
           ['redis.password', new Secret('x')],

@@ -41,7 +41,7 @@ describe('a setup without some phases', () => {
     const none = planOf(planPhases({snapshot: bare, config, input: {from: 0, to: 5, skip: []}, overrides: []}));
     expect(planHash(none)).toBe(planHash(whole));
     const part = planOf(planPhases({snapshot: bare, config, input: {from: 0, to: 7, skip: [6]}, overrides: []}));
-    expect([part.action, part.title.includes('web')]).toEqual(['start', false]);
+    expect([part.action, part.title.toString().includes('web')]).toEqual(['start', false]);
   });
 });
 

@@ -3,11 +3,11 @@
 import {describe, expect, it} from 'vitest';
 import {planStop} from '../../src/actions/stop.ts';
 import {webPhase} from '../../src/actions/web/deploy.ts';
+import {translate} from '../../src/core/message.ts';
 import {type ServiceId, services} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
 import {offers} from '../../src/text/offers.ts';
-import {translateStored} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   codesOf,
@@ -68,7 +68,7 @@ describe('a full stop', () => {
   });
 
   it('stops the backups of slurmctld before the primary, so that nobody takes over', () => {
-    const order = plan.steps.filter(({title}) => title === 'stop slurmctld').map(({on}) => on);
+    const order = plan.steps.filter(({title}) => String(title) === 'stop slurmctld').map(({on}) => on);
     expect(order).toEqual(['server3', 'server2', 'server1']);
   });
 
@@ -164,7 +164,7 @@ describe('a stop of web', () => {
 
   it('is read in Korean too', () => {
     for (const {title} of [...planOf(stop(up(), 'web')).stages, ...marksIn(stop(up(), 'web'))])
-      expect(translateStored(title, 'ko')).toMatch(/[가-힣]/);
+      expect(translate(title, 'ko')).toMatch(/[가-힣]/);
   });
 });
 

@@ -62,7 +62,7 @@ describe('resolve-split-brain', () => {
       'put the data directory aside',
       'let mariadb start and join',
     ]);
-    expect(plan.mayLose).toContain('/var/lib/hpcha-aside');
+    expect(String(plan.mayLose)).toContain('/var/lib/hpcha-aside');
     expect(JSON.stringify(plan.steps)).not.toMatch(/rm -rf/);
   });
 
@@ -82,7 +82,7 @@ describe('resolve-split-brain', () => {
     const plan = planOf(resolve(torn, 'server2'));
     // The stopped node may hold rows of either side.
     expect(plan.decidedBy).toMatchObject({losers: 'server1 server3', primary: 'server2'});
-    expect(plan.title).toBe('keep the data of server2 and put aside those of server1, server3');
+    expect(String(plan.title)).toBe('keep the data of server2 and put aside those of server1, server3');
   });
 
   it('takes a stopped node with commits that the cluster lacks for a side of its own: that is its way back', () => {
@@ -114,7 +114,7 @@ describe('restart-galera', () => {
     const plan = planOf(restart(withDatabases(running(), running(), running())));
     expect(plan.decidedBy).toEqual({order: 'server3 server2 server1'});
     expect(plan.stages[0]?.mode).toBe('rolling');
-    for (const step of plan.steps.filter(({title}) => title === 'stop mariadb'))
+    for (const step of plan.steps.filter(({title}) => String(title) === 'stop mariadb'))
       expect(step.before.filter(({name}) => name === 'galera-synced')).toHaveLength(3);
   });
 

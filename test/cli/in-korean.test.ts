@@ -9,7 +9,8 @@ import {verifyLines} from '../../src/cli/journal.ts';
 import {tellWarnings} from '../../src/cli/loaded-config.ts';
 import {describeError} from '../../src/cli/print-error.ts';
 import {loadConfig} from '../../src/config/load.ts';
-import {translateStored} from '../../src/text/plans.ts';
+import {type Text, translate} from '../../src/core/message.ts';
+import {t} from '../../src/text/phrases.ts';
 import {fakeIo} from './fake-io.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml');
@@ -58,7 +59,11 @@ describe('the configuration', () => {
   it('warns in Korean too', () => {
     const io = fakeIo();
     const at = {level: 'warning', file: 'c.yaml', line: 3, column: 1, key: 'nodes.controllers'} as const;
-    tellWarnings(io, [{...at, what: '2 controllers cannot lose one and keep a quorum', hint: 'leave it'}], 'ko');
+    tellWarnings(
+      io,
+      [{...at, what: t('{count} controllers cannot lose one and keep a quorum', {count: 2}), hint: 'leave it'}],
+      'ko',
+    );
     expect(io.err()).toBe(
       '경고: c.yaml:3:1: nodes.controllers: 컨트롤러 2대로는 하나를 잃으면 쿼럼을 지킬 수 없음\n    조치: leave it\n',
     );
@@ -66,7 +71,7 @@ describe('the configuration', () => {
 });
 
 describe('journal verify', () => {
-  const said = (lines: readonly string[]): readonly string[] => lines.map((line) => translateStored(line, 'ko'));
+  const said = (lines: readonly Text[]): readonly string[] => lines.map((line) => translate(line, 'ko'));
 
   it('says that all copies agree', () => {
     expect(said(verifyLines(4, [], []))).toEqual(['✔ 사본 4개가 온전하고 서로 일치함']);
@@ -74,11 +79,14 @@ describe('journal verify', () => {
 
   it('says which copy was changed where, and which was not read', () => {
     const problems = [
-      {copy: 'server1', line: 3, what: 'run 0123abcd was changed after it was written'},
+      {copy: 'server1', line: 3, what: t('run {run} was changed after it was written', {run: '0123abcd'})},
       {
         copy: 'server2',
         line: 0,
-        what: 'server1 remembers a line of it from before run 0123abcd that is gone or was rewritten',
+        what: t('{other} remembers a line of it from before run {run} that is gone or was rewritten', {
+          other: 'server1',
+          run: '0123abcd',
+        }),
       },
     ];
     expect(said(verifyLines(4, problems, ['server3']))).toEqual([
@@ -87,11 +95,4 @@ describe('journal verify', () => {
       '? server3: 사본을 읽을 수 없음',
     ]);
   });
-});
-
-it('runs cancel says in Korean that it only asked', () => {
-  const asked = 'asked run 0123abcd to stop after the steps that run now: hpcha-tui runs attach 0123abcd';
-  expect(translateStored(asked, 'ko')).toBe(
-    '실행 0123abcd에 지금 도는 스텝까지만 하고 멈추라고 요청함: hpcha-tui runs attach 0123abcd',
-  );
 });

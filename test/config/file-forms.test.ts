@@ -9,7 +9,8 @@ import {templateText} from '../../src/assets.ts';
 import {romanized} from '../../src/config/accepted-forms.ts';
 import {reviewConfig, reviewFile} from '../../src/config/load.ts';
 import {yamlText} from '../../src/config/yaml-source.ts';
-import {translateStored} from '../../src/text/plans.ts';
+import {translate} from '../../src/core/message.ts';
+import {t} from '../../src/text/phrases.ts';
 import {oldSample} from './legacy/old-sample.ts';
 
 const today = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
@@ -147,9 +148,7 @@ describe('a cluster with a Korean name', () => {
   });
 
   it('is named in Korean sentences too, with a blank in it', () => {
-    const good = 'c.yaml: good. 한국 연구소: 3 controllers, 1 compute node, VIP 10.0.0.9';
-    expect(translateStored(good, 'ko')).toBe('c.yaml: 올바름. 한국 연구소: 컨트롤러 3대, 계산 노드 1대, VIP 10.0.0.9');
-    expect(translateStored('set up 한국 연구소', 'ko')).toBe('한국 연구소 구성');
+    expect(translate(t('set up {cluster}', {cluster: '한국 연구소'}), 'ko')).toBe('한국 연구소 구성');
   });
 
   it('is the same whether Hangul was typed whole or in parts', () => {

@@ -31,7 +31,9 @@ describe('the example that `config init` writes', () => {
       REDIS_PASSWORD: 'your_redis_password',
     });
     expect(messages).toMatchObject([{level: 'warning', key: 'environment'}]);
-    expect(messages[0]?.what).toMatch(/: database.auth_password, .*redis.password, web.session_secret, web.jwt_secret/);
+    expect(messages[0]?.what?.toString()).toMatch(
+      /: database.auth_password, .*redis.password, web.session_secret, web.jwt_secret/,
+    );
   });
 
   it('yields its secrets as secrets that print as •••', () => {
@@ -82,13 +84,15 @@ describe('the reference README', () => {
     const errors = errorsOf(referenceSample);
     for (const name of ['DB_ROOT_PASSWORD', 'REDIS_PASSWORD', 'SESSION_SECRET', 'JWT_SECRET']) {
       expect(
-        errors.some((message) => message.what.includes(`variable ${name}`)),
+        errors.some((message) => message.what.toString().includes(`variable ${name}`)),
         name,
       ).toBe(true);
     }
-    expect(errors.some((message) => message.what.includes('DB_SLURM') || message.hint?.includes('DB_SLURM'))).toBe(
-      true,
-    );
+    expect(
+      errors.some(
+        (message) => message.what.toString().includes('DB_SLURM') || message.hint?.toString()?.includes('DB_SLURM'),
+      ),
+    ).toBe(true);
     const replicas = errors.find((message) => message.key === 'storage.gluster.replica_count');
     expect(replicas).toMatchObject({line: 54, what: '3 bricks need 3 controllers with glusterfs, but there are 2'});
   });
@@ -96,8 +100,8 @@ describe('the reference README', () => {
   it('names the nearest defined variable when its environment section is added', () => {
     const errors = errorsOf(`${referenceEnvironment}\n${referenceSample}`);
     const jwt = errors.find((message) => message.key === 'web.jwt_secret');
-    expect(jwt?.hint).toContain('JWT_SECRET_KEY');
-    expect(errors.some((message) => message.what.includes('variable REDIS_PASSWORD'))).toBe(false);
+    expect(jwt?.hint?.toString()).toContain('JWT_SECRET_KEY');
+    expect(errors.some((message) => message.what.toString().includes('variable REDIS_PASSWORD'))).toBe(false);
   });
 
   it('only warns about a variable of a service that is switched off', () => {
@@ -177,7 +181,7 @@ describe('faults', () => {
 
   it('says what was expected of a wrong type and what was there', () => {
     const message = find(example.replace('cpus: 16', 'cpus: many'), 'nodes.compute_nodes[0].cpus');
-    expect(message?.what).toBe('expected a number, got "many"');
+    expect(message?.what?.toString()).toBe('expected a number, got "many"');
   });
 
   it('never prints what stands where a password stands', () => {
@@ -188,30 +192,34 @@ describe('faults', () => {
 
   it('refuses two vip_owners', () => {
     const text = example.replace('ip_address: 192.168.1.102', 'ip_address: 192.168.1.102\n      vip_owner: true');
-    expect(find(text, 'nodes.controllers[1].vip_owner')?.what).toBe('server1 and server2 are all vip_owner');
+    expect(find(text, 'nodes.controllers[1].vip_owner')?.what?.toString()).toBe(
+      'server1 and server2 are all vip_owner',
+    );
   });
 
   it('refuses duplicate addresses and names the holder', () => {
     const text = example.replace('192.168.1.103', '192.168.1.102');
-    expect(find(text, 'nodes.controllers[2].ip_address')?.what).toBe('192.168.1.102 is also the address of server2');
-  });
-
-  it('refuses equal priorities', () => {
-    expect(find(example.replace('priority: 80', 'priority: 90'), 'nodes.controllers[2].priority')?.what).toContain(
-      'both have priority 90',
+    expect(find(text, 'nodes.controllers[2].ip_address')?.what?.toString()).toBe(
+      '192.168.1.102 is also the address of server2',
     );
   });
 
+  it('refuses equal priorities', () => {
+    expect(
+      find(example.replace('priority: 80', 'priority: 90'), 'nodes.controllers[2].priority')?.what?.toString(),
+    ).toContain('both have priority 90');
+  });
+
   it('refuses a VIP that is inside no controller network', () => {
-    expect(find(example.replace('vip: 192.168.1.100', 'vip: 10.0.0.1'), 'network.vip')?.what).toBe(
+    expect(find(example.replace('vip: 192.168.1.100', 'vip: 10.0.0.1'), 'network.vip')?.what?.toString()).toBe(
       "10.0.0.1 is in no controller's network (192.168.1.0/24)",
     );
   });
 
   it('refuses a VIP that a machine has', () => {
-    expect(find(example.replace('vip: 192.168.1.100', 'vip: 192.168.1.201'), 'network.vip')?.what).toContain(
-      'address of node001',
-    );
+    expect(
+      find(example.replace('vip: 192.168.1.100', 'vip: 192.168.1.201'), 'network.vip')?.what?.toString(),
+    ).toContain('address of node001');
   });
 
   it.each([
@@ -227,7 +235,9 @@ describe('faults', () => {
     const {config} = reviewConfig('c.yaml', mounted('/mnt//shared/'), {});
     expect(config?.storage.gluster.mount_point).toBe('/mnt/shared');
     for (const path of ['/', '//', 'mnt/shared'])
-      expect(find(mounted(path), 'storage.gluster.mount_point')?.what).toContain('an absolute path below /');
+      expect(find(mounted(path), 'storage.gluster.mount_point')?.what?.toString()).toContain(
+        'an absolute path below /',
+      );
   });
 
   it('refuses a mount point that would cover the brick, or lie in it', () => {
@@ -239,7 +249,7 @@ describe('faults', () => {
       '/data/gluster/data_volume/brick/',
       '/data/gluster/data_volume/brick/x',
     ])
-      expect(mounted(path)?.what, path).toContain('in one another');
+      expect(mounted(path)?.what?.toString(), path).toContain('in one another');
     expect(mounted('/data/gluster/data')).toBeUndefined();
   });
 

@@ -6,7 +6,7 @@ import {reviewConfig} from '../../src/config/load.ts';
 import {hostsOf} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import {translateStored} from '../../src/text/plans.ts';
+import {translate} from '../../src/core/message.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
 
@@ -64,7 +64,7 @@ describe('is refused', () => {
     const errors = withValue(from, to).messages.filter(({level}) => level === 'error');
     expect(errors.map((each) => each.key)).toEqual([key]);
     for (const {what, hint} of errors)
-      for (const text of [what, hint ?? '가']) expect(translateStored(text, 'ko')).toMatch(/[가-힣]/);
+      for (const text of [what, hint ?? '가']) expect(translate(text, 'ko')).toMatch(/[가-힣]/);
   });
 });
 

@@ -50,7 +50,7 @@ describe('a password without quotation marks', () => {
     const {errors, said} = withPassword(written);
     expect(errors).toHaveLength(1);
     expect(errors[0]?.key).toMatch(/password$/);
-    expect(errors[0]?.hint ?? errors[0]?.what).toMatch(/quotation marks|write "|expected text/);
+    expect(String(errors[0]?.hint ?? errors[0]?.what)).toMatch(/quotation marks|write "|expected text/);
     expect(said).not.toContain('Secret9');
   });
 
@@ -118,12 +118,12 @@ describe('the structure of the file', () => {
 describe('variables', () => {
   const hintFor = (missing: string) => {
     const text = example.replace(new RegExp(`  ${missing}: .*\n`), '');
-    return reviewConfig('c.yaml', text, {}).messages.find(({what}) => what.endsWith(missing))?.hint;
+    return reviewConfig('c.yaml', text, {}).messages.find(({what}) => what.toString().endsWith(missing))?.hint;
   };
 
   it('that are missing are never said to be those of another program', () => {
-    expect(hintFor('REDIS_PASSWORD')).toMatch(/^define REDIS_PASSWORD under environment: \(defined are/);
-    expect(hintFor('DB_ROOT_PASSWORD')).not.toContain('or write');
+    expect(hintFor('REDIS_PASSWORD')?.toString()).toMatch(/^define REDIS_PASSWORD under environment: \(defined are/);
+    expect(hintFor('DB_ROOT_PASSWORD')?.toString()).not.toContain('or write');
   });
 
   it.each(['REDIS_PASWORD', 'REDIS_PASS', 'REDIS_SECRET', 'RDIS_PASSWORD'])(
@@ -134,7 +134,7 @@ describe('variables', () => {
         example.replace('${REDIS_PASSWORD}', () => `\${${name}}`),
         {},
       );
-      expect(messages[0]?.hint).toContain('${REDIS_PASSWORD}');
+      expect(messages[0]?.hint?.toString()).toContain('${REDIS_PASSWORD}');
     },
   );
 

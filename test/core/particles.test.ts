@@ -1,7 +1,7 @@
 // A Korean particle fits the sound of the name before it, so that a sentence about server1 reads as well as one about server2.
 
 import {describe, expect, it} from 'vitest';
-import {fillTemplate, withParticles} from '../../src/core/message.ts';
+import {fill, withParticles} from '../../src/core/message.ts';
 
 describe('withParticles', () => {
   it.each([
@@ -38,6 +38,8 @@ describe('withParticles', () => {
   });
 
   it('is done wherever a template is filled', () => {
-    expect(fillTemplate('{host}이(가) {to}(으)로', {host: 'server1', to: 'server3'})).toBe('server1이 server3으로');
+    expect(fill({en: '', ko: '{host}이(가) {to}(으)로'}, 'ko', {host: 'server1', to: 'server3'})).toBe(
+      'server1이 server3으로',
+    );
   });
 });

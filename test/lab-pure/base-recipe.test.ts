@@ -2,8 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {baseName, baseRecipe, sameKind} from '../../src/lab/base.ts';
-import {RELEASES} from '../../src/lab/packages.ts';
-import {repoName} from '../../src/lab/repo.ts';
+import {RELEASES, repoName} from '../../src/lab/packages.ts';
 import {parseTraits, TRAITS} from '../../src/lab/traits.ts';
 
 const kinds = RELEASES.flatMap((release) => [

@@ -78,7 +78,8 @@ describe.each(scenes)('%s, read for %s', (scene, service) => {
     // A damaged answer may lead to a question that the scene has no answer to.
     expect(
       readings.filter(
-        (each) => each.kind === 'lost' && each.error.code === 'bug' && !each.error.what.includes('never asked'),
+        (each) =>
+          each.kind === 'lost' && each.error.code === 'bug' && !each.error.what.toString().includes('never asked'),
       ),
     ).toEqual([]);
     return judge({snapshot, config, history: [snapshot]});

@@ -85,7 +85,7 @@ describe('success', () => {
     const execution = await executePlan(plan([stage('s')], steps), cluster.deps(), never);
     expect(execution.counts.changed).toBe(1);
     const lines = cluster.events.flatMap((event) => (event.type === 'step-progress' ? [event.line] : []));
-    expect(lines.some((line) => /^waiting for synced, \d+ s of 120 s/.test(line))).toBe(true);
+    expect(lines.some((line) => /^waiting for synced, \d+ s of 120 s/.test(String(line)))).toBe(true);
   });
 
   it('is unknown where a check could not be asked', async () => {
@@ -224,7 +224,7 @@ describe('a failure', () => {
     const execution = await running;
     expect(cluster.results()).toEqual({a1: 'failed', b1: 'changed', b2: 'skipped', b3: 'skipped'});
     expect(execution.result).toBe('failed');
-    expect(execution.bad[0]?.saw).toContain('disk full');
+    expect(execution.bad[0]?.saw?.toString()).toContain('disk full');
   });
 
   it('is called unknown when the connection broke in the middle of a change and the host stays away', async () => {

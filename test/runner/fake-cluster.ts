@@ -74,7 +74,7 @@ export class FakeCluster {
 
   saw(step: string): string {
     const found = this.events.find((event) => event.type === 'step-finished' && event.step === step);
-    return found?.type === 'step-finished' ? (found.saw ?? '') : '';
+    return found?.type === 'step-finished' ? String(found.saw ?? '') : '';
   }
 }
 

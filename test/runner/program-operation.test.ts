@@ -111,7 +111,7 @@ describe.skipIf(!asRoot)('the way there', () => {
       contextOf(host, async () => ({path: local})),
       signal,
     );
-    expect(applied.saw).toBe(`sha256 ${digest.slice(0, 12)}`);
+    expect(applied.saw?.toString()).toBe(`sha256 ${digest.slice(0, 12)}`);
     expect(readFileSync(path).equals(content)).toBe(true);
     expect(statSync(path).mode & 0o7777).toBe(0o755);
     expect(

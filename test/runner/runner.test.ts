@@ -136,7 +136,7 @@ describe('a run', () => {
     const {result, events} = await run(new FakeCluster(...names), onePlan());
     expect(result).toBe('done');
     expect(noted(events)).toMatchObject([{code: 'AuditNotWritten', level: 'warning', where: 'cluster'}]);
-    expect(noted(events)[0]?.params['copy']).toMatch(/^the console/);
+    expect(noted(events)[0]?.params['copy']?.toString()).toMatch(/^the console/);
   });
 });
 
@@ -152,7 +152,7 @@ describe('the lock', () => {
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('failed');
     expect(end?.stop?.code).toBe('locked');
-    expect(end?.stop?.what).toMatch(/bob@desk: bootstrap-galera, run fff000.*2 min 13 s.*power cut/);
+    expect(end?.stop?.what?.toString()).toMatch(/bob@desk: bootstrap-galera, run fff000.*2 min 13 s.*power cut/);
     expect(names.flatMap((name) => [...cluster.host(name).files.keys()])).toEqual([]);
   });
 
@@ -168,7 +168,7 @@ describe('the lock', () => {
     cluster.host('b').reachable = false;
     const {end} = await run(cluster, onePlan());
     expect(end?.stop).toMatchObject({code: 'unreachable'});
-    expect(end?.stop?.what).toContain('b:');
+    expect(end?.stop?.what?.toString()).toContain('b:');
     expect(cluster.host('a').lock).toBeNull();
   });
 
@@ -264,7 +264,7 @@ describe('the lock', () => {
     const stages = [stage('s', 'rolling'), stage('back', 'parallel', {when: 'always'})];
     const {result, end} = await run(cluster, plan(stages, steps));
     expect(result).toBe('failed');
-    expect(end?.stop?.what).toContain('another operation has taken the lock');
+    expect(end?.stop?.what?.toString()).toContain('another operation has taken the lock');
     expect([...cluster.host('b').files.keys()]).toEqual([]);
   });
 
@@ -288,7 +288,7 @@ describe('the lock', () => {
     const back = steps.map((each) => (each.id === '3' ? {...each, stage: 'back'} : each));
     const {result, end} = await run(cluster, plan(stages, back));
     expect(result).toBe('failed');
-    expect(end?.stop?.what).toContain('whether the lock is still held is not known');
+    expect(end?.stop?.what?.toString()).toContain('whether the lock is still held is not known');
     expect([...cluster.host('a').files.keys()]).toEqual(['/1', '/3']);
   });
 });
@@ -300,7 +300,7 @@ describe('the plan that was confirmed', () => {
     const {result, end} = await run(cluster, onePlan(), {replan: async () => ({kind: 'plan', plan: other})});
     expect(result).toBe('failed');
     expect(end?.stop?.code).toBe('refused');
-    expect(end?.stop?.what).toContain('galera.primary: not known → server2');
+    expect(end?.stop?.what?.toString()).toContain('galera.primary: not known → server2');
     expect(names.flatMap((name) => [...cluster.host(name).files.keys()])).toEqual([]);
     expect(names.map((name) => cluster.host(name).lock)).toEqual([null, null, null]);
   });
@@ -345,7 +345,7 @@ describe('secrets', () => {
     }
     const {result, end} = await run(cluster, secretPlan);
     expect(result).toBe('failed');
-    expect(end?.stop?.what).toContain('different values of generated.vrrp');
+    expect(end?.stop?.what?.toString()).toContain('different values of generated.vrrp');
     expect(cluster.host('a').files.has('/etc/redis.conf')).toBe(false);
   });
 
@@ -420,8 +420,8 @@ describe('a run that stops', () => {
     const {result, events, end} = await run(cluster, two);
     expect(result).toBe('cancelled');
     expect(events.find((event) => event.type === 'cancel-requested')).toMatchObject({by: 'carol@desk'});
-    expect(end?.account).toContain('cancelled by carol@desk');
-    expect(end?.account).toContain('1 steps changed something');
+    expect(end?.account?.toString()).toContain('cancelled by carol@desk');
+    expect(end?.account?.toString()).toContain('1 steps changed something');
     expect(cluster.host('a').files.has('/2')).toBe(false);
     expect(cluster.host('a').lock).toBeNull();
   });
@@ -434,8 +434,8 @@ describe('a run that stops', () => {
     };
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('failed');
-    expect(end?.account).toMatch(/b: do conf\.b: failed: no space left/);
-    expect(end?.account).toMatch(/b: still to be restarted.*mariadb/);
+    expect(end?.account?.toString()).toMatch(/b: do conf\.b: failed: no space left/);
+    expect(end?.account?.toString()).toMatch(/b: still to be restarted.*mariadb/);
   });
 
   it('because a controller vanished says that its state is not known', async () => {
@@ -445,6 +445,6 @@ describe('a run that stops', () => {
     };
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('unknown');
-    expect(end?.account).toContain('c does not answer: what is true there is not known');
+    expect(end?.account?.toString()).toContain('c does not answer: what is true there is not known');
   });
 });

@@ -61,7 +61,7 @@ describe('a run from its journal', () => {
       account: 'server1 has the new file, server2 the old one',
     });
     expect(countSteps(ended)).toMatchObject(counts);
-    expect(ended.finished?.account).toContain('server2 the old one');
+    expect(ended.finished?.account?.toString()).toContain('server2 the old one');
     expect(isGoingOn(ended)).toBe(false);
   });
 });

@@ -32,7 +32,7 @@ function nodesOf(value: unknown): readonly Node[] {
 }
 
 /** Functions of one file that are given a title, whatever they are called. */
-const titleTakers = /(?:const|function) (\w+)[^\n]*\(title: string/g;
+const titleTakers = /(?:const|function) (\w+)[^\n]*\(title: Text/g;
 
 /** Whether what stands here is read by somebody, by the nearest thing around it that says so. */
 function meaning(around: readonly Node[], source: string, {properties, tables, names}: Places): 'text' | 'cell' | null {
@@ -44,6 +44,7 @@ function meaning(around: readonly Node[], source: string, {properties, tables, n
     if (node.type === 'Property') return tables.has(name) ? 'cell' : properties.has(name) ? 'text' : null;
     if (node.type === 'VariableDeclarator' || node.type === 'FunctionDeclaration')
       return names.test(name) ? 'text' : null;
+    if (node.type === 'CallExpression' && (name === 't' || name === 'phraseOf')) return null;
     if (node.type === 'CallExpression' && (names.test(name) || givesTitle.has(name))) return 'text';
   }
   return null;

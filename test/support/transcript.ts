@@ -217,7 +217,7 @@ export class Recorder {
     };
     const failure = (error: unknown): Failure => {
       if (!(error instanceof HpchaError)) throw error;
-      return {error: {code: error.code, what: error.what}};
+      return {error: {code: error.code, what: String(error.what)}};
     };
     const plain = ({exitCode, stdout, stderr}: Output): Pick<Output, 'exitCode' | 'stdout' | 'stderr'> => ({
       exitCode,

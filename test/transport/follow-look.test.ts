@@ -60,7 +60,7 @@ describe('a followed look', () => {
     const {states} = follow('echo "no journal files were found" >&2; exit 1');
     await vi.waitFor(() => expect(states[1]).toMatchObject({kind: 'lost'}), within);
     const lost = states[1];
-    expect(lost?.kind === 'lost' ? lost.error.what : '').toContain('no journal files were found');
+    expect(String(lost?.kind === 'lost' ? lost.error.what : '')).toContain('no journal files were found');
   });
 
   it('leaves nothing running when nobody follows any more, even if it never writes', async () => {

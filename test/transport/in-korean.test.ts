@@ -2,8 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {type HpchaError, isHpchaError} from '../../src/core/error.ts';
+import {translate} from '../../src/core/message.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {translateStored} from '../../src/text/plans.ts';
+import {t} from '../../src/text/phrases.ts';
 import {lostError} from '../../src/transport/errors.ts';
 import {passwordIdentity} from '../../src/transport/identities.ts';
 import {SudoPasswords} from '../../src/transport/root-rights.ts';
@@ -17,7 +18,7 @@ const codes = [
 ];
 const stages: readonly ConnectStage[] = ['tcp', 'banner', 'handshake', 'login'];
 const password = passwordIdentity('kim', new Secret('x'));
-const keys = {methods: [], tried: [], skipped: ['/home/kim/.ssh/id_rsa does not exist']};
+const keys = {methods: [], tried: [], skipped: [t('{path} does not exist', {path: '/home/kim/.ssh/id_rsa'})]};
 const refusal = (thrown: unknown): HpchaError => {
   if (isHpchaError(thrown)) return thrown;
   throw thrown;
@@ -30,12 +31,11 @@ const errors: readonly HpchaError[] = [
   authFailure(place, keys, {notes: [], taken: []}),
   authFailure(place, password, {notes: [], taken: ['password']}),
   authFailure(place, password, {notes: [], taken: ['publickey']}),
-  lostError('server1', 'the host stopped answering'),
+  lostError('server1', t('the host stopped answering')),
   refusal(await new SudoPasswords(undefined).of('kim', 'server1', async () => true).catch((thrown: unknown) => thrown)),
 ];
 
 it.each(errors.map((error) => [error.what, error] as const))('%s', (_what, {what, hint = what}) => {
-  expect(translateStored(what, 'ko')).toMatch(/[가-힣]/);
-  expect(translateStored(hint, 'ko')).toMatch(/[가-힣]/);
-  expect(translateStored(`${hint} (tried again in 3.0 s)`, 'ko')).toMatch(/[가-힣].*3\.0초 뒤에/);
+  expect(translate(what, 'ko')).toMatch(/[가-힣]/);
+  expect(translate(hint, 'ko')).toMatch(/[가-힣]/);
 });

@@ -130,9 +130,9 @@ describe('the host key check', () => {
     const {error, path} = await check(undefined, 'strict', 2222);
     expect(error).toMatchObject({code: 'host-key', where: 'server1'});
     if (!isHpchaError(error)) throw error;
-    expect(error.what).toContain(fingerprint(key));
-    expect(error.hint).toContain(`ssh-keyscan -p 2222 10.0.0.1 >> ${path}`);
-    expect(error.hint).toContain('accept-new');
+    expect(String(error.what)).toContain(fingerprint(key));
+    expect(error.hint?.toString()).toContain(`ssh-keyscan -p 2222 10.0.0.1 >> ${path}`);
+    expect(error.hint?.toString()).toContain('accept-new');
   });
 
   it('refuses a changed key in both modes, with the line, both fingerprints and the ssh-keygen -R to run', async () => {
@@ -140,10 +140,10 @@ describe('the host key check', () => {
       const {error, path} = await check(`# first\n10.0.0.1 ssh-ed25519 ${otherKey.toString('base64')}\n`, mode);
       if (!isHpchaError(error)) throw error;
       expect(error.code).toBe('host-key');
-      expect(error.what).toContain(`${path}:2`);
-      expect(error.what).toContain(fingerprint(key));
-      expect(error.what).toContain(fingerprint(otherKey));
-      expect(error.hint).toContain(`ssh-keygen -f ${path} -R '10.0.0.1'`);
+      expect(String(error.what)).toContain(`${path}:2`);
+      expect(String(error.what)).toContain(fingerprint(key));
+      expect(String(error.what)).toContain(fingerprint(otherKey));
+      expect(error.hint?.toString()).toContain(`ssh-keygen -f ${path} -R '10.0.0.1'`);
     }
   });
 

@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import {afterEach, describe, expect, it} from 'vitest';
 import type {HpchaError} from '../../src/core/error.ts';
 import {isHpchaError} from '../../src/core/error.ts';
+import {translate} from '../../src/core/message.ts';
 import {Secret} from '../../src/core/secret.ts';
 import {isFirstSight} from '../../src/transport/host-keys.ts';
 import {takesNoPassword} from '../../src/transport/ssh-connect.ts';
@@ -112,7 +113,7 @@ describe('logging in', () => {
     const server = await sshd();
     const error = await failure(link(server, [newKeys()], {host_key: 'accept-new'}).exec(echo('x'), never));
     expect(error.code).toBe('host-key');
-    expect(error.what).toMatch(/HOST KEY CHANGED.*SHA256:.*known_hosts:1 .*SHA256:/);
+    expect(String(error.what)).toMatch(/HOST KEY CHANGED.*SHA256:.*known_hosts:1 .*SHA256:/);
     expect(server.commands).toEqual([]);
   });
 
@@ -121,8 +122,8 @@ describe('logging in', () => {
     const ssh = clientSide(userKeys, server.port, [hostKeys]);
     const error = await failure(linkTo(ssh).exec(echo('x'), never));
     expect(error.code).toBe('auth');
-    expect(error.what).toContain(`tried ${ssh.identity_file} (SHA256:`);
-    expect(error.hint).toContain(`ssh-copy-id -p ${server.port} root@127.0.0.2`);
+    expect(String(error.what)).toContain(`tried ${ssh.identity_file} (SHA256:`);
+    expect(error.hint?.toString()).toContain(`ssh-copy-id -p ${server.port} root@127.0.0.2`);
   });
 
   it('says that a key is encrypted, and that one does not exist', async () => {
@@ -136,7 +137,7 @@ describe('logging in', () => {
     });
     rmSync(ssh.identity_file ?? '');
     const absent = await failure(linkTo(ssh).exec(echo('x'), never));
-    expect(absent.what).toContain(`${ssh.identity_file} does not exist`);
+    expect(String(absent.what)).toContain(`${ssh.identity_file} does not exist`);
   });
 
   it('logs in with a key that only the agent can use, and offers the one that was asked for first', async () => {
@@ -178,7 +179,7 @@ describe('logging in', () => {
     closing.push(() => routes.close());
     const one = routes.link(nodeOn(clientSide(userKeys, server.port, [hostKeys])), new Secret('any'));
     const error = await failure(one.exec(echo('x'), never));
-    expect(error.what).toBe('127.0.0.2 lets nobody in by password (PasswordAuthentication no)');
+    expect(String(error.what)).toBe('127.0.0.2 lets nobody in by password (PasswordAuthentication no)');
     expect(takesNoPassword(error)).toBe(true);
   });
 
@@ -258,7 +259,14 @@ describe('a host that does not answer', () => {
     const one = link(server);
     await failure(one.exec(echo('x'), never));
     const again = await Promise.all(Array.from({length: 50}, () => failure(one.exec(echo('x'), never))));
-    expect(again.every((error) => error.code === 'auth' && /tried again in/.test(error.hint ?? ''))).toBe(true);
+    expect(
+      again.every(
+        (error) =>
+          error.code === 'auth' &&
+          /tried again in/.test(String(error.hint ?? '')) &&
+          /초 뒤에/.test(translate(error.hint ?? '', 'ko')),
+      ),
+    ).toBe(true);
     expect(server.accepted()).toBe(1);
   });
 
@@ -280,7 +288,7 @@ describe('a host that does not answer', () => {
       .poll(() =>
         one.exec(echo('y'), never).then(
           () => 'answered',
-          (error: HpchaError) => error.what,
+          (error: HpchaError) => String(error.what),
         ),
       )
       .toMatch(/refused/);
@@ -309,7 +317,7 @@ describe('a host that does not answer', () => {
     const errors = await Promise.all(running);
     expect(performance.now() - startedAt).toBeLessThan(5000);
     expect(errors.map((error) => error.code)).toEqual(['unreachable', 'unreachable', 'unreachable']);
-    expect(errors[0]?.what).toContain('the host stopped answering');
+    expect(errors[0]?.what?.toString()).toContain('the host stopped answering');
   });
 });
 

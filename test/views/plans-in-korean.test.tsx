@@ -6,11 +6,11 @@ import {drills} from '../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {planText} from '../../src/cli/run/plan-text.ts';
 import type {ActionInput} from '../../src/core/action-offer.ts';
+import {type Text, translate} from '../../src/core/message.ts';
 import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
 import {planHash} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {findingText} from '../../src/text/findings.ts';
-import {translateStored} from '../../src/text/plans.ts';
 import {
   bareSnapshot,
   configOf,
@@ -127,11 +127,13 @@ const planned = Object.entries(asked).flatMap(([name, result]): readonly (readon
 const sameEverywhere =
   /^(\d{8}T\d{6}Z ?)+$|^[\d.:,%/ ?–▶●-]*$|^(server\d.*|uuid|seqno|slurmctld|VRRP|active|inactive|MASTER|BACKUP|Primary|master|slave|replica|up|Slurm: munge|[0-9a-f]{8})$/;
 
-function cellsOf({head, rows}: EvidenceTable): readonly string[] {
-  return [head, ...rows].flat().filter((cell) => !sameEverywhere.test(cell) && !/^[A-Z][a-z]+[A-Z]/.test(cell));
+function cellsOf({head, rows}: EvidenceTable): readonly Text[] {
+  return [head, ...rows]
+    .flat()
+    .filter((cell) => !sameEverywhere.test(String(cell)) && !/^[A-Z][a-z]+[A-Z]/.test(String(cell)));
 }
 
-function textsOf(plan: Plan): readonly string[] {
+function textsOf(plan: Plan): readonly Text[] {
   const titles = [
     plan.title,
     plan.mayLose,
@@ -139,7 +141,7 @@ function textsOf(plan: Plan): readonly string[] {
     ...plan.steps.map(({title}) => title),
   ];
   return [...new Set([...titles, ...(plan.evidence === undefined ? [] : cellsOf(plan.evidence))])].filter(
-    (text) => text !== '' && !sameEverywhere.test(text),
+    (text) => text !== '' && !sameEverywhere.test(String(text)),
   );
 }
 
@@ -166,7 +168,7 @@ describe('plans', () => {
   });
 
   it.each(planned)('%s: every title, loss and judgement is said in Korean', (_, plan) => {
-    expect(textsOf(plan).filter((text) => !hangul.test(translateStored(text, 'ko')))).toEqual([]);
+    expect(textsOf(plan).filter((text) => !hangul.test(translate(text, 'ko')))).toEqual([]);
     expect(plan.notes.filter((note) => !hangul.test(findingText(note, 'ko')))).toEqual([]);
   });
 
@@ -180,17 +182,17 @@ describe('plans', () => {
   it.each(planned)('%s: titles of steps and stages are whole in 80 columns', (_, plan) => {
     const over = (most: number) => (title: string) => stringWidth(title) > most;
     // 80 less the frame, the cursor, the name of a controller and the word at the end (full-plan-page.ts).
-    const steps = plan.steps.map(({title}) => translateStored(title, 'ko'));
+    const steps = plan.steps.map(({title}) => translate(title, 'ko'));
     // The path of a file may be longer than any row; what is done with it stands before it.
     expect(steps.filter(over(50)).filter((title) => !/^(파일 쓰기|처음 쓰기|디렉터리 만들기): \//.test(title))).toEqual(
       [],
     );
-    expect(plan.stages.map(({title}) => translateStored(title, 'ko')).filter(over(70))).toEqual([]);
+    expect(plan.stages.map(({title}) => translate(title, 'ko')).filter(over(70))).toEqual([]);
   });
 
   it.each(planned)('%s: as a dry run says what it does and may lose', (_, plan) => {
     const text = planText(plan, 'ko');
-    expect(text).toContain(`잃을 수 있는 것: ${translateStored(plan.mayLose, 'ko')}`);
+    expect(text).toContain(`잃을 수 있는 것: ${translate(plan.mayLose, 'ko')}`);
     expect(text).not.toMatch(/what may be lost|one host at a time|phase \d/);
   });
 

@@ -7,6 +7,7 @@ import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {brickOwners, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
@@ -40,7 +41,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
   const setup = planPhases({...context, snapshot: due ? afterMoves(takeover) : snapshot, input: {from: 0, to: 7}});
   if (setup.kind === 'refusal' || against.length > 0)
     return {kind: 'refusal', findings: sortFindings([...against, ...(setup.kind === 'refusal' ? setup.findings : [])])};
-  const named = {...setup.plan, action: 'adopt', title: `take over ${config.cluster.name}`};
+  const named = {...setup.plan, action: 'adopt', title: t('take over {cluster}', {cluster: config.cluster.name})};
   if (!due) return {kind: 'plan', plan: named};
   return {
     kind: 'plan',
@@ -48,8 +49,9 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       ...named,
       ...interleaved(setup.plan, insertionsOf(takeover)),
       danger: accepted.length > 0 ? 'destructive' : 'disruptive',
-      mayLose:
+      mayLose: t(
         'No data and no job. Connections to each database node end once, and Slurm takes no commands for some seconds.',
+      ),
       notes: [...accepted, ...takeoverNotes(takeover), ...setup.plan.notes],
     },
   };

@@ -6,10 +6,11 @@ import {takeoverFolder} from '../../core/facts/host.ts';
 import {hostsAtOnce} from '../../core/many.ts';
 import type {Operation} from '../../core/operation.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import {knownVolume, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance, sentinelFile} from '../redis/deploy-files.ts';
@@ -41,11 +42,11 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'first',
-      {id: 'adopt-begin', title: 'keep the settings as they are', mode: 'parallel', atOnce: hostsAtOnce},
+      {id: 'adopt-begin', title: t('keep the settings as they are'), mode: 'parallel', atOnce: hostsAtOnce},
       hosts.flatMap((on) => [
         {
           on,
-          title: 'archive the settings',
+          title: t('archive the settings'),
           operation: once(
             'begun',
             program('begin', takeoverFolder, ...new Set([...settings, slurmPlaces(takeover.config).etc])),
@@ -53,7 +54,7 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
         },
         {
           on,
-          title: 'switch off package lists whose folder is gone',
+          title: t('switch off package lists whose folder is gone'),
           operation: unlessWell(program('dead-sources', 'mend'), program('dead-sources', 'look')),
         },
       ]),
@@ -61,8 +62,8 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
     ...[database, volume, address, redis, slurm, web].flatMap((part) => part(takeover)),
     insertion(
       'last',
-      {id: 'adopt-end', title: 'end the takeover', mode: 'parallel', atOnce: hostsAtOnce},
-      hosts.map((on) => ({on, title: 'end the takeover', operation: once('ended', ['true'])})),
+      {id: 'adopt-end', title: t('end the takeover'), mode: 'parallel', atOnce: hostsAtOnce},
+      hosts.map((on) => ({on, title: t('end the takeover'), operation: once('ended', ['true'])})),
     ),
   ];
 }
@@ -75,15 +76,15 @@ function database(takeover: Takeover): readonly Insertion[] {
   const members = controllersOf(config, 'mariadb')
     .map(({ip_address}) => ip_address)
     .join(',');
-  const count = (where: string): Text => [`SELECT COUNT(*) AS n FROM mysql.global_priv WHERE ${where}`];
+  const count = (where: string): Content => [`SELECT COUNT(*) AS n FROM mysql.global_priv WHERE ${where}`];
   const old = [['sstuser', 'localhost'], ...(accountingHosts(config).length > 0 ? [['slurm', '%']] : [])];
   return [
-    insertion('first', {id: 'adopt-mariadb', title: 'MariaDB: make a restart safe', mode: 'parallel'}, [
+    insertion('first', {id: 'adopt-mariadb', title: t('MariaDB: make a restart safe'), mode: 'parallel'}, [
       // Before anything else: a server with an empty gcomm:// that restarts now would begin a second cluster.
       ...hosts.map(
         (host): Work => ({
           on: host,
-          title: 'name all members of the cluster',
+          title: t('name all members of the cluster'),
           operation: {
             kind: 'file',
             path: serverSettingsFile,
@@ -97,7 +98,7 @@ function database(takeover: Takeover): readonly Insertion[] {
       ),
       {
         on,
-        title: 'let root log in by socket too',
+        title: t('let root log in by socket too'),
         operation: {
           kind: 'sql',
           look: {query: count("User='root' AND Host='localhost' AND Priv LIKE '%unix_socket%'"), expect: ['1']},
@@ -109,10 +110,10 @@ function database(takeover: Takeover): readonly Insertion[] {
     ]),
     insertion(
       'last',
-      {id: 'adopt-accounts', title: 'MariaDB: remove accounts that are replaced', mode: 'parallel'},
+      {id: 'adopt-accounts', title: t('MariaDB: remove accounts that are replaced'), mode: 'parallel'},
       old.map(([user, host]) => ({
         on,
-        title: `remove the account ${user}@${host}`,
+        title: t('remove the account {user}@{host}', {user: String(user), host: String(host)}),
         operation: {
           kind: 'sql',
           look: {query: count(`User='${user}' AND Host='${host}'`), expect: ['0']},
@@ -149,11 +150,11 @@ function volume(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'glusterfs-volume',
-      {id: 'adopt-glusterfs', title: 'GlusterFS: add the missing copies', mode: 'parallel'},
+      {id: 'adopt-glusterfs', title: t('GlusterFS: add the missing copies'), mode: 'parallel'},
       [
         {
           on,
-          title: `add the bricks ${missing.join(', ')}`,
+          title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),
           operation: once(`replica-${replica}`, [
             'gluster',
             '--mode=script',
@@ -181,23 +182,23 @@ function address(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'vip-first',
-      {id: 'adopt-vip-standbys', title: 'Keepalived: stop the standbys', mode: 'parallel'},
+      {id: 'adopt-vip-standbys', title: t('Keepalived: stop the standbys'), mode: 'parallel'},
       others.map((on) => ({
         on,
-        title: 'stop keepalived',
+        title: t('stop {unit}', {unit: 'keepalived'}),
         operation: once('keepalived', ['systemctl', 'stop', 'keepalived']),
         before: [check('vip-not-here', {vip})],
       })),
     ),
     insertion(
       'vip-first',
-      {id: 'adopt-vip-owner', title: 'Keepalived: change the owner while it keeps the address', mode: 'parallel'},
+      {id: 'adopt-vip-owner', title: t('Keepalived: change the owner while it keeps the address'), mode: 'parallel'},
       owner === undefined
         ? []
         : [
             {
               on: owner,
-              title: 'restart keepalived with the address held',
+              title: t('restart keepalived with the address held'),
               operation: once('keepalived', program('hand-over-vip', vip, `${takeoverFolder}/before.tar`)),
               before: [check('vip-owned-once', {vip, hosts})],
               after: [check('vip-owned-once', {vip, hosts})],
@@ -213,13 +214,13 @@ function redis(takeover: Takeover): readonly Insertion[] {
     const {redis: server, sentinel} = takeover.inventories.get(on) ?? {};
     const link = (theirs: string, ours: string): Work => ({
       on,
-      title: `go on with ${theirs}`,
+      title: t('go on with {path}', {path: theirs}),
       operation: unlessWell(['ln', '-s', theirs, ours], ['test', '-e', ours]),
     });
     if (!server) return [];
     const login: Work = {
       on,
-      title: 'let Redis log in to a master',
+      title: t('let Redis log in to a master'),
       operation: {
         kind: 'redis',
         port: firstInstance.port,
@@ -232,7 +233,9 @@ function redis(takeover: Takeover): readonly Insertion[] {
     };
     return [link(server.path, firstInstance.file), ...(sentinel ? [link(sentinel.path, sentinelFile)] : []), login];
   });
-  return [insertion('redis-files', {id: 'adopt-redis', title: 'Redis: keep data and roles', mode: 'parallel'}, work)];
+  return [
+    insertion('redis-files', {id: 'adopt-redis', title: t('Redis: keep data and roles'), mode: 'parallel'}, work),
+  ];
 }
 
 /** The folder and the controller on which Slurm's state lies, where that is not the shared place. */
@@ -252,7 +255,11 @@ function slurm(takeover: Takeover): readonly Insertion[] {
   const {state} = slurmPlaces(config);
   const stop =
     (daemon: string, ...how: string[]) =>
-    (on: HostName): Work => ({on, title: `stop ${daemon}`, operation: once(daemon, ['systemctl', ...how, daemon])});
+    (on: HostName): Work => ({
+      on,
+      title: t('stop {unit}', {unit: daemon}),
+      operation: once(daemon, ['systemctl', ...how, daemon]),
+    });
   const wholeUnits = [...takeover.inventories.keys()].flatMap((on) =>
     ['slurmctld', 'slurmdbd', 'slurmd'].flatMap((daemon): readonly Work[] => {
       const path = `/etc/systemd/system/${daemon}.service`;
@@ -260,7 +267,7 @@ function slurm(takeover: Takeover): readonly Insertion[] {
         ? [
             {
               on,
-              title: `put ${path} aside`,
+              title: t('put {path} aside', {path}),
               operation: unlessWell(program('unit-aside', `${daemon}.service`), ['test', '!', '-f', path]),
             },
           ]
@@ -271,18 +278,18 @@ function slurm(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       stray ? 'slurm-ground' : 'slurm-accounting',
-      {id: 'adopt-slurm-control', title: 'Slurm: stop the old controllers; jobs run on', mode: 'rolling'},
+      {id: 'adopt-slurm-control', title: t('Slurm: stop the old controllers; jobs run on'), mode: 'rolling'},
       hosts.map(stop('slurmctld', 'stop')),
     ),
     insertion(
       'slurm-ground',
-      {id: 'adopt-slurm-state', title: 'Slurm: shared state', mode: 'parallel'},
+      {id: 'adopt-slurm-state', title: t('Slurm: shared state'), mode: 'parallel'},
       stray === undefined
         ? []
         : [
             {
               on: stray.on,
-              title: `copy ${stray.path} to ${state}`,
+              title: t('copy {from} to {to}', {from: stray.path, to: state}),
               operation: once('slurm-state', program('move-state', stray.path, state)),
               before: [check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'})],
             },
@@ -290,12 +297,12 @@ function slurm(takeover: Takeover): readonly Insertion[] {
     ),
     insertion(
       'slurm-munge',
-      {id: 'adopt-slurm-units', title: 'Slurm: the units of the packages', mode: 'parallel', atOnce: hostsAtOnce},
+      {id: 'adopt-slurm-units', title: t('Slurm: the units of the packages'), mode: 'parallel', atOnce: hostsAtOnce},
       wholeUnits,
     ),
     insertion(
       'slurm-accounting',
-      {id: 'adopt-slurm-accounting', title: 'Slurm: stop the old accounting', mode: 'parallel'},
+      {id: 'adopt-slurm-accounting', title: t('Slurm: stop the old accounting'), mode: 'parallel'},
       accounting.map(stop('slurmdbd', 'disable', '--now')),
     ),
   ];
@@ -308,7 +315,7 @@ function web(takeover: Takeover): readonly Insertion[] {
       const unit = `${name}.service`;
       return {
         on,
-        title: `stop ${name}`,
+        title: t('stop {unit}', {unit: name}),
         operation: {kind: 'unit', unit, state: 'stopped', enabled: false},
         undo: {kind: 'unit', unit, state: 'started', enabled: true},
       };
@@ -317,10 +324,10 @@ function web(takeover: Takeover): readonly Insertion[] {
       .filter((path) => hasFile(takeover, on, path))
       .map((path) => ({
         on,
-        title: `put ${path} aside`,
+        title: t('put {path} aside', {path}),
         operation: move(path, `${path}.replaced`),
         undo: move(`${path}.replaced`, path),
       })),
   ]);
-  return [insertion('web-', {id: 'adopt-web', title: 'Web: put the old site aside', mode: 'parallel'}, work)];
+  return [insertion('web-', {id: 'adopt-web', title: t('Web: put the old site aside'), mode: 'parallel'}, work)];
 }

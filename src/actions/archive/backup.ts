@@ -5,6 +5,7 @@ import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../action.ts';
 import type {Part} from '../compose.ts';
@@ -29,17 +30,17 @@ export function planEverything(context: ActionContext<ActionInput>): PlanResult 
     input: {mode},
   } = context;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
-    throw wrongInput('backup', `${mode}: one of verify, list`);
+    throw wrongInput('backup', t('{given}: one of {names}', {given: String(mode), names: 'verify, list'}));
   const copies = planBackup(context);
   const on = archivist(context);
   if (copies.kind !== 'plan') return copies;
   if (typeof on !== 'string') return mode === undefined ? copies : {kind: 'refusal', findings: [on]};
   const title =
     mode === undefined
-      ? 'take a snapshot of everything'
+      ? t('take a snapshot of everything')
       : mode === 'list'
-        ? 'list the newest snapshots'
-        : 'prove the newest snapshot';
+        ? t('list the newest snapshots')
+        : t('prove the newest snapshot');
   const work = part('archive-work', title, [
     {
       on,
@@ -68,7 +69,7 @@ export function repositoryOpens(on: HostName): Part {
     '[ -x "$1" ] || { echo "first: hpcha-tui start --phase 2" >&2; exit 1; }; "$1" open',
     archiveProgram,
   );
-  return part('archive-open', 'open the repository', [
-    {on, title: 'open the repository', operation: act(opens), timeoutMs: timeouts.unit},
+  return part('archive-open', t('open the repository'), [
+    {on, title: t('open the repository'), operation: act(opens), timeoutMs: timeouts.unit},
   ]);
 }

@@ -3,9 +3,10 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {FilesOperation} from '../../core/operation.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {underWayFolder} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import type {Part} from '../compose.ts';
 import {hostnames, inOrder, part} from '../compose.ts';
 import {backupProgram} from '../mariadb/backup.ts';
@@ -30,16 +31,16 @@ export function archivists(config: ClusterConfig): readonly HostName[] {
 export function archiveTools(
   config: ClusterConfig,
   hosts: readonly HostName[],
-  redisKey: Text = [redisPassword(config)],
+  redisKey: Content = [redisPassword(config)],
 ): Part {
   return part(
     'archive-tools',
-    'install restic',
+    t('install restic'),
     hosts.flatMap((on) => [
       packageStep('', on, ['restic']),
       {
         on,
-        title: 'write the program that takes snapshots',
+        title: t('write the program that takes snapshots'),
         operation: {kind: 'files', files: filesOn(on, config, redisKey)},
       },
     ]),
@@ -56,25 +57,25 @@ export function archiveSetup(config: ClusterConfig, hosts = archivists(config)):
     archiveTools(config, hosts),
     part(
       'archive-open',
-      'open the repository',
+      t('open the repository'),
       hosts.flatMap((on, index) => [
         {
           on,
-          title: 'open the repository',
+          title: t('open the repository'),
           operation: {
             kind: 'exec',
             argv: [archiveProgram, index === 0 ? 'init' : 'open'],
             unless: succeeds([archiveProgram, 'open']),
           },
         },
-        {on, title: 'set the timer of snapshots', operation: {kind: 'unit', unit: timer, ...wanted}},
+        {on, title: t('set the timer of snapshots'), operation: {kind: 'unit', unit: timer, ...wanted}},
       ]),
       {mode: 'rolling'},
     ),
   );
 }
 
-function filesOn(on: HostName, config: ClusterConfig, redisKey: Text): FilesOperation['files'] {
+function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesOperation['files'] {
   const {backup, redis, network} = config;
   const hosts = archivists(config);
   const holders = hostnames(controllersOf(config, 'keepalived'));
@@ -98,7 +99,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Text): FilesOper
     isDue: byAddress ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
     ourAccounts: ['root', 'mysql', 'mariadb.sys', ...accountsOf(config).map(({user}) => user)].join('|'),
   };
-  const file = (path: string, content: Text, mode: string) => ({
+  const file = (path: string, content: Content, mode: string) => ({
     path,
     content,
     mode,

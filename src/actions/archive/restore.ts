@@ -5,8 +5,10 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-offer.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {type ActionContext, wrongInput} from '../action.ts';
 import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, type Part, part} from '../compose.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
@@ -28,7 +30,7 @@ export function isOfSnapshot({from, path, service}: ActionInput): boolean {
 
 function snapshotOf({from}: ActionInput): string {
   if (!from || isOfSnapshot({from})) return String(from || 'latest');
-  throw wrongInput('restore', `--from ${from}: no id of a snapshot`, 'hpcha-tui backup list');
+  throw wrongInput('restore', t('--from {id}: no id of a snapshot', {id: String(from)}), 'hpcha-tui backup list');
 }
 
 /** `database` has been seen to be a plain name. */
@@ -36,17 +38,24 @@ export function planFromSnapshot(context: Context, database: string | undefined)
   const {snapshot, config, input} = context;
   const from = snapshotOf(input);
   if ([input['path'], input['service'], database].filter(Boolean).length > 1)
-    throw wrongInput('restore', 'only one of --path, --service and --database');
+    throw wrongInput('restore', t('only one of --path, --service and --database'));
   const path = input['path'] ? pathOf(String(input['path']), config) : undefined;
   const service = String(input['service'] || 'mariadb');
   if (!['mariadb', 'redis', 'slurm'].includes(service))
-    throw wrongInput('restore', `--service ${service}: one of mariadb, redis, slurm`);
+    throw wrongInput(
+      'restore',
+      t('{given}: one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
+    );
   const on = archivist(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
   const what = path ?? database ?? service;
-  const run = (id: string, title: string, ...words: readonly string[]): Part =>
+  const run = (id: string, title: Text, ...words: readonly string[]): Part =>
     part(id, title, [{on, title, ...everyTime([archiveProgram, ...words]), timeoutMs: snapshotTimeoutMs}]);
-  const load = run('archive-load', `bring back ${what}`, ...(path === undefined ? [service] : ['files', path]));
+  const load = run(
+    'archive-load',
+    t('bring back {database}', {database: what}),
+    ...(path === undefined ? [service] : ['files', path]),
+  );
   let work = load;
   if (path === undefined && service === 'mariadb') {
     const loaded = planRestore({
@@ -60,35 +69,39 @@ export function planFromSnapshot(context: Context, database: string | undefined)
     work = inOrder(
       part(
         'restore-slurmctld',
-        'stop the Slurm controllers',
+        t('stop the Slurm controllers'),
         stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
         {mode: 'rolling'},
       ),
       load,
       part(
         'restore-slurm',
-        'let the services start again',
+        t('let the services start again'),
         controllerSteps(config, firstController(snapshot, config) === 'free' ? 'free' : 'needed'),
         {mode: 'rolling', when: 'always'},
       ),
     );
-  const losses: Readonly<Record<string, string>> = {
-    slurm:
+  const losses: Readonly<Record<string, Text>> = {
+    slurm: t(
       'Jobs that came after the snapshot are ended, and those that waited then run again. The present state stays beside it.',
-    redis: 'Newer values of the keys that the snapshot has. Other keys stay.',
-    mariadb: `What was written to ${what} after ${from}. What is there now is copied first and can be brought back the same way.`,
+    ),
+    redis: t('Newer values of the keys that the snapshot has. Other keys stay.'),
+    mariadb: t(
+      'What was written to {what} after {name}. What is there now is copied first and can be brought back the same way.',
+      {what, name: from},
+    ),
   };
   return {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: `bring back ${what} as of ${from}`,
+      title: t('bring back {database} as of {name}', {database: what, name: from}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
-      ...inOrder(repositoryOpens(on), run('archive-fetch', 'fetch the snapshot', 'fetch', from), work),
+      ...inOrder(repositoryOpens(on), run('archive-fetch', t('fetch the snapshot'), 'fetch', from), work),
       mayLose:
         (path === undefined ? losses[service] : undefined) ??
-        'Nothing: what is there stays beside it under another name.',
+        t('Nothing: what is there stays beside it under another name.'),
       notes: [],
       decidedBy: {from, what},
     },
@@ -99,9 +112,9 @@ function pathOf(given: string, config: ClusterConfig): string {
   const mount = config.storage.gluster.mount_point;
   const path = posix.resolve('/', given);
   if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
-    throw wrongInput('restore', `--path ${given}: a file or folder below ${mount}`);
+    throw wrongInput('restore', t('--path {path}: a file or folder below {mount}', {path: given, mount}));
   if (`${slurmPlaces(config).state}/`.startsWith(`${path}/`))
-    throw wrongInput('restore', `--path ${given}: Slurm keeps its state there`, '--service slurm');
+    throw wrongInput('restore', t('--path {path}: Slurm keeps its state there', {path: given}), '--service slurm');
   return path;
 }
 
@@ -117,18 +130,18 @@ export function planClusterRestore(context: Context): PlanResult {
   const head = {
     ...setup.plan,
     action: 'restore',
-    title: `bring back ${config.cluster.name} as of ${from}`,
+    title: t('bring back {database} as of {name}', {database: config.cluster.name, name: from}),
     danger: 'disruptive',
-    mayLose: 'Nothing on these bare machines. Jobs that waited at the time of the snapshot will run.',
+    mayLose: t('Nothing on these bare machines. Jobs that waited at the time of the snapshot will run.'),
   } as const;
   const back = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
     on,
-    title: `bring back ${what}`,
+    title: t('bring back {database}', {database: what}),
     operation: once(what, argv),
     timeoutMs: snapshotTimeoutMs,
   });
   if (hosts.every((host) => marksOn(snapshot, host).includes(restoreMark))) {
-    const data = part('restore-data', 'bring the data back', [
+    const data = part('restore-data', t('bring the data back'), [
       back(first, 'files'),
       back(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
       back(first, 'accounts'),
@@ -155,17 +168,17 @@ export function planClusterRestore(context: Context): PlanResult {
         archiveTools(config, hosts, []),
         part(
           'archive-fetch',
-          'fetch the snapshot',
+          t('fetch the snapshot'),
           hosts.map((on) => ({
             on,
-            title: 'fetch the snapshot',
+            title: t('fetch the snapshot'),
             ...everyTime([archiveProgram, 'fetch', from]),
             timeoutMs: snapshotTimeoutMs,
           })),
         ),
         part(
           'restore-secrets',
-          'bring back secrets',
+          t('bring back {database}', {database: 'secrets'}),
           hosts.map((on) => ({...back(on, 'secrets'), operation: once(restoreMark, [archiveProgram, 'secrets'])})),
         ),
       ),

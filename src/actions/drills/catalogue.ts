@@ -7,11 +7,12 @@ import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Predictions} from '../../core/drill/drill.ts';
 import {option, periodSeconds} from '../../core/galera.ts';
+import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {drillTitles} from '../../text/plans/runs.ts';
+import {t} from '../../text/phrases.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 import {
   type DrillContext,
@@ -54,7 +55,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D01',
     class: 'P',
-    title: drillTitles.D01,
+    title: t('planned move of the virtual address'),
     target: 'vipOwner',
     fault: () => ({inject: `set -e\necho injecting\necho 1 > ${flag}`, restore: `echo 0 > ${flag}`}),
     predict: () => ({...nothing, keepalived: 1_000}),
@@ -62,7 +63,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D02',
     class: 'W',
-    title: drillTitles.D02,
+    title: t('orderly switch of the Redis master and of slurmctld'),
     target: 'redisMaster',
     fault: switchOver,
     predict: ({roles, target}) => ({...nothing, redis: 3_000, slurm: roles.slurmControl === target ? 15_000 : 0}),
@@ -70,7 +71,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D03',
     class: 'W',
-    title: drillTitles.D03,
+    title: t('keepalived killed on the owner of the address'),
     target: 'vipOwner',
     fault: killKeepalived,
     predict: ({config, target}) => ({...nothing, keepalived: vipTakeover(config, target)}),
@@ -79,7 +80,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D04',
     class: 'P',
-    title: drillTitles.D04,
+    title: t('mariadbd killed on a node that is not the writer'),
     target: 'bystander',
     fault: () => killUnit('mariadb'),
     predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
@@ -87,7 +88,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D05',
     class: 'W',
-    title: drillTitles.D05,
+    title: t('mariadbd stopped on the owner of the address'),
     target: 'vipOwner',
     fault: () => stopUnit('mariadb'),
     // vrrp-check: three failures, two seconds apart; meanwhile the address points at a node without a database.
@@ -97,7 +98,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D06',
     class: 'W',
-    title: drillTitles.D06,
+    title: t('slurmctld in control killed'),
     target: 'slurmControl',
     fault: killSlurmctld,
     predict: ({config}) => slurm(slurmTakeover(config)),
@@ -105,7 +106,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D07',
     class: 'P',
-    title: drillTitles.D07,
+    title: t('active slurmdbd stopped'),
     target: 'slurmdbd',
     fault: () => stopUnit('slurmdbd'),
     predict: () => nothing,
@@ -114,7 +115,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D08',
     class: 'W',
-    title: drillTitles.D08,
+    title: t('Redis master killed'),
     target: 'redisMaster',
     fault: () => killUnit('redis-server'),
     predict: ({config}) => ({...nothing, redis: redisFailover(config)}),
@@ -122,7 +123,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D09',
     class: 'L',
-    title: drillTitles.D09,
+    title: t('Redis master frozen'),
     target: 'redisMaster',
     fault: () => freezeUnit('redis-server'),
     predict: ({config}) => ({...nothing, redis: redisFailover(config)}),
@@ -130,7 +131,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D10',
     class: 'W',
-    title: drillTitles.D10,
+    title: t('one brick process killed'),
     target: 'bystander',
     fault: killBrick,
     predict: () => ({...nothing, glusterfs: 500}),
@@ -138,7 +139,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D11',
     class: 'P',
-    title: drillTitles.D11,
+    title: t('glusterd stopped on one controller'),
     target: 'bystander',
     fault: stopGlusterd,
     predict: () => nothing,
@@ -146,7 +147,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D12',
     class: 'W',
-    title: drillTitles.D12,
+    title: t('one controller cut off from the others'),
     target: 'bystander',
     fault: ({config, target}) => {
       const peers = config.nodes.controllers.filter(({hostname}) => hostname !== target);
@@ -157,7 +158,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D14',
     class: 'L',
-    title: drillTitles.D14,
+    title: t('power of a controller taken away'),
     target: 'vipOwner',
     predict: ({config, snapshot, roles, target}) => predictLoss(config, snapshot, roles, target),
     lasts: 10,
@@ -165,7 +166,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D16',
     class: 'L',
-    title: drillTitles.D16,
+    title: t("a database node's disk full"),
     target: 'bystander',
     fault: () => fillDisk('/var/lib/mysql', 1),
     predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
@@ -174,7 +175,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D19',
     class: 'L',
-    title: drillTitles.D19,
+    title: t('orderly full stop and cold start'),
     target: 'vipOwner',
     injections: () => ({injections: [], restore: ''}),
     predict: () => ({}),
@@ -184,7 +185,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D20',
     class: 'L',
-    title: drillTitles.D20,
+    title: t('every mariadbd killed within a second'),
     target: 'vipOwner',
     injections: everyDatabase,
     predict: () => ({}),
@@ -193,7 +194,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D21',
     class: 'L',
-    title: drillTitles.D21,
+    title: t('trap: a stopped node that claims to be safe to bootstrap'),
     target: 'bystander',
     fault: trap,
     predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
@@ -202,7 +203,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D23',
     class: 'W',
-    title: drillTitles.D23,
+    title: t('the database on the owner of the address frozen'),
     target: 'vipOwner',
     fault: () => freezeUnit('mariadb'),
     // The view change, then vrrp-check: three failures of up to three seconds each, two seconds apart.
@@ -232,9 +233,9 @@ export type Roles = {
 };
 
 /** The roles as people name them, the same in both languages. */
-export const roleNames: Readonly<Record<keyof Roles, string>> = {
+export const roleNames: Readonly<Record<keyof Roles, Text>> = {
   vipOwner: 'VIP',
-  redisMaster: 'Redis master',
+  redisMaster: t('Redis master'),
   slurmControl: 'slurmctld',
   slurmdbd: 'slurmdbd',
 };

@@ -3,7 +3,7 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {CanaryWay, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
-import type {Message} from '../../core/message.ts';
+import type {Phrase} from '../../core/message.ts';
 import {quote} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -23,7 +23,7 @@ export type DrillTarget = keyof Roles | 'bystander';
 export type DrillDefinition = {
   readonly id: string;
   readonly class: DrillClass;
-  readonly title: Message;
+  readonly title: Phrase;
   readonly target: DrillTarget;
   /** What is done to the target; absent: its power is taken away, or `injections` says it. */
   readonly fault?: (context: DrillContext) => Fault;

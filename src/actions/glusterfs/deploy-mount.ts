@@ -2,9 +2,11 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {allCan} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
@@ -36,7 +38,7 @@ export function mountStep(
   return step({
     stage,
     on,
-    title: 'mount the volume',
+    title: t('mount the volume'),
     operation: {kind: 'mount', path, source: `${server}:/${volume_name}`, fstype: 'glusterfs', options, servers},
     after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
   });
@@ -47,7 +49,7 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
   return step({
     stage,
     on,
-    title: 'make the mount point, unwritable while nothing is mounted',
+    title: t('make the mount point, unwritable while nothing is mounted'),
     operation: {
       kind: 'directory',
       path,
@@ -90,7 +92,7 @@ function readySteps(stage: string, on: HostName, config: ClusterConfig): readonl
     step({
       stage,
       on,
-      title: 'write the wait for quorum',
+      title: t('write the wait for quorum'),
       operation: {
         kind: 'file',
         path: readyScript,
@@ -102,7 +104,7 @@ function readySteps(stage: string, on: HostName, config: ClusterConfig): readonl
     step({
       stage,
       on,
-      title: 'write the unit that waits for quorum',
+      title: t('write the unit that waits for quorum'),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${readyUnit}`,
@@ -146,12 +148,12 @@ function nodeMountOptions(others: readonly HostName[]): string {
 /** After a power failure of everything the node may be up before any controller, and systemd tries a mount once. */
 function keeperSteps(stage: string, on: HostName, mount: string): readonly Step[] {
   const owned = {owner: 'root', group: 'root', marks: [keeperMark]};
-  const file = (title: string, path: string, template: string, data: object, mode: string): Step =>
+  const file = (title: Text, path: string, template: string, data: object, mode: string): Step =>
     step({stage, on, title, operation: {kind: 'file', path, content: render(template, data), mode, ...owned}});
   return [
-    file('write what keeps it mounted', script, 'glusterfs/keep-mounted.sh', {mount, seconds: 10}, '0755'),
+    file(t('write what keeps it mounted'), script, 'glusterfs/keep-mounted.sh', {mount, seconds: 10}, '0755'),
     file(
-      'write the unit of what keeps it mounted',
+      t('write the unit of what keeps it mounted'),
       `/etc/systemd/system/${keeperUnit}`,
       'glusterfs/keep-mounted.service',
       {script},
@@ -160,14 +162,14 @@ function keeperSteps(stage: string, on: HostName, mount: string): readonly Step[
     step({
       stage,
       on,
-      title: 'start what keeps it mounted',
+      title: t('start what keeps it mounted'),
       operation: {kind: 'unit', unit: keeperUnit, state: 'started', enabled: true, clears: [keeperMark]},
       after: [check('unit-active', {unit: keeperUnit})],
     }),
     step({
       stage,
       on,
-      title: 'restart what keeps it mounted if it changed',
+      title: t('restart what keeps it mounted if it changed'),
       operation: {kind: 'restart', unit: keeperUnit, mark: keeperMark, how: 'restart'},
     }),
   ];
@@ -205,7 +207,7 @@ export function writeCheckSteps(
     step({
       stage,
       on,
-      title: 'write the write check',
+      title: t('write the write check'),
       operation: {
         kind: 'file',
         path: writeCheckScript,
@@ -217,7 +219,7 @@ export function writeCheckSteps(
     step({
       stage,
       on,
-      title: 'write the unit of the write check',
+      title: t('write the unit of the write check'),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${writeCheckUnit}`,
@@ -229,14 +231,14 @@ export function writeCheckSteps(
     step({
       stage,
       on,
-      title: 'start the write check',
+      title: t('start the write check'),
       operation: {kind: 'unit', unit: writeCheckUnit, state: 'started', enabled: true, clears: [mark]},
       after: [check('file-fresh', {path: writeCheckMark, seconds: 60})],
     }),
     step({
       stage,
       on,
-      title: 'restart the write check if it changed',
+      title: t('restart the write check if it changed'),
       operation: {kind: 'restart', unit: writeCheckUnit, mark, how: 'restart'},
     }),
   ];

@@ -9,6 +9,7 @@ import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 import {check, checkOn, step} from '../step.ts';
 
@@ -79,7 +80,7 @@ export function brickSteps(stage: string, config: ClusterConfig): readonly Step[
     step({
       stage,
       on: hostname,
-      title: 'make the brick directory',
+      title: t('make the brick directory'),
       operation: {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'},
     }),
   );
@@ -118,7 +119,7 @@ function startStep(stage: string, on: HostName, config: ClusterConfig, blank: bo
   return step({
     stage,
     on,
-    title: 'start the volume',
+    title: t('start the volume'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'start', volume, ...(blank ? ['force'] : [])),
@@ -135,7 +136,7 @@ function lackingStep(stage: string, on: HostName, config: ClusterConfig): Step {
   return step({
     stage,
     on,
-    title: 'start what the volume lacks',
+    title: t('start what the volume lacks'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'start', volume, 'force'),
@@ -161,7 +162,7 @@ function createStep(stage: string, on: HostName, config: ClusterConfig): Step {
   return step({
     stage,
     on,
-    title: 'create the volume',
+    title: t('create the volume'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'create', volume_name, ...kind, ...bricks, 'force'),
@@ -232,11 +233,14 @@ export function optionStep(stage: string, on: HostName, config: ClusterConfig): 
   return step({
     stage,
     on,
-    title: 'set quorum and options',
+    title: t('set quorum and options'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'set', volume, ...options.flat()),
-      unless: {argv: info(volume), expect: pattern(options.map(([name, value]) => `${name}: ${value}`))},
+      unless: {
+        argv: info(volume),
+        expect: pattern(options.map(([name, value]) => `${name}: ${value}`)),
+      },
     },
   });
 }
@@ -247,7 +251,7 @@ function granularStep(stage: string, on: HostName, config: ClusterConfig, said: 
   return step({
     stage,
     on,
-    title: 'heal directories by their entries',
+    title: t('heal directories by their entries'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'heal', volume, 'granular-entry-heal', 'enable'),
@@ -262,7 +266,7 @@ function ratioStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'set the quorum ratio of the pool',
+    title: t('set the quorum ratio of the pool'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'set', 'all', name, '51%'),

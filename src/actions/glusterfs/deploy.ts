@@ -11,6 +11,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
@@ -47,7 +48,7 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
       step({
         stage,
         on: first.hostname,
-        title: `probe ${other.hostname}`,
+        title: t('probe {host}', {host: other.hostname}),
         operation: {
           kind: 'exec',
           argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
@@ -76,7 +77,7 @@ function nameFirstStep(
   return step({
     stage,
     on: second.hostname,
-    title: `know ${first.hostname} by its name`,
+    title: t('know {host} by its name', {host: first.hostname}),
     operation: {
       kind: 'exec',
       argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
@@ -189,14 +190,14 @@ function finding(
 }
 
 const stages = {
-  daemon: {id: 'glusterfs-daemon', title: 'install and start glusterd', mode: 'parallel'},
-  peers: {id: 'glusterfs-peers', title: 'form the pool', mode: 'parallel'},
-  names: {id: 'glusterfs-names', title: 'know the first member by its name', mode: 'parallel'},
-  volume: {id: 'glusterfs-volume', title: 'create and start the volume', mode: 'parallel'},
-  mount: {id: 'glusterfs-mount', title: 'mount the volume', mode: 'parallel'},
+  daemon: {id: 'glusterfs-daemon', title: t('install and start glusterd'), mode: 'parallel'},
+  peers: {id: 'glusterfs-peers', title: t('form the pool'), mode: 'parallel'},
+  names: {id: 'glusterfs-names', title: t('know the first member by its name'), mode: 'parallel'},
+  volume: {id: 'glusterfs-volume', title: t('create and start the volume'), mode: 'parallel'},
+  mount: {id: 'glusterfs-mount', title: t('mount the volume'), mode: 'parallel'},
   nodes: {
     id: 'glusterfs-nodes',
-    title: 'mount the volume on the compute nodes',
+    title: t('mount the volume on the compute nodes'),
     mode: 'parallel',
     atOnce: hostsAtOnce,
   },
@@ -267,7 +268,7 @@ function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snap
     step({
       stage: stages.daemon.id,
       on,
-      title: 'start glusterd',
+      title: t('start glusterd'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true},
       after: [check('unit-active', {unit}), check('port-open', {port: 24007})],
     }),
@@ -285,7 +286,7 @@ function awaitAddressStep(on: string, address: string): Step {
   return step({
     stage: stages.daemon.id,
     on,
-    title: 'let glusterd wait for the address of this machine',
+    title: t('let glusterd wait for the address of this machine'),
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/glusterd.service.d/hpcha.conf',

@@ -7,6 +7,7 @@ import type {PlanResult, Stage} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
@@ -27,8 +28,8 @@ export function planHeal(context: ActionContext<object>): PlanResult {
     return {kind: 'refusal', findings, evidence: tableOf(volume)};
   }
   const stages: readonly Stage[] = [
-    {id: 'heal-bricks', title: 'start bricks that lack a process', mode: 'parallel'},
-    {id: 'heal-run', title: 'heal', mode: 'parallel'},
+    {id: 'heal-bricks', title: t('start bricks that lack a process'), mode: 'parallel'},
+    {id: 'heal-run', title: t('heal'), mode: 'parallel'},
   ];
   const bricks = offline.map(({host}) => host).join(', ');
   const steps = [
@@ -38,7 +39,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
           step({
             stage: 'heal-bricks',
             on: askedOf,
-            title: `start the bricks of ${bricks}`,
+            title: t('start the bricks of {hosts}', {hosts: bricks}),
             operation: {
               kind: 'verify',
               act: {via: 'exec', argv: ['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']},
@@ -51,7 +52,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
     step({
       stage: 'heal-run',
       on: askedOf,
-      title: 'heal what is pending',
+      title: t('heal what is pending'),
       operation: {
         kind: 'verify',
         act: {via: 'exec', argv: ['sh', '-c', healScript, 'hpcha-heal', volume.name]},
@@ -64,12 +65,12 @@ export function planHeal(context: ActionContext<object>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'heal-gluster',
-      title: `heal ${volume.name}`,
+      title: t('heal {volume}', {volume: volume.name}),
       danger: 'safe',
       target: context.config.cluster.name,
       stages: stages.filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
-      mayLose: 'Nothing: what a brick missed is copied to it from those that have it.',
+      mayLose: t('Nothing: what a brick missed is copied to it from those that have it.'),
       notes: [],
       evidence: tableOf(volume),
       decidedBy: {offline: bricks},
@@ -120,15 +121,15 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
     kind: 'plan',
     plan: {
       action: 'settle-gluster-entry',
-      title: `keep the copy of ${input.path} on ${input.keep}`,
+      title: t('keep the copy of {path} on {host}', {path: input.path, host: input.keep}),
       danger: 'destructive',
       target: config.cluster.name,
-      stages: [{id: 'settle', title: 'settle the entry', mode: 'parallel'}],
+      stages: [{id: 'settle', title: t('settle the entry'), mode: 'parallel'}],
       steps: [
         step({
           stage: 'settle',
           on: askedOf,
-          title: `take ${source} as the source of ${input.path}`,
+          title: t('take {source} as the source of {path}', {source, path: input.path}),
           operation: {
             kind: 'verify',
             act: {
@@ -149,7 +150,7 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
           timeoutMs: 120_000,
         }),
       ],
-      mayLose: `What the copies of ${input.path} on other controllers hold and that one does not.`,
+      mayLose: t('What the copies of {path} on other controllers hold and that one does not.', {path: input.path}),
       notes: [],
       evidence: tableOf(volume),
       decidedBy: {source, path: input.path},

@@ -9,15 +9,16 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {writeCheckUnit} from './deploy-mount.ts';
 import type {Volume} from './volume.ts';
 
-const unmount: Stage = {id: 'stop-gluster-mounts', title: 'unmount the volume', mode: 'parallel'};
-const volume: Stage = {id: 'stop-gluster-volume', title: 'stop the bricks', mode: 'parallel'};
-const daemon: Stage = {id: 'stop-glusterd', title: 'stop glusterd', mode: 'parallel'};
+const unmount: Stage = {id: 'stop-gluster-mounts', title: t('unmount the volume'), mode: 'parallel'};
+const volume: Stage = {id: 'stop-gluster-volume', title: t('stop the bricks'), mode: 'parallel'};
+const daemon: Stage = {id: 'stop-glusterd', title: t('stop glusterd'), mode: 'parallel'};
 
 export function stopGluster({snapshot, config, input}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
@@ -52,7 +53,7 @@ export function unmountStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: unmount.id,
     on,
-    title: 'unmount the volume',
+    title: t('unmount the volume'),
     operation: {
       kind: 'exec',
       argv: ['umount', path],
@@ -68,7 +69,7 @@ function volumeStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: volume.id,
     on,
-    title: 'stop the volume',
+    title: t('stop the volume'),
     operation: {
       kind: 'exec',
       argv: ['gluster', '--mode=script', 'volume', 'stop', name],
@@ -123,7 +124,7 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'leave-gluster',
       on,
-      title: 'unmount the volume',
+      title: t('unmount the volume'),
       operation: {
         kind: 'exec',
         argv: script('hpcha-unmount', programText('glusterfs/unmount.sh'), path),
@@ -135,7 +136,7 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'leave-gluster',
       on,
-      title: 'end the brick and the self-heal daemon',
+      title: t('end the brick and the self-heal daemon'),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', endBricks, 'hpcha-end-bricks'],
@@ -150,7 +151,7 @@ function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'leave-gluster',
     on,
-    title: 'wait until everything is healed',
+    title: t('wait until everything is healed'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [checkOn(other, 'gluster-brick-spare', {volume: config.storage.gluster.volume_name, leaving: on})],
     timeoutMs: 600_000,
@@ -174,7 +175,7 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'return-gluster',
       on,
-      title: 'mount the volume',
+      title: t('mount the volume'),
       operation: {
         kind: 'exec',
         // By its unit: a client that belongs to our login would end with it, before slurmctld has written its state.
@@ -188,7 +189,7 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'return-gluster',
       on,
-      title: 'wait until everything is healed',
+      title: t('wait until everything is healed'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [check('gluster-caught-up', {volume, path: brick})],
       timeoutMs: 1_800_000,
@@ -206,9 +207,9 @@ export function awayBricks(snapshot: Snapshot, config: ClusterConfig, on: HostNa
 
 export const glusterDrain: Drain = {
   effects: volumeEffects,
-  out: {stages: [{id: 'leave-gluster', title: 'take it out of GlusterFS', mode: 'rolling'}], steps: leaveGluster},
+  out: {stages: [{id: 'leave-gluster', title: t('take it out of GlusterFS'), mode: 'rolling'}], steps: leaveGluster},
   back: {
-    stages: [{id: 'return-gluster', title: 'bring it back into GlusterFS', mode: 'rolling', group: 'gluster'}],
+    stages: [{id: 'return-gluster', title: t('bring it back into GlusterFS'), mode: 'rolling', group: 'gluster'}],
     steps: (on, config, snapshot) => healLast(returnGluster(on, config), awayBricks(snapshot, config, on).length === 0),
     notes(where, config, snapshot) {
       const away = awayBricks(snapshot, config, where).join(', ');

@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step, succeeds} from '../step.ts';
 import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
@@ -49,20 +50,20 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
   } as const;
   return {
     action: 'replace-brick',
-    title: `fill the replaced disk of ${brick.host} from the other copies`,
+    title: t('fill the replaced disk of {host} from the other copies', {host: brick.host}),
     danger: 'destructive' as const,
     target: config.cluster.name,
     stages: [
-      {id: 'brick-reset', title: 'take the brick out', mode: 'parallel'},
-      {id: 'brick-place', title: 'make its place', mode: 'parallel'},
-      {id: 'brick-commit', title: 'take it in again', mode: 'parallel'},
-      {id: 'brick-fill', title: 'fill it', mode: 'parallel'},
+      {id: 'brick-reset', title: t('take the brick out'), mode: 'parallel'},
+      {id: 'brick-place', title: t('make its place'), mode: 'parallel'},
+      {id: 'brick-commit', title: t('take it in again'), mode: 'parallel'},
+      {id: 'brick-fill', title: t('fill it'), mode: 'parallel'},
     ] satisfies readonly Stage[],
     steps: [
       step({
         stage: 'brick-reset',
         on: helper,
-        title: `reset ${name}`,
+        title: t('reset {brick}', {brick: name}),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('reset-brick', volume.name, name, 'start')}},
         before: [
           checkOn(brick.host, 'gluster-brick-unused', {path: brick.path}),
@@ -73,13 +74,13 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       step({
         stage: 'brick-place',
         on: brick.host,
-        title: `make ${brick.path}`,
+        title: t('make {path}', {path: brick.path}),
         operation: {kind: 'directory', path: brick.path, mode: '0755', owner: 'root', group: 'root'},
       }),
       step({
         stage: 'brick-commit',
         on: helper,
-        title: `take ${name} in again`,
+        title: t('take {brick} in again', {brick: name}),
         operation: {
           kind: 'exec',
           argv: gluster('reset-brick', volume.name, name, name, 'commit', 'force'),
@@ -92,13 +93,16 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       step({
         stage: 'brick-fill',
         on: helper,
-        title: 'heal everything onto it',
+        title: t('heal everything onto it'),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('heal', volume.name, 'full')}},
         after: [check('gluster-heal-zero', {volume: volume.name})],
         timeoutMs: healTimeoutMs,
       }),
     ],
-    mayLose: `Nothing that the other copies have; ${brick.path} on ${brick.host} must be empty.`,
+    mayLose: t('Nothing that the other copies have; {path} on {host} must be empty.', {
+      path: brick.path,
+      host: brick.host,
+    }),
     notes: [],
     evidence: tableOf(volume),
     decidedBy: {brick: name},
@@ -116,7 +120,7 @@ function keepAllowed(stage: string, on: HostName, {name, options}: Volume): read
     step({
       stage,
       on,
-      title: 'keep the list of allowed clients',
+      title: t('keep the list of allowed clients'),
       operation: {
         kind: 'exec',
         argv: ['gluster', '--mode=script', 'volume', 'set', name, 'auth.allow', allowed],

@@ -1,10 +1,12 @@
 // The Gluster volume as its operations see it: its bricks as a table, or the reason why nothing can be done.
 
 import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Params} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 
 export const glusterNeeds: readonly ProbeId[] = ['reach', 'glusterfs', 'glusterVolume'];
@@ -16,7 +18,7 @@ export type Seen = {readonly volume: Volume; readonly askedOf: HostName};
 export const healTimeoutMs = 3_600_000;
 
 /** A finding that stands against an operation on the volume. */
-export function against(code: string, where: HostName | 'cluster', params: FindingParams = {}): Finding {
+export function against(code: string, where: HostName | 'cluster', params: Params = {}): Finding {
   return {code, level: 'critical', where, service: 'glusterfs', params};
 }
 
@@ -32,8 +34,8 @@ export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>):
     reading.kind === 'lost'
       ? reading.error.what
       : reading.kind === 'none'
-        ? 'it is not deployed'
-        : 'the pool has no such volume';
+        ? t('it is not deployed')
+        : t('the pool has no such volume');
   return against('GlusterVolumeNotRead', 'cluster', {why});
 }
 
@@ -49,10 +51,10 @@ export function brickName({host, path, registeredAs}: Volume['bricks'][number]):
 /** One row a brick. */
 export function tableOf(volume: Volume): EvidenceTable {
   return {
-    head: ['brick', 'process', 'to heal', 'split brain'],
+    head: [t('brick'), t('process'), t('to heal'), t('split brain')],
     rows: volume.bricks.map(({host, path, online, healPending, splitBrain}) => [
       `${host}:${path}`,
-      online ? 'online' : 'OFFLINE',
+      t(online ? 'online' : 'OFFLINE'),
       String(healPending ?? '?'),
       String(splitBrain ?? '?'),
     ]),

@@ -6,6 +6,7 @@ import type {SurveyFacts} from '../../core/facts/host.ts';
 import {addressBlocks, memoized} from '../../core/many.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
 import {check, converge, step, writeStep} from '../step.ts';
 import {peerPort} from '../web/paths.ts';
@@ -63,13 +64,13 @@ export function firewallSteps(
     step({
       stage,
       on,
-      title: 'write the firewall table',
+      title: t('write the firewall table'),
       operation: {kind: 'file', path: '/etc/hpcha-firewall.nft', content: rules, mode: '0644', ...owned},
     }),
     step({
       stage,
       on,
-      title: 'write the firewall unit',
+      title: t('write the firewall unit'),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${unit}`,
@@ -82,14 +83,14 @@ export function firewallSteps(
     step({
       stage,
       on,
-      title: 'load the firewall table',
+      title: t('load the firewall table'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
     }),
     reviveStep(stage, on),
     step({
       stage,
       on,
-      title: 'reload the firewall table if it changed',
+      title: t('reload the firewall table if it changed'),
       operation: {kind: 'restart', unit, mark, how: 'reload'},
       after: [check('firewall-loaded')],
     }),
@@ -122,7 +123,7 @@ export function siteFirewallSteps(
     step({
       stage,
       on,
-      title: `let the cluster pass ${tool}`,
+      title: t('let the cluster pass {tool}', {tool}),
       operation: converge('host/firewall-rules', 'add', tool, ...openings(on, config)),
     }),
   ];
@@ -143,7 +144,7 @@ function reviveStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'load the firewall table again if it is gone',
+    title: t('load the firewall table again if it is gone'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'restart', unit],
@@ -157,7 +158,7 @@ function removeStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'unload the firewall table',
+    title: t('unload the firewall table'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'disable', '--now', unit],
@@ -179,7 +180,7 @@ export function nameSteps(stage: string, on: HostName, config: ClusterConfig): r
     step({
       stage,
       on,
-      title: 'name all machines in /etc/hosts',
+      title: t('name all machines in /etc/hosts'),
       operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: hostsText(config)},
     }),
     loopbackNameStep(stage, on),
@@ -200,7 +201,7 @@ function loopbackNameStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'let the own name mean the real address',
+    title: t('let the own name mean the real address'),
     operation: {
       kind: 'exec',
       argv: ['sed', '-i', '-E', 's/^[[:space:]]*127\\.0\\.1\\.1[[:space:]]/# hpcha: &/', '/etc/hosts'],

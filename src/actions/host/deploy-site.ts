@@ -8,6 +8,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
 import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
 import {converge, packageStep, step} from '../step.ts';
@@ -41,7 +42,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   };
   const packages = config.packages?.nodes ?? [];
   return [
-    ...(words.length === 0 ? [] : hosts.map((on) => step({stage, on, title: 'make the users', operation: users}))),
+    ...(words.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('make the users'), operation: users}))),
     ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
     ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}, index) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
@@ -51,7 +52,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
           ...step({
             stage,
             on,
-            title: `copy files to ${path}`,
+            title: t('copy files to {path}', {path}),
             operation: {kind: 'upload', source, path, mode, optional},
             timeoutMs: copyTimeoutMs,
           }),
@@ -66,7 +67,7 @@ export function homeSteps(stage: string, on: HostName, config: ClusterConfig): r
   const words = userWords(config);
   return words.length === 0
     ? []
-    : [step({stage, on, title: 'make the homes of the users', operation: converge('host/homes', 'add', ...words)})];
+    : [step({stage, on, title: t('make the homes of the users'), operation: converge('host/homes', 'add', ...words)})];
 }
 
 /** Other numbers than the file's are refused; users of a directory are only compared. */

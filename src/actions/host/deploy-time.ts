@@ -5,6 +5,7 @@ import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {fileStep} from '../web/deploy-files.ts';
@@ -34,7 +35,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
     step({
       stage,
       on,
-      title: 'write the time servers',
+      title: t('write the time servers'),
       operation: {kind: 'file', path: '/etc/chrony/sources.d/hpcha.sources', content: sources, ...owned},
     }),
     ...(controller
@@ -42,7 +43,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
           step({
             stage,
             on,
-            title: 'serve time to the cluster',
+            title: t('serve time to the cluster'),
             operation: {
               kind: 'file',
               path: '/etc/chrony/conf.d/hpcha.conf',
@@ -56,14 +57,14 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
     step({
       stage,
       on,
-      title: 'start chrony',
+      title: t('start chrony'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
       after: [check('unit-active', {unit})],
     }),
     step({
       stage,
       on,
-      title: 'restart chrony if its files changed',
+      title: t('restart chrony if its files changed'),
       operation: {kind: 'restart', unit, mark, how: 'restart'},
     }),
   ];
@@ -74,7 +75,7 @@ function watchOnlyStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'leave the clock to the machine below',
+    title: t('leave the clock to the machine below'),
     operation: {
       kind: 'line',
       path: '/etc/default/chrony',
@@ -108,7 +109,7 @@ export function timezoneSteps(stage: string, on: HostName, {cluster}: ClusterCon
     step({
       stage,
       on,
-      title: 'set the time zone',
+      title: t('set the time zone'),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', setZone, 'hpcha-timezone', cluster.timezone],

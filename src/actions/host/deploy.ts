@@ -9,6 +9,7 @@ import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {word} from '../../text/cells.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';
@@ -138,7 +139,7 @@ export function directorySteps(stage: string, on: HostName, controller: boolean)
     step({
       stage,
       on,
-      title: `make ${path}`,
+      title: t('make {path}', {path}),
       operation: {kind: 'directory', path, mode, owner: 'root', group: 'root'},
     }),
   );
@@ -150,7 +151,7 @@ function runtimeStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'keep /run/hpcha over a boot',
+    title: t('keep /run/hpcha over a boot'),
     operation: {
       kind: 'file',
       path: '/etc/tmpfiles.d/hpcha.conf',
@@ -167,7 +168,7 @@ export function logSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: 'rotate the logs',
+      title: t('rotate the logs'),
       operation: {
         kind: 'file',
         path: '/etc/logrotate.d/hpcha',
@@ -189,7 +190,7 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
   const sessions = step({
     stage,
     on,
-    title: 'raise the limits of sessions',
+    title: t('raise the limits of sessions'),
     operation: {
       kind: 'file',
       path: '/etc/security/limits.d/90-hpcha.conf',
@@ -205,7 +206,7 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
     step({
       stage,
       on,
-      title: 'write the kernel settings',
+      title: t('write the kernel settings'),
       operation: {kind: 'file', path: kernelFile, content, ...owned},
     }),
     applyKernelStep(stage, on),
@@ -219,7 +220,7 @@ function applyKernelStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'apply the kernel settings',
+    title: t('apply the kernel settings'),
     operation: {
       kind: 'exec',
       argv: ['sysctl', '-q', '-p', kernelFile],
@@ -228,7 +229,7 @@ function applyKernelStep(stage: string, on: HostName): Step {
   });
 }
 
-const stage: Stage = {id: 'prepare', title: 'prepare every machine', mode: 'parallel', atOnce: hostsAtOnce};
+const stage: Stage = {id: 'prepare', title: t('prepare every machine'), mode: 'parallel', atOnce: hostsAtOnce};
 
 export const preparePhase: Phase = {
   number: 0,

@@ -5,6 +5,7 @@ import {HpchaError} from '../../core/error.ts';
 import type {Plan, PlanResult, Stage} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 
@@ -16,7 +17,7 @@ export type FirstContactInput = {
 
 export const firstContactNeeds: readonly ProbeId[] = ['reach'];
 
-const stage: Stage = {id: 'first-contact', title: 'let the key log in', mode: 'parallel'};
+const stage: Stage = {id: 'first-contact', title: t('let the key log in'), mode: 'parallel'};
 
 /** As the account that logged in (sudo names it), in its own home: a folder of somebody else's is nothing for root to write in. */
 const asLogin = 'user=${SUDO_USER:-root}; exec runuser -u "$user" -- sh -c "$1" sh "$2"';
@@ -34,7 +35,7 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
   const words = (script: string): Argv => ['sh', '-c', asLogin, 'sh', script, key];
   const plan: Plan = {
     action: 'first-contact',
-    title: `bring the ssh key ${key.split(' ').at(-1)} to ${hosts.join(', ')}`,
+    title: t('bring the ssh key {key} to {hosts}', {key: key.split(' ').at(-1) ?? '', hosts: hosts.join(', ')}),
     danger: 'safe',
     target: config.cluster.name,
     stages: [stage],
@@ -42,11 +43,11 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
       step({
         stage: stage.id,
         on,
-        title: 'add the key to authorized_keys',
+        title: t('add the key to authorized_keys'),
         operation: {kind: 'exec', argv: words(add), unless: {argv: words(there), expect: {kind: 'exit', codes: [0]}}},
       }),
     ),
-    mayLose: 'Nothing: a line is added, and keys that stand there stay.',
+    mayLose: t('Nothing: a line is added, and keys that stand there stay.'),
     notes: [],
     decidedBy: {hosts: hosts.join(' ')},
   };
@@ -58,5 +59,5 @@ export function readFirstContact({key, hosts}: Readonly<Record<string, unknown>>
   // It becomes a line of a file that decides who may log in: one line, one key, no options before it.
   if (typeof key === 'string' && typeof hosts === 'string' && /^(ssh|ecdsa|sk)-[\w@.-]+ [\w+/=]+ [^\s]+$/.test(key))
     return {key, hosts: hosts.split(' ')};
-  throw new HpchaError({code: 'usage', where: 'first-contact', what: 'no public key, or no hosts'});
+  throw new HpchaError({code: 'usage', where: 'first-contact', what: t('no public key, or no hosts')});
 }

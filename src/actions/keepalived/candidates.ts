@@ -6,23 +6,25 @@ import {serves} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {KeepalivedFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Params, Text} from '../../core/message.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 
 // What a controller must be able to do before it is given the virtual address (docs/services.md#vip-move): every unmet condition, not the first.
 
 export function candidateFindings(
   controller: ControllerConfig,
   facts: KeepalivedFacts | null,
-  unseen: string | null,
+  unseen: Text | null,
   snapshot: Snapshot,
   config: ClusterConfig,
 ): readonly Finding[] {
   const where = controller.hostname;
-  const against = (code: string, params: FindingParams): Finding => ({
+  const against = (code: string, params: Params): Finding => ({
     code,
     level: 'critical',
     where,
@@ -43,7 +45,7 @@ export function candidateFindings(
   return findings;
 }
 
-type Reason = readonly [code: string, params: FindingParams];
+type Reason = readonly [code: string, params: Params];
 
 function daemonAgainst(facts: KeepalivedFacts): readonly Reason[] {
   const {unit, vrrpState, maintenance, checks} = facts;
@@ -60,7 +62,7 @@ function daemonAgainst(facts: KeepalivedFacts): readonly Reason[] {
   ];
 }
 
-function databaseAgainst(host: string, snapshot: Snapshot): readonly string[] {
+function databaseAgainst(host: string, snapshot: Snapshot): readonly Text[] {
   const reading = readingOf(snapshot, 'mariadb', host);
   if (reading.kind === 'lost') return [reading.error.what];
   if (reading.kind === 'none') return [];
@@ -71,7 +73,7 @@ function databaseAgainst(host: string, snapshot: Snapshot): readonly string[] {
     : [`${status['wsrep_cluster_status'] ?? '?'}, ${status['wsrep_local_state_comment'] ?? '?'}`];
 }
 
-function mountAgainst(host: string, snapshot: Snapshot): readonly string[] {
+function mountAgainst(host: string, snapshot: Snapshot): readonly Text[] {
   const reading = readingOf(snapshot, 'glusterfs', host);
   if (reading.kind === 'lost') return [reading.error.what];
   if (reading.kind === 'none') return [];
@@ -80,13 +82,13 @@ function mountAgainst(host: string, snapshot: Snapshot): readonly string[] {
     case undefined:
       return [];
     case 'missing':
-      return ['nothing is mounted'];
+      return [t('nothing is mounted')];
     case 'foreign':
-      return [`${fault.fstype} is mounted in its place`];
+      return [t('{fstype} is mounted in its place', {fstype: fault.fstype})];
     case 'hangs':
       return [fault.error];
     case 'refuses-writes':
-      return [`the last write that succeeded is ${fault.seconds} s old`];
+      return [t('the last write that succeeded is {seconds} s old', {seconds: fault.seconds})];
   }
 }
 
@@ -97,7 +99,7 @@ function hostAgainst(host: string, snapshot: Snapshot, {thresholds}: ClusterConf
   return [
     ...facts.disks.flatMap(({path, usedBytes, sizeBytes, readOnly}): readonly Reason[] => {
       const percent = sizeBytes === 0 ? 0 : Math.round((100 * usedBytes) / sizeBytes);
-      if (readOnly) return [['VipTargetDisk', {path, state: 'read-only'}]];
+      if (readOnly) return [['VipTargetDisk', {path, state: t('read-only')}]];
       return percent >= thresholds.disk_critical_percent ? [['VipTargetDisk', {path, state: `${percent} %`}]] : [];
     }),
     ...(skew >= thresholds.clock_skew_critical_ms ? [['VipTargetClock', {ms: Math.round(skew)}] as const] : []),
@@ -109,7 +111,7 @@ export type VipCandidate = {
   readonly priority: number;
   readonly facts: KeepalivedFacts | null;
   /** Why it was not seen; null: it was. */
-  readonly unseen: string | null;
+  readonly unseen: Text | null;
   readonly owns: boolean;
   /** Running, BACKUP, not in maintenance: it takes part in the election. */
   readonly stands: boolean;
@@ -131,7 +133,7 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
     const reading = readingOf(snapshot, 'keepalived', controller.hostname);
     const facts = reading.kind === 'seen' ? reading.value : null;
     const unseen =
-      facts !== null ? null : reading.kind === 'lost' ? reading.error.what : 'keepalived is not deployed there';
+      facts !== null ? null : reading.kind === 'lost' ? reading.error.what : t('keepalived is not deployed there');
     return {
       host: controller.hostname,
       priority: controller.priority,
@@ -159,16 +161,18 @@ export function predictedWinner(candidates: readonly VipCandidate[]): VipCandida
 /** One row a controller, with the codes that speak against it, so that nobody has to guess why it was not chosen. */
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', 'controller', 'priority', 'VRRP', 'address', 'against it'],
+    head: ['', t('controller'), t('priority'), 'VRRP', t('address'), t('against it')],
     rows: candidates.map(({host, priority, facts, unseen, owns, against}) => [
       host === chosen ? '▶' : '',
       host,
       String(priority),
       facts === null
-        ? `NOT SEEN: ${unseen ?? ''}`
-        : `${facts.vrrpState ?? '?'}${facts.maintenance === null ? '' : ' (maintenance)'}`,
-      owns ? 'holds it' : '-',
-      owns ? '' : against.map(({code}) => code).join(' ') || 'nothing',
+        ? t('NOT SEEN: {why}', {why: unseen ?? ''})
+        : facts.maintenance === null
+          ? (facts.vrrpState ?? '?')
+          : t('{state} (maintenance)', {state: facts.vrrpState ?? '?'}),
+      owns ? t('holds it') : '-',
+      owns ? '' : against.map(({code}) => code).join(' ') || t('nothing'),
     ]),
   };
 }

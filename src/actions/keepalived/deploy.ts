@@ -7,11 +7,12 @@ import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
@@ -134,11 +135,11 @@ export function keepalivedFiles(
   device: string,
 ): readonly Step[] {
   const on = controller.hostname;
-  const file = (path: string, mode: string, content: Text, marks: readonly string[] = []): Step =>
+  const file = (path: string, mode: string, content: Content, marks: readonly string[] = []): Step =>
     step({
       stage,
       on,
-      title: `write ${path}`,
+      title: t('write {path}', {path}),
       operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
     });
   const checks = checksOf(controller);
@@ -188,11 +189,11 @@ function keptAddress(
 const unit = 'keepalived.service';
 
 const stages: readonly Stage[] = [
-  {id: 'vip-files', title: 'Keepalived: packages and configuration', mode: 'parallel'},
-  {id: 'vip-peers', title: 'Keepalived: reload where the configuration changed', mode: 'rolling'},
-  {id: 'vip-first', title: 'Keepalived: the first owner of the address', mode: 'parallel'},
-  {id: 'vip-others', title: 'Keepalived: the other controllers', mode: 'parallel'},
-  {id: 'vip-reload', title: 'Keepalived: reload where the configuration changed', mode: 'rolling'},
+  {id: 'vip-files', title: t('Keepalived: packages and configuration'), mode: 'parallel'},
+  {id: 'vip-peers', title: t('Keepalived: reload where the configuration changed'), mode: 'rolling'},
+  {id: 'vip-first', title: t('Keepalived: the first owner of the address'), mode: 'parallel'},
+  {id: 'vip-others', title: t('Keepalived: the other controllers'), mode: 'parallel'},
+  {id: 'vip-reload', title: t('Keepalived: reload where the configuration changed'), mode: 'rolling'},
 ];
 
 export const keepalivedPhase: Phase = {
@@ -241,14 +242,14 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
     step({
       stage,
       on,
-      title: 'let peers ask this controller',
+      title: t('let peers ask this controller'),
       operation: {kind: 'unit', unit: witnessSocket, state: 'started', enabled: true, clears: ['hpcha-witness']},
       after: [check('unit-active', {unit: witnessSocket})],
     }),
     step({
       stage,
       on,
-      title: 'restart what peers ask if it has changed',
+      title: t('restart what peers ask if it has changed'),
       operation: {kind: 'restart', unit: witnessSocket, mark: 'hpcha-witness', how: 'restart'},
       after: [check('unit-active', {unit: witnessSocket})],
     }),
@@ -263,7 +264,7 @@ function startStep(config: ClusterConfig, on: HostName, first: boolean): Step {
   return step({
     stage: first ? 'vip-first' : 'vip-others',
     on,
-    title: 'start keepalived',
+    title: t('start keepalived'),
     operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: ['keepalived']},
     before: first ? [check('vip-not-foreign', vipArgs(config))] : [],
     after: [ownedOnce(config), check('vrrp-takes-part')],
@@ -275,7 +276,7 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
   return step({
     stage: 'vip-reload',
     on,
-    title: 'reload keepalived if its configuration has changed',
+    title: t('reload keepalived if its configuration has changed'),
     operation: {kind: 'restart', unit, mark: 'keepalived', how: 'reload'},
     // It would skip what it does not understand, and run without it.
     before: [check('command-succeeds', {argv: ['keepalived', '--config-test']})],

@@ -6,6 +6,7 @@ import {applyOverrides} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {unasked} from '../action.ts';
 import {check, step} from '../step.ts';
@@ -15,13 +16,13 @@ import {clearFlag, setFlag} from './leave.ts';
 // Steps that move the virtual address to one controller by maintenance flags, watch the move, prove it, and leave no flag behind.
 
 export const moveStages: readonly Stage[] = [
-  {id: 'vip-watch', title: 'watch the address from the neighbours, 50 times a second', mode: 'parallel'},
-  {id: 'vip-hold', title: 'hold back who would win it instead', mode: 'parallel'},
-  {id: 'vip-move', title: 'let the owner give it away', mode: 'parallel'},
-  {id: 'vip-clear', title: 'take the flags away again', mode: 'parallel', when: 'always'},
-  {id: 'vip-prove', title: 'see it from every controller', mode: 'parallel'},
-  {id: 'vip-measure', title: 'measure the gap', mode: 'parallel', when: 'always'},
-  {id: 'vip-rescue', title: 'see that somebody holds it', mode: 'rolling', when: 'after-failure'},
+  {id: 'vip-watch', title: t('watch the address from the neighbours, 50 times a second'), mode: 'parallel'},
+  {id: 'vip-hold', title: t('hold back who would win it instead'), mode: 'parallel'},
+  {id: 'vip-move', title: t('let the owner give it away'), mode: 'parallel'},
+  {id: 'vip-clear', title: t('take the flags away again'), mode: 'parallel', when: 'always'},
+  {id: 'vip-prove', title: t('see it from every controller'), mode: 'parallel'},
+  {id: 'vip-measure', title: t('measure the gap'), mode: 'parallel', when: 'always'},
+  {id: 'vip-rescue', title: t('see that somebody holds it'), mode: 'rolling', when: 'after-failure'},
 ];
 
 export type Move = {
@@ -58,7 +59,7 @@ export function moveSteps(move: Move): readonly Step[] {
   const held = heldBack(move);
   const vipArgs = {vip: view.vip, hosts: view.candidates.filter(({facts}) => facts !== null).map(({host}) => host)};
   const owned = check('vip-owned-by', {...vipArgs, owner: to.host});
-  const reason = `the address moves to ${to.host}`;
+  const reason = t('the address moves to {host}', {host: to.host});
   const watchers = view.candidates.filter(({host, facts}) => facts !== null && host !== from.host && host !== to.host);
   return [
     ...watchers.map(({host}) => watchStep(host, view.vip)),
@@ -68,7 +69,7 @@ export function moveSteps(move: Move): readonly Step[] {
       on: from.host,
       reason: move.reason ?? reason,
       seconds: move.seconds ?? 300,
-      title: 'give the address away',
+      title: t('give the address away'),
       before: [
         check('vip-owned-by', {...vipArgs, owner: from.host}),
         {...check('vrrp-state', {state: 'BACKUP'}), on: to.host},
@@ -83,7 +84,7 @@ export function moveSteps(move: Move): readonly Step[] {
       step({
         stage: 'vip-rescue',
         on,
-        title: 'start keepalived where it does not run',
+        title: t('start keepalived where it does not run'),
         operation: {kind: 'unit', unit: 'keepalived.service', state: 'started'},
         after: [check('vip-owned-once', vipArgs)],
         timeoutMs: 30_000,
@@ -101,7 +102,7 @@ systemd-run --quiet --collect --unit=hpcha-vip-watch --property=RuntimeMaxSec=90
   return step({
     stage: 'vip-watch',
     on,
-    title: 'ping the address 50 times a second',
+    title: t('ping the address 50 times a second'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-watch', vip]}},
     after: [check('vip-answers', {vip})],
   });
@@ -116,7 +117,7 @@ rm -f /run/hpcha/vip-watch.out`;
   return step({
     stage: 'vip-measure',
     on,
-    title: 'read the watch',
+    title: t('read the watch'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-measure']}},
   });
 }
@@ -126,7 +127,7 @@ function proveStep(on: HostName, owner: HostName, vip: string, hosts: readonly H
   return step({
     stage: 'vip-prove',
     on,
-    title: `see the address on ${owner} alone, three times`,
+    title: t('see the address on {host} alone, three times', {host: owner}),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [
       check('vip-stays', {vip, hosts, owner, samples: 3}),
@@ -176,12 +177,15 @@ function compose(
   const held = heldBack(move);
   return {
     action: 'failover-vip',
-    title: `move ${view.vip} from ${from.host} to ${to.host}`,
+    title: t('move {vip} from {from} to {to}', {vip: view.vip, from: from.host, to: to.host}),
     danger: 'disruptive',
     target: to.host,
     stages: moveStages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: `Nothing stored: connections through ${view.vip} break once, for about ${predictedGapMs(to, config.network.advert_interval)} ms.`,
+    mayLose: t('Nothing stored: connections through {vip} break once, for about {ms} ms.', {
+      vip: view.vip,
+      ms: predictedGapMs(to, config.network.advert_interval),
+    }),
     notes: [...accepted.map((finding): Finding => ({...finding, level: 'warning'})), ...unseenNotes(view)],
     evidence: vipTable(view, to.host),
     decidedBy: {

@@ -5,16 +5,18 @@ import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext, Make} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {predictedWinner, vipView} from './candidates.ts';
 
-const stage: Stage = {id: 'stop-keepalived', title: 'let go of the virtual address', mode: 'rolling'};
+const stage: Stage = {id: 'stop-keepalived', title: t('let go of the virtual address'), mode: 'rolling'};
 
 export function stopKeepalived({snapshot, config}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
@@ -37,22 +39,22 @@ const clearScript = programText('keepalived/clear-maintenance.sh');
 export type FlagStep = {
   readonly stage: string;
   readonly on: HostName;
-  readonly reason: string;
+  readonly reason: Text;
   readonly seconds: number;
   readonly before?: readonly Check[];
   readonly after?: readonly Check[];
   readonly timeoutMs?: number;
-  readonly title?: string;
+  readonly title?: Text;
 };
 
 export function setFlag({stage, on, reason, seconds, before, after, timeoutMs, title}: FlagStep): Step {
   return step({
     stage,
     on,
-    title: title ?? 'put keepalived into maintenance',
+    title: title ?? t('put keepalived into maintenance'),
     operation: {
       kind: 'exec',
-      argv: ['sh', '-c', setScript, 'hpcha-vrrp-flag', String(seconds), reason],
+      argv: ['sh', '-c', setScript, 'hpcha-vrrp-flag', String(seconds), String(reason)],
       unless: {argv: ['grep', '-qx', '1', '/run/hpcha/vrrp.maint'], expect: {kind: 'exit', codes: [0]}},
     },
     ...(before === undefined ? {} : {before}),
@@ -65,7 +67,7 @@ export function clearFlag(stage: string, on: HostName, after: readonly Check[] =
   return step({
     stage,
     on,
-    title: 'take keepalived out of maintenance',
+    title: t('take keepalived out of maintenance'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', clearScript, 'hpcha-vrrp-unflag'],

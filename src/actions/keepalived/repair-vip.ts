@@ -6,6 +6,7 @@ import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
@@ -14,12 +15,12 @@ import {clearFlag, setFlag} from './leave.ts';
 export const repairVipNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
 const stages: readonly Stage[] = [
-  {id: 'vip-quiet', title: 'let the surplus owner go', mode: 'rolling'},
-  {id: 'vip-off', title: 'take the address off where no daemon holds it', mode: 'rolling'},
-  {id: 'vip-daemon', title: 'start keepalived where it does not run', mode: 'rolling'},
-  {id: 'vip-tell', title: 'tell the neighbours who holds it', mode: 'rolling'},
-  {id: 'vip-flags', title: 'take the flags away again', mode: 'parallel', when: 'always'},
-  {id: 'vip-see', title: 'see one owner, three times, from every controller', mode: 'parallel'},
+  {id: 'vip-quiet', title: t('let the surplus owner go'), mode: 'rolling'},
+  {id: 'vip-off', title: t('take the address off where no daemon holds it'), mode: 'rolling'},
+  {id: 'vip-daemon', title: t('start keepalived where it does not run'), mode: 'rolling'},
+  {id: 'vip-tell', title: t('tell the neighbours who holds it'), mode: 'rolling'},
+  {id: 'vip-flags', title: t('take the flags away again'), mode: 'parallel', when: 'always'},
+  {id: 'vip-see', title: t('see one owner, three times, from every controller'), mode: 'parallel'},
 ];
 
 export function planRepairVip({snapshot, config}: ActionContext<object>): PlanResult {
@@ -45,16 +46,19 @@ function compose(
   steps: readonly Step[],
 ): Plan {
   const used = new Set(steps.map(({stage}) => stage));
-  const keeps = survivor === undefined ? 'the election decides' : `${survivor.host} keeps it`;
+  const keeps = survivor === undefined ? t('the election decides') : t('{host} keeps it', {host: survivor.host});
   const danger: Danger = surplus.some(runs) ? 'disruptive' : 'safe';
   return {
     action: 'repair-vip',
-    title: `repair ${view.vip}: ${keeps}`,
+    title: t('repair {vip}: {keeps}', {vip: view.vip, keeps}),
     danger,
     target: surplus.find(runs)?.host ?? survivor?.host ?? view.hosts[0] ?? '',
     stages: stages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: `Nothing stored: connections through ${view.vip} to ${surplus.map(({host}) => host).join(', ') || 'nobody'} break.`,
+    mayLose: t('Nothing stored: connections through {vip} to {hosts} break.', {
+      vip: view.vip,
+      hosts: surplus.map(({host}) => host).join(', ') || t('nobody'),
+    }),
     notes: view.candidates.flatMap(maskedNote),
     evidence: vipTable(view, survivor?.host),
     decidedBy: {
@@ -120,7 +124,7 @@ function foreignAgainst(view: VipView): readonly Finding[] {
 
 function quietStep(on: HostName, vip: string): Step {
   const after = [check('vip-not-here', {vip})];
-  return setFlag({stage: 'vip-quiet', on, reason: 'two controllers held the address', seconds: 300, after});
+  return setFlag({stage: 'vip-quiet', on, reason: t('two controllers held the address'), seconds: 300, after});
 }
 
 /** Only where no daemon runs: a running one would notice and put it back, or be right. */
@@ -130,7 +134,7 @@ function offStep({host, facts}: VipCandidate, vip: string): Step {
   return step({
     stage: 'vip-off',
     on: host,
-    title: `take ${vip} off ${facts?.vipOn ?? 'its interface'}`,
+    title: t('take {vip} off {interface}', {vip, interface: facts?.vipOn ?? t('its interface')}),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script, 'hpcha-vip-off', vip],
@@ -147,7 +151,7 @@ function startStep(on: HostName): Step {
   return step({
     stage: 'vip-daemon',
     on,
-    title: 'start keepalived',
+    title: t('start keepalived'),
     operation: {kind: 'unit', unit: 'keepalived.service', state: 'started'},
     after: [check('vrrp-takes-part')],
     timeoutMs: 30_000,
@@ -162,7 +166,7 @@ function tellStep({host, facts}: VipCandidate, vip: string): Step {
   return step({
     stage: 'vip-tell',
     on: host,
-    title: 'announce the address',
+    title: t('announce the address'),
     operation: {
       kind: 'verify',
       act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-tell', vip, facts?.vipOn ?? '']},
@@ -186,7 +190,7 @@ function seeStep(on: HostName, owner: HostName | undefined, {vip, candidates}: V
   return step({
     stage: 'vip-see',
     on,
-    title: 'see one owner',
+    title: t('see one owner'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [
       stays,

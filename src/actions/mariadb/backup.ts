@@ -4,11 +4,13 @@ import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {type ActionContext, unasked} from '../action.ts';
 import {render} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
@@ -42,7 +44,7 @@ export function upToDate(snapshot: Snapshot, config: ClusterConfig): readonly Ho
 }
 
 /** `spared`: a copy that stays, though it may be the oldest of those that are kept. */
-export function takeStep(stage: string, on: HostName, title: string, spared?: string): Step {
+export function takeStep(stage: string, on: HostName, title: Text, spared?: string): Step {
   return step({
     stage,
     on,
@@ -91,11 +93,11 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
   const nightly =
     at === false ? ({state: 'stopped', enabled: false} as const) : ({state: 'started', enabled: true} as const);
   return [
-    step({stage, on, title: 'write the program that copies the databases', operation: {kind: 'files', files}}),
+    step({stage, on, title: t('write the program that copies the databases'), operation: {kind: 'files', files}}),
     step({
       stage,
       on,
-      title: at === false ? 'copy them only when asked to' : 'copy them every night',
+      title: at === false ? t('copy them only when asked to') : t('copy them every night'),
       operation: {kind: 'unit', unit: backupTimer, ...nightly},
     }),
   ];
@@ -122,8 +124,8 @@ function relative(path: string): string {
 
 export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
 
-const program: Stage = {id: 'backup-program', title: 'the program that copies', mode: 'parallel'};
-const take: Stage = {id: 'backup-take', title: 'copy databases and settings', mode: 'rolling'};
+const program: Stage = {id: 'backup-program', title: t('the program that copies'), mode: 'parallel'};
+const take: Stage = {id: 'backup-take', title: t('copy databases and settings'), mode: 'rolling'};
 
 /** Each controller has a whole copy of its own, so that the loss of one takes none away. Refused where no database is up to date. */
 export function planBackup({snapshot, config}: ActionContext<object>): PlanResult {
@@ -137,15 +139,15 @@ export function planBackup({snapshot, config}: ActionContext<object>): PlanResul
     kind: 'plan',
     plan: {
       action: 'backup',
-      title: `copy the databases to ${config.backup.path}`,
+      title: t('copy the databases to {path}', {path: config.backup.path}),
       danger: 'safe',
       target: config.cluster.name,
       stages: [program, take],
       steps: [
         ...hosts.flatMap((on) => backupProgramSteps(program.id, on, config)),
-        ...hosts.map((on) => takeStep(take.id, on, 'copy databases and settings')),
+        ...hosts.map((on) => takeStep(take.id, on, t('copy databases and settings'))),
       ],
-      mayLose: `Nothing: each controller keeps its newest ${config.backup.keep} copies.`,
+      mayLose: t('Nothing: each controller keeps its newest {keep} copies.', {keep: config.backup.keep}),
       notes: others.length === 0 ? [] : [about('BackupLeftOut', 'warning', {hosts: others.join(', ')})],
       decidedBy: {hosts: hosts.join(' ')},
     },
@@ -164,11 +166,11 @@ export type RestoreInput = {readonly from?: string; readonly host?: string; read
 export const restoreNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb', 'slurm'];
 
 const stages = {
-  look: {id: 'restore-look', title: 'the copy is complete and undamaged', mode: 'parallel'},
-  aside: {id: 'restore-aside', title: 'copy what is there now', mode: 'parallel'},
-  pause: {id: 'restore-pause', title: 'accounting pauses', mode: 'parallel'},
-  load: {id: 'restore-load', title: 'bring the databases back', mode: 'parallel'},
-  resume: {id: 'restore-resume', title: 'accounting goes on', mode: 'rolling', when: 'always'},
+  look: {id: 'restore-look', title: t('the copy is complete and undamaged'), mode: 'parallel'},
+  aside: {id: 'restore-aside', title: t('copy what is there now'), mode: 'parallel'},
+  pause: {id: 'restore-pause', title: t('accounting pauses'), mode: 'parallel'},
+  load: {id: 'restore-load', title: t('bring the databases back'), mode: 'parallel'},
+  resume: {id: 'restore-resume', title: t('accounting goes on'), mode: 'rolling', when: 'always'},
 } as const satisfies Record<string, Stage>;
 
 type Copy = {readonly on: HostName; readonly name: string};
@@ -181,12 +183,12 @@ export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const copy = chosenCopy(context, members);
   if ('code' in copy) return {kind: 'refusal', findings: [copy], evidence};
   const {database} = input;
-  const what = database ?? 'every database';
+  const what = database ?? t('every database');
   const accounting = database === undefined || database === 'slurm_acct_db' ? writersOf(snapshot, config) : [];
   const steps = [
     ...backupProgramSteps(stages.look.id, copy.on, config),
     lookStep(copy, database),
-    takeStep(stages.aside.id, copy.on, 'copy what is there now', copy.name),
+    takeStep(stages.aside.id, copy.on, t('copy what is there now'), copy.name),
     ...accounting.map((on) => accountingStep(stages.pause.id, on, 'stopped', config)),
     loadStep(copy, database, members),
     ...accounting.map((on) => accountingStep(stages.resume.id, on, 'started', config)),
@@ -195,15 +197,18 @@ export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: `bring back ${what} as of ${copy.name}`,
+      title: t('bring back {database} as of {name}', {database: what, name: copy.name}),
       danger: 'destructive',
       target: config.cluster.name,
       stages: Object.values(stages).filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
-      mayLose: `What was written to ${what} after ${copy.name}. What is there now is copied first and can be brought back the same way.`,
+      mayLose: t(
+        'What was written to {what} after {name}. What is there now is copied first and can be brought back the same way.',
+        {what, name: copy.name},
+      ),
       notes: [],
       evidence,
-      decidedBy: {on: copy.on, from: copy.name, what, accounting: accounting.join(' ')},
+      decidedBy: {on: copy.on, from: copy.name, what: String(what), accounting: accounting.join(' ')},
     },
   };
 }
@@ -233,7 +238,7 @@ function copiesTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
     const newest = [...copiesOn(snapshot, host)].sort().reverse();
     return [host, newest.length === 0 ? '-' : newest.join(' ')];
   });
-  return {head: ['controller', 'copies, the newest first'], rows};
+  return {head: [t('controller'), t('copies, the newest first')], rows};
 }
 
 function namesOf(config: ClusterConfig): readonly HostName[] {
@@ -259,7 +264,7 @@ function lookStep(copy: Copy, database: string | undefined): Step {
   return step({
     stage: stages.look.id,
     on: copy.on,
-    title: `look at the copy ${copy.name}`,
+    title: t('look at the copy {name}', {name: copy.name}),
     operation: {kind: 'verify', act: {via: 'exec', argv: [backupProgram, 'check', ...wordsOf(copy, database)]}},
     timeoutMs: 1_800_000,
   });
@@ -269,7 +274,7 @@ function loadStep(copy: Copy, database: string | undefined, members: readonly Ho
   return step({
     stage: stages.load.id,
     on: copy.on,
-    title: `bring back ${database ?? 'every database'}`,
+    title: t('bring back {database}', {database: database ?? t('every database')}),
     operation: {
       kind: 'exec',
       argv: [backupProgram, 'restore', ...wordsOf(copy, database)],
@@ -286,7 +291,7 @@ function accountingStep(stage: string, on: HostName, state: 'started' | 'stopped
   return step({
     stage,
     on,
-    title: state === 'started' ? 'start slurmdbd again' : 'stop slurmdbd',
+    title: state === 'started' ? t('start slurmdbd again') : t('stop slurmdbd'),
     operation: {kind: 'unit', unit: 'slurmdbd.service', state},
     after: state === 'started' ? [running] : [check('unit-inactive', {unit: 'slurmdbd.service'})],
   });

@@ -12,9 +12,11 @@ import {
   shortUuid,
 } from '../../cluster/galera-bootstrap/evidence.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
 import {
@@ -36,37 +38,41 @@ import {
 /** node, what runs, history, seqno, last-out flag, recovered position, and how it was reached. */
 export function evidenceTable(given: BootstrapCase, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', 'node', 'server', 'uuid', 'seqno', 'safe', 'recovered', 'reach'],
+    head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe'), t('recovered'), t('reach')],
     rows: given.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, given)]),
   };
 }
 
-function cells(host: HostName, given: BootstrapCase): readonly string[] {
+function cells(host: HostName, given: BootstrapCase): readonly Text[] {
   const node = given.seen.find((each) => each.host === host);
   if (node !== undefined) return seenCells(node, given);
   const unseen = given.unseen.find((each) => each.host === host);
-  if (unseen === undefined) return ['not installed', '-', '-', '-', '-', 'seen'];
-  const alive = unseen.answersTo.length > 0 ? `, its database answers ${unseen.answersTo.join(', ')}` : '';
-  return ['?', '?', '?', '?', '?', `NOT SEEN: ${unseen.why}${alive}`];
+  if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('seen')];
+  const {why, answersTo} = unseen;
+  const reach =
+    answersTo.length === 0
+      ? t('NOT SEEN: {why}', {why})
+      : t('NOT SEEN: {why}, its database answers {hosts}', {why, hosts: answersTo.join(', ')});
+  return ['?', '?', '?', '?', '?', reach];
 }
 
-function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly string[] {
+function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly Text[] {
   const {facts} = node;
   const {grastate} = facts;
   const readable = grastate === null || grastate === 'malformed' ? undefined : grastate;
   const recovered = recovery[node.host]?.recovered;
   const status = facts.status?.['wsrep_cluster_status'];
   return [
-    isUp(facts) ? (status ?? 'no SQL') : facts.unit.active,
-    grastate === 'malformed' ? 'unreadable' : shortUuid(historyOf(facts)),
+    isUp(facts) ? (status ?? t('no SQL')) : facts.unit.active,
+    grastate === 'malformed' ? t('unreadable') : shortUuid(historyOf(facts)),
     status === undefined ? String(readable?.seqno ?? '-') : (facts.status?.['wsrep_last_committed'] ?? '?'),
-    readable === undefined ? '-' : claimsLastOut(node) ? 'yes' : 'no',
+    readable === undefined ? '-' : claimsLastOut(node) ? t('yes') : t('no'),
     recovered == null
       ? '-'
       : recovered.kind === 'error'
-        ? `failed: ${recovered.why}`
+        ? t('failed: {why}', {why: recovered.why})
         : `${shortUuid(recovered.uuid)}:${recovered.seqno}`,
-    'seen',
+    t('seen'),
   ];
 }
 
@@ -92,11 +98,13 @@ export function planBootstrap(context: ActionContext<object>): PlanResult {
   return {kind: 'plan', plan};
 }
 
-function whyEvidence(decision: Extract<Decided, {kind: 'recover' | 'wait' | 'stop'}>): string {
+function whyEvidence(decision: Extract<Decided, {kind: 'recover' | 'wait' | 'stop'}>): Text {
   if (decision.kind === 'stop') return decision.why;
   return decision.kind === 'recover'
-    ? `how far ${decision.on.join(', ')} came is not known, and only the data themselves can tell`
-    : `Galera may re-form by itself when its members have found each other (${decision.on.join(', ')})`;
+    ? t('how far {hosts} came is not known, and only the data themselves can tell', {hosts: decision.on.join(', ')})
+    : t('Galera may re-form by itself when its members have found each other ({hosts})', {
+        hosts: decision.on.join(', '),
+      });
 }
 
 function planFor(decision: Decided, given: BootstrapCase, {config}: ActionContext<object>): Plan {
@@ -125,83 +133,104 @@ type Shape = Pick<Plan, 'title' | 'mayLose'> & {
   readonly steps: readonly Step[];
 };
 
-const nothingLost = 'Nothing:';
-
 function shapeOf(decision: Decided, given: BootstrapCase, config: ActionContext<object>['config']): Shape {
   switch (decision.kind) {
     case 'recover':
       return {
-        title: `recover the positions of ${decision.on.join(', ')}`,
+        title: t('recover the positions of {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'safe',
         stages: [recoverStage],
         steps: recoverSteps(decision.on),
-        mayLose: `${nothingLost} each stopped server recovers its own data, as its next start would do anyway.`,
+        mayLose: t('Nothing: each stopped server recovers its own data, as its next start would do anyway.'),
       };
     case 'stop':
       return {
-        title: `stop the databases of ${decision.on.join(', ')}, which serve nobody`,
+        title: t('stop the databases of {hosts}, which serve nobody', {hosts: decision.on.join(', ')}),
         danger: 'disruptive',
         stages: [idleStage],
         steps: decision.row === 'B3' ? endWaitingSteps(decision.on) : idleSteps(decision.on),
-        mayLose: `${nothingLost} they serve nobody, and their data keep what they have.`,
+        mayLose: t('Nothing: they serve nobody, and their data keep what they have.'),
       };
     case 'wait':
       return {
-        title: 'wait whether Galera becomes Primary by itself',
+        title: t('wait whether Galera becomes Primary by itself'),
         danger: 'safe',
         stages: [waitStage],
         steps: waitSteps(decision.on, config.lab ? labWaitSeconds : waitSeconds),
-        mayLose: `${nothingLost} this only watches.`,
+        mayLose: t('Nothing: this only watches.'),
       };
     case 'join':
       return {
-        title: `start ${decision.missing.join(', ')} into the running cluster`,
+        title: t('start {hosts} into the running cluster', {hosts: decision.missing.join(', ')}),
         danger: 'safe',
         stages: bootstrapStages,
         steps: joinSteps(decision, given, config),
-        mayLose: `${nothingLost} ${decision.primary.join(', ')} already serve, so nothing is bootstrapped.`,
+        mayLose: t('Nothing: {primary} already serve, so nothing is bootstrapped.', {
+          primary: decision.primary.join(', '),
+        }),
       };
     case 'pc-recovery':
       return {
-        title: `start ${decision.hosts.join(', ')} together, so that their component re-forms`,
+        title: t('start {hosts} together, so that their component re-forms', {hosts: decision.hosts.join(', ')}),
         danger: 'safe',
         stages: pcRecoveryStages,
         steps: pcRecoverySteps(decision, config),
-        mayLose: `${nothingLost} Galera itself re-forms the component that all of them saved; no file is edited.`,
+        mayLose: t('Nothing: Galera itself re-forms the component that all of them saved; no file is edited.'),
       };
     case 'pc-bootstrap':
       return {
-        title: `make the component of ${decision.members.join(', ')} Primary again`,
+        title: t('make the component of {hosts} Primary again', {hosts: decision.members.join(', ')}),
         danger: 'destructive',
         stages: pcStages,
         steps: pcBootstrapSteps(decision, config),
-        mayLose: lossOf(decision.seqno, decision.without, 'no other node can be ahead of this component'),
+        mayLose: lossOf(
+          decision.seqno,
+          decision.without,
+          t('Nothing: no other node can be ahead of this component, and every node was seen.'),
+        ),
       };
     case 'bootstrap':
       return {
-        title: `bootstrap ${config.cluster.name} from ${decision.on} at ${decision.seqno} (${decision.row}: ${decision.because})`,
+        title: t('bootstrap {cluster} from {host} at {seqno} ({row}: {because})', {
+          cluster: config.cluster.name,
+          host: decision.on,
+          seqno: String(decision.seqno),
+          row: decision.row,
+          because: decision.because,
+        }),
         danger: 'destructive',
         stages: bootstrapStages,
         steps: bootstrapSteps(decision, given, config),
         mayLose:
           decision.row === 'B14' && decision.without.length === 0
-            ? `Whatever the data of ${decision.on} lack. Those of the others are kept in /var/lib/hpcha-aside.`
+            ? t('Whatever the data of {host} lack. Those of the others are kept in /var/lib/hpcha-aside.', {
+                host: decision.on,
+              })
             : decision.isNewHistory
               ? newHistoryLoss(decision.seqno, decision.without)
-              : lossOf(decision.seqno, decision.without, `${decision.on} is as far as the furthest of all nodes`),
+              : lossOf(
+                  decision.seqno,
+                  decision.without,
+                  t('Nothing: {host} is as far as the furthest of all nodes, and every node was seen.', {
+                    host: decision.on,
+                  }),
+                ),
       };
   }
 }
 
 /** One sentence about what may be lost. */
-function lossOf(seqno: bigint, without: readonly HostName[], sure: string): string {
-  if (without.length === 0) return `${nothingLost} ${sure}, and every node was seen.`;
-  return `Commits after ${seqno} that only ${without.join(', ')} may hold.`;
+function lossOf(seqno: bigint, without: readonly HostName[], sure: Text): Text {
+  if (without.length === 0) return sure;
+  return t('Commits after {seqno} that only {hosts} may hold.', {seqno: String(seqno), hosts: without.join(', ')});
 }
 
 /** Every other node copies all data then: that takes longer, and nobody may be surprised by it. */
-function newHistoryLoss(seqno: bigint, without: readonly HostName[]): string {
-  return `Commits after ${seqno} that only ${without.join(', ')} may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.`;
+function newHistoryLoss(seqno: bigint, without: readonly HostName[]): Text {
+  return t(
+    'Commits after {seqno} that only {hosts} may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.',
+    {seqno: String(seqno), hosts: without.join(', ')},
+  );
 }
 
 function asWarning(finding: Finding): Finding {

@@ -10,6 +10,7 @@ import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
 
@@ -27,7 +28,7 @@ echo "$d"`;
   return step({
     stage,
     on,
-    title: 'copy grastate.dat and gvwstate.dat aside',
+    title: t('copy grastate.dat and gvwstate.dat aside'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-galera-keep']}},
   });
 }
@@ -37,7 +38,7 @@ export function flagStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'set safe_to_bootstrap in grastate.dat',
+    title: t('set safe_to_bootstrap in grastate.dat'),
     operation: {
       kind: 'line',
       path: '/var/lib/mysql/grastate.dat',
@@ -66,7 +67,7 @@ export function forgetHistoryStep(stage: string, on: HostName, leads: boolean): 
   return step({
     stage,
     on,
-    title: 'forget the old history in grastate.dat',
+    title: t('forget the old history in grastate.dat'),
     operation: stateFile(zeroUuid, leads),
     before: [check('galera-at-rest')],
   });
@@ -99,8 +100,8 @@ function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'st
   if (on === undefined) return [];
   const operation = {kind: 'unit', unit: 'garb.service', state} as const;
   return state === 'stopped'
-    ? [step({stage: stages.hold.id, on, title: 'stop garb', operation})]
-    : [step({stage: stages.join.id, on, title: 'start the arbitrator', operation})];
+    ? [step({stage: stages.hold.id, on, title: t('stop {unit}', {unit: 'garb'}), operation})]
+    : [step({stage: stages.join.id, on, title: t('start the arbitrator'), operation})];
 }
 
 // The step that puts a data directory aside, so that its server receives a full copy and nothing is deleted.
@@ -115,7 +116,7 @@ echo "kept in $d"`;
   return step({
     stage,
     on,
-    title: 'put the data directory aside',
+    title: t('put the data directory aside'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script, 'hpcha-aside', shortUuid(uuid)],
@@ -130,13 +131,13 @@ type Bootstrap = Extract<BootstrapDecision, {kind: 'bootstrap'}>;
 type Join = Extract<BootstrapDecision, {kind: 'join'}>;
 
 const stages = {
-  hold: {id: 'bootstrap-hold', title: 'hold the other database nodes down', mode: 'parallel'},
-  clear: {id: 'bootstrap-clear', title: 'remove what could make another start a bootstrap', mode: 'parallel'},
-  keep: {id: 'bootstrap-keep', title: 'keep a copy of every node’s state', mode: 'parallel'},
-  flag: {id: 'bootstrap-flag', title: 'mark the candidate', mode: 'parallel'},
-  first: {id: 'bootstrap-first', title: 'start the candidate as the first', mode: 'parallel'},
-  join: {id: 'bootstrap-join', title: 'join the others one by one', mode: 'rolling'},
-  prove: {id: 'bootstrap-prove', title: 'write on one node and read on all', mode: 'rolling'},
+  hold: {id: 'bootstrap-hold', title: t('hold the other database nodes down'), mode: 'parallel'},
+  clear: {id: 'bootstrap-clear', title: t('remove what could make another start a bootstrap'), mode: 'parallel'},
+  keep: {id: 'bootstrap-keep', title: t('keep a copy of every node’s state'), mode: 'parallel'},
+  flag: {id: 'bootstrap-flag', title: t('mark the candidate'), mode: 'parallel'},
+  first: {id: 'bootstrap-first', title: t('start the candidate as the first'), mode: 'parallel'},
+  join: {id: 'bootstrap-join', title: t('join the others one by one'), mode: 'rolling'},
+  prove: {id: 'bootstrap-prove', title: t('write on one node and read on all'), mode: 'rolling'},
 } as const satisfies Record<string, Stage>;
 
 export const bootstrapStages: readonly Stage[] = Object.values(stages);
@@ -163,7 +164,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
     step({
       stage: stages.first.id,
       on,
-      title: 'let systemd start mariadb here',
+      title: t('let systemd start mariadb here'),
       // An attempt that ended half-way may have held this very node down.
       operation: {kind: 'unit', unit: mariadbUnit, masked: false, clears: []},
       before: rest,
@@ -171,7 +172,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
     step({
       stage: stages.first.id,
       on,
-      title: 'bootstrap the cluster from here',
+      title: t('bootstrap the cluster from here'),
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
@@ -213,7 +214,7 @@ function holdStep(on: HostName): Step {
   return step({
     stage: stages.hold.id,
     on,
-    title: 'stop mariadb and mask it',
+    title: t('stop mariadb and mask it'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
     timeoutMs: 600_000,
@@ -232,7 +233,7 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
     step({
       stage: stages.clear.id,
       on,
-      title: `delete the file ${path}`,
+      title: t('delete the file {path}', {path}),
       operation: {
         kind: 'exec',
         argv: ['rm', '-f', path],
@@ -247,7 +248,7 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
   const leftovers = step({
     stage: stages.clear.id,
     on,
-    title: 'remove what an aborted bootstrap left',
+    title: t('remove what an aborted bootstrap left'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script],
@@ -266,7 +267,7 @@ export function membersStep(stage: string, on: HostName, facts: GaleraFacts | un
   return step({
     stage,
     on,
-    title: 'name all members in the settings',
+    title: t('name all members in the settings'),
     operation: {
       kind: 'line',
       path: facts?.addressFile ?? '/etc/mysql/mariadb.conf.d/70-hpcha.cnf',
@@ -283,7 +284,7 @@ export function joinStep(on: HostName, first: HostName, stage: string = stages.j
     step({
       stage,
       on,
-      title: 'let mariadb start and join',
+      title: t('let mariadb start and join'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', masked: false, enabled: true, clears: ['mariadb']},
       before: [checkOn(first, 'galera-synced')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
@@ -303,7 +304,7 @@ export function proveSteps(on: HostName, hosts: readonly HostName[], stage: stri
     step({
       stage,
       on,
-      title: 'write a row and read it on every node',
+      title: t('write a row and read it on every node'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', canary]}},
       after: [check('verify-same-row', {hosts}), check('galera-at-least', {size: hosts.length})],
       timeoutMs: 60_000,
@@ -311,7 +312,7 @@ export function proveSteps(on: HostName, hosts: readonly HostName[], stage: stri
     step({
       stage,
       on,
-      title: 'drop the row again',
+      title: t('drop the row again'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_verify']}},
     }),
   ];

@@ -3,8 +3,9 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
-import type {SecretRef, Text} from '../../core/secret.ts';
+import type {Content, SecretRef} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword, text} from '../render.ts';
 import {step} from '../step.ts';
 
@@ -55,7 +56,7 @@ function transferAccountStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'let state transfers log in by socket',
+    title: t('let state transfers log in by socket'),
     operation: {
       kind: 'sql',
       look: {
@@ -78,7 +79,7 @@ function databaseStep(stage: string, on: HostName, databases: readonly string[])
   return step({
     stage,
     on,
-    title: 'make the databases',
+    title: t('make the databases'),
     operation: {
       kind: 'sql',
       look: {
@@ -104,7 +105,7 @@ function accountStep(stage: string, on: HostName, account: Account): Step {
   return step({
     stage,
     on,
-    title: `make the account ${user}`,
+    title: t('make the account {account}', {account: user}),
     operation: {
       kind: 'sql',
       look: {query: [accountQuery(account, hosts)], expect: expected(hosts, password)},
@@ -113,7 +114,7 @@ function accountStep(stage: string, on: HostName, account: Account): Step {
   });
 }
 
-function expected(hosts: readonly string[], password: SecretRef): Text {
+function expected(hosts: readonly string[], password: SecretRef): Content {
   return hosts.flatMap((host, index) => [...text`${index === 0 ? '' : '\n'}${host}\t${password}\t1`]);
 }
 
@@ -151,7 +152,7 @@ const ownsEverything = [
   .map((name) => `d.${name}_priv='Y'`)
   .join(' AND ');
 
-function statementsFor({password, rights}: Account, who: string): readonly Text[] {
+function statementsFor({password, rights}: Account, who: string): readonly Content[] {
   return [
     text`CREATE USER IF NOT EXISTS ${who} IDENTIFIED VIA mysql_native_password USING '${password}'`,
     text`ALTER USER ${who} IDENTIFIED VIA mysql_native_password USING '${password}'`,

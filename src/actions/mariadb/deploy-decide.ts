@@ -14,7 +14,9 @@ import {
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 
 /** B0 (lock held, evidence fresh) is the Runner's: it plans again with new evidence and compares hashes before it acts. */
 export type GaleraDecision =
@@ -65,7 +67,7 @@ function foreign(seen: readonly Seen[], clusterName: string): GaleraDecision | u
       return [finding('GaleraOtherCluster', host, {found: name, wanted: clusterName})];
     }
     if (!holdsForeignData(facts)) return [];
-    const databases = facts.databases?.join(', ') || 'unknown names';
+    const databases = facts.databases?.join(', ') || t('unknown names');
     return [finding('GaleraForeignData', host, {databases})];
   });
   return findings.length === 0 ? undefined : refuse('B7', findings);
@@ -164,8 +166,8 @@ function positions(seen: readonly Seen[]): string {
   return seen.map((each) => `${each.host}: ${shortUuid(historyOf(each.facts))} at ${seqnoOf(each)}`).join(', ');
 }
 
-function shortUuid(uuid: string | undefined): string {
-  return uuid === undefined ? 'no history' : uuid.slice(0, 8);
+function shortUuid(uuid: string | undefined): Text {
+  return uuid === undefined ? t('no history') : uuid.slice(0, 8);
 }
 
 function refuse(row: string, findings: readonly Finding[]): GaleraDecision {

@@ -9,6 +9,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, shellProgram, step} from '../step.ts';
@@ -45,7 +46,7 @@ export function arbitratorSteps(
     step({
       stage,
       on,
-      title: 'write the arbitrator settings',
+      title: t('write the arbitrator settings'),
       operation: {
         kind: 'file',
         path: '/etc/default/garb',
@@ -59,7 +60,7 @@ export function arbitratorSteps(
     step({
       stage,
       on,
-      title: 'let the arbitrator remember who it is',
+      title: t('let the arbitrator remember who it is'),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${unit}.d/hpcha.conf`,
@@ -70,7 +71,7 @@ export function arbitratorSteps(
     step({
       stage,
       on,
-      title: 'start the arbitrator',
+      title: t('start the arbitrator'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
       before: [checkOn(first, 'galera-synced')],
       after: settled,
@@ -78,7 +79,7 @@ export function arbitratorSteps(
     step({
       stage,
       on,
-      title: 'restart the arbitrator if its settings changed',
+      title: t('restart the arbitrator if its settings changed'),
       operation: {kind: 'restart', unit, mark, how: 'restart'},
       before: [checkOn(first, 'galera-synced')],
       after: settled,
@@ -137,7 +138,7 @@ export function serverSteps(
     step({
       stage,
       on,
-      title: 'write the server settings',
+      title: t('write the server settings'),
       operation: {
         kind: 'file',
         path: serverSettingsFile,
@@ -162,7 +163,7 @@ function tryOptions(stage: string, on: HostName, {database}: ClusterConfig): rea
     step({
       stage,
       on,
-      title: 'let MariaDB read the own settings',
+      title: t('let MariaDB read the own settings'),
       operation: {kind: 'verify', act: {via: 'exec', argv}},
     }),
   ];
@@ -176,7 +177,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
   return step({
     stage,
     on: hostname,
-    title: 'let it join a cluster that serves before it makes one of its own',
+    title: t('let it join a cluster that serves before it makes one of its own'),
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/mariadb.service.d/hpcha.conf',
@@ -192,7 +193,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
 function markPlaceStep(stage: string, on: HostName): Step {
   const path = '/var/lib/hpcha/pending';
   const operation = {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'} as const;
-  return step({stage, on, title: 'make the place of restart marks', operation});
+  return step({stage, on, title: t('make the place of restart marks'), operation});
 }
 
 /** What the template needs; exported for its test. */
@@ -225,7 +226,7 @@ function stopStandaloneStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'stop the server that is in no cluster',
+    title: t('stop the server that is in no cluster'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
     before: [check('galera-not-primary'), check('galera-no-foreign-data')],
     after: [check('unit-inactive', {unit: mariadbUnit})],
@@ -239,7 +240,7 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
       step({
         stage,
         on,
-        title: 'remove the flag of an aborted bootstrap',
+        title: t('remove the flag of an aborted bootstrap'),
         operation: {
           kind: 'exec',
           argv: ['rm', '-f', leftover],
@@ -253,7 +254,7 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
     step({
       stage,
       on,
-      title: 'remove the environment of an aborted bootstrap',
+      title: t('remove the environment of an aborted bootstrap'),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'unset-environment', '_WSREP_NEW_CLUSTER'],

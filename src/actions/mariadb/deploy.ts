@@ -10,6 +10,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {isReservedDatabaseUser} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {archiveSetup} from '../archive/deploy.ts';
 import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
@@ -36,7 +37,10 @@ export function bootstrapSteps(
     step({
       stage,
       on,
-      title: decision.kind === 'first-bootstrap' ? 'bootstrap the new cluster' : 'start the last node out as the first',
+      title:
+        decision.kind === 'first-bootstrap'
+          ? t('bootstrap the new cluster')
+          : t('start the last node out as the first'),
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
@@ -52,7 +56,7 @@ export function bootstrapSteps(
     step({
       stage,
       on,
-      title: 'keep the first node over a boot',
+      title: t('keep the first node over a boot'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', enabled: true, clears: [mariadbMark]},
     }),
   ];
@@ -80,7 +84,7 @@ export function useFirstTransfer(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'let the first transfer use rsync',
+    title: t('let the first transfer use rsync'),
     operation: {
       kind: 'file',
       path: file,
@@ -97,7 +101,7 @@ export function endFirstTransfer(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: 'go back to the configured transfer method',
+    title: t('go back to the configured transfer method'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', `rm -f ${file} && systemctl daemon-reload`],
@@ -126,7 +130,7 @@ export function joinSteps(
     const join = step({
       stage,
       on,
-      title: running ? 'keep the database node running' : 'join the cluster',
+      title: running ? t('keep the database node running') : t('join the cluster'),
       operation: {
         kind: 'unit',
         unit: mariadbUnit,
@@ -158,7 +162,7 @@ export function restartSteps(stage: string, up: readonly HostName[], config: Clu
       step({
         stage,
         on,
-        title: 'restart the database node if its settings changed',
+        title: t('restart the database node if its settings changed'),
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
         before: complete,
         after: [check('galera-synced'), check('galera-size', {size})],
@@ -190,12 +194,12 @@ function note(code: string, params: Finding['params']): Finding {
 }
 
 const stages = {
-  server: {id: 'mariadb-server', title: 'install and configure MariaDB', mode: 'parallel'},
-  bootstrap: {id: 'mariadb-bootstrap', title: 'bring the first database node up', mode: 'parallel'},
-  accounts: {id: 'mariadb-accounts', title: 'make the databases and accounts', mode: 'parallel'},
-  join: {id: 'mariadb-join', title: 'join the other database nodes', mode: 'rolling'},
-  arbitrator: {id: 'mariadb-arbitrator', title: 'start the arbitrator', mode: 'parallel'},
-  restart: {id: 'mariadb-restart', title: 'restart database nodes whose settings changed', mode: 'rolling'},
+  server: {id: 'mariadb-server', title: t('install and configure MariaDB'), mode: 'parallel'},
+  bootstrap: {id: 'mariadb-bootstrap', title: t('bring the first database node up'), mode: 'parallel'},
+  accounts: {id: 'mariadb-accounts', title: t('make the databases and accounts'), mode: 'parallel'},
+  join: {id: 'mariadb-join', title: t('join the other database nodes'), mode: 'rolling'},
+  arbitrator: {id: 'mariadb-arbitrator', title: t('start the arbitrator'), mode: 'parallel'},
+  restart: {id: 'mariadb-restart', title: t('restart database nodes whose settings changed'), mode: 'rolling'},
 } as const satisfies Record<string, Stage>;
 
 export const mariadbPhase: Phase = {

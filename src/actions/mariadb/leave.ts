@@ -7,13 +7,14 @@ import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import {awaitsTransfer, check, checkOn, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 
-const arbitrator: Stage = {id: 'stop-arbitrator', title: 'stop the arbitrator', mode: 'parallel'};
-const servers: Stage = {id: 'stop-mariadb', title: 'stop the database nodes one by one', mode: 'rolling'};
-const record: Stage = {id: 'stop-mariadb-record', title: 'record the last database node', mode: 'parallel'};
+const arbitrator: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
+const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one by one'), mode: 'rolling'};
+const record: Stage = {id: 'stop-mariadb-record', title: t('record the last database node'), mode: 'parallel'};
 
 export const lastOutFile = '/var/lib/hpcha/galera-last-out';
 const unit = 'mariadb.service';
@@ -37,7 +38,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
             level: 'critical',
             where: each.host,
             service: 'mariadb',
-            params: {state: 'state transfer'},
+            params: {state: t('state transfer')},
           },
         ]
       : [],
@@ -68,7 +69,7 @@ function stopStep(on: HostName, last: HostName | undefined): Step {
   return step({
     stage: servers.id,
     on,
-    title: 'stop mariadb',
+    title: t('stop mariadb'),
     operation: {kind: 'unit', unit, state: 'stopped'},
     before: last === undefined ? [] : [checkOn(last, 'galera-synced')],
     after: [check('galera-at-rest'), ...(last === undefined ? [] : [checkOn(last, 'galera-primary')])],
@@ -80,7 +81,7 @@ function lastStep(on: HostName): Step {
   return step({
     stage: servers.id,
     on,
-    title: 'stop mariadb, the last one out',
+    title: t('stop mariadb, the last one out'),
     operation: {kind: 'unit', unit, state: 'stopped'},
     before: [check('galera-size', {size: 1})],
     after: [check('galera-at-rest'), check('galera-safe-to-bootstrap')],
@@ -93,7 +94,7 @@ function recordSteps(last: HostName, hosts: readonly HostName[]): readonly Step[
     step({
       stage: record.id,
       on,
-      title: 'record the last database node',
+      title: t('record the last database node'),
       operation: {kind: 'file', path: lastOutFile, content: [`${last}\n`], mode: '0644', owner: 'root', group: 'root'},
     }),
   );
@@ -153,7 +154,7 @@ export function returnDatabase(on: HostName, peer: Peer): Step {
   // Started without a component to join it would only fail: whoever recovers Galera starts it too.
   if (peer.kind === 'nobody') {
     const operation = {kind: 'unit', unit, masked: false} as const;
-    return step({stage: 'return-mariadb', on, title: 'unmask mariadb', operation});
+    return step({stage: 'return-mariadb', on, title: t('unmask mariadb'), operation});
   }
   const same = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
   return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...awaitsTransfer};
@@ -162,11 +163,11 @@ export function returnDatabase(on: HostName, peer: Peer): Step {
 export const mariadbDrain: Drain = {
   effects: databaseEffects,
   out: {
-    stages: [{id: 'leave-mariadb', title: 'take it out of Galera', mode: 'rolling'}],
+    stages: [{id: 'leave-mariadb', title: t('take it out of Galera'), mode: 'rolling'}],
     steps: (on, config, snapshot) => [leaveDatabase(on, config, snapshot)],
   },
   back: {
-    stages: [{id: 'return-mariadb', title: 'bring it back into Galera', mode: 'rolling', group: 'mariadb'}],
+    stages: [{id: 'return-mariadb', title: t('bring it back into Galera'), mode: 'rolling', group: 'mariadb'}],
     steps: (on, config, snapshot) => [returnDatabase(on, databasePeer(on, config, snapshot))],
     notes: (where, config, snapshot) =>
       databasePeer(where, config, snapshot).kind === 'nobody'

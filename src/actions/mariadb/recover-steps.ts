@@ -5,18 +5,19 @@ import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {check, checkOn, shellProgram, step, timeouts} from '../step.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';
 import {mariadbUnit, serversTogether} from './deploy-server.ts';
 
 export const recoverStage: Stage = {
   id: 'galera-recover',
-  title: 'ask the data of stopped database nodes how far they came',
+  title: t('ask the data of stopped database nodes how far they came'),
   mode: 'parallel',
 };
 export const waitStage: Stage = {
   id: 'galera-wait',
-  title: 'give Galera the time in which it re-forms by itself',
+  title: t('give Galera the time in which it re-forms by itself'),
   mode: 'parallel',
 };
 
@@ -28,7 +29,7 @@ export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
     step({
       stage: recoverStage.id,
       on,
-      title: 'recover the position',
+      title: t('recover the position'),
       operation: {
         kind: 'verify',
         act: {
@@ -60,7 +61,7 @@ export function waitSteps(hosts: readonly HostName[], seconds: number): readonly
     step({
       stage: waitStage.id,
       on,
-      title: 'wait whether Galera becomes Primary by itself',
+      title: t('wait whether Galera becomes Primary by itself'),
       operation: {
         kind: 'verify',
         act: {via: 'exec', argv: ['sh', '-c', waitScript, 'hpcha-galera-wait', String(seconds)]},
@@ -77,9 +78,9 @@ type PcBootstrap = Extract<BootstrapDecision, {kind: 'pc-bootstrap'}>;
 type PcRecovery = Extract<BootstrapDecision, {kind: 'pc-recovery'}>;
 
 export const pcStages: readonly Stage[] = [
-  {id: 'pc-bootstrap', title: 'make the component Primary', mode: 'parallel'},
-  {id: 'pc-join', title: 'join the stopped nodes one by one', mode: 'rolling'},
-  {id: 'pc-prove', title: 'write on one node and read on all', mode: 'rolling'},
+  {id: 'pc-bootstrap', title: t('make the component Primary'), mode: 'parallel'},
+  {id: 'pc-join', title: t('join the stopped nodes one by one'), mode: 'rolling'},
+  {id: 'pc-prove', title: t('write on one node and read on all'), mode: 'rolling'},
 ];
 
 /** On exactly one node; the whole component follows. Nobody is restarted: the component lives in their memory. */
@@ -95,7 +96,7 @@ export function pcBootstrapSteps(
     step({
       stage: 'pc-bootstrap',
       on,
-      title: 'set pc.bootstrap',
+      title: t('set pc.bootstrap'),
       operation: {
         kind: 'exec',
         argv: shellProgram('mariadb/pc-bootstrap'),
@@ -123,11 +124,11 @@ export function pcBootstrapSteps(
 }
 
 export const pcRecoveryStages: readonly Stage[] = [
-  {id: 'pc-note', title: 'note that this view is tried', mode: 'parallel'},
-  {id: 'pc-start', title: 'start all database nodes together', mode: 'parallel'},
-  {id: 'pc-formed', title: 'see the component re-formed', mode: 'rolling'},
-  {id: 'pc-withdraw', title: 'stop the attempt again', mode: 'parallel', when: 'after-failure'},
-  {id: 'pc-prove', title: 'write on one node and read on all', mode: 'rolling'},
+  {id: 'pc-note', title: t('note that this view is tried'), mode: 'parallel'},
+  {id: 'pc-start', title: t('start all database nodes together'), mode: 'parallel'},
+  {id: 'pc-formed', title: t('see the component re-formed'), mode: 'rolling'},
+  {id: 'pc-withdraw', title: t('stop the attempt again'), mode: 'parallel', when: 'after-failure'},
+  {id: 'pc-prove', title: t('write on one node and read on all'), mode: 'rolling'},
 ];
 
 /** They must arrive within pc.wait_prim_timeout of each other (30 s): started without waiting, then seen. No file is edited. */
@@ -139,7 +140,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-note',
         on,
-        title: 'note the saved view',
+        title: t('note the saved view'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', note, 'hpcha-galera-view', view]}},
         before: [],
       }),
@@ -148,7 +149,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-start',
         on,
-        title: 'start mariadb with the others',
+        title: t('start mariadb with the others'),
         operation: {
           kind: 'unit',
           unit: mariadbUnit,
@@ -165,7 +166,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-formed',
         on,
-        title: 'see all nodes synced in one component',
+        title: t('see all nodes synced in one component'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: [...hosts.map((host) => checkOn(host, 'galera-synced')), serversTogether(hosts.length, config)],
         timeoutMs: timeouts.transfer,
@@ -175,7 +176,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-withdraw',
         on,
-        title: 'stop mariadb again if it did not become Primary',
+        title: t('stop mariadb again if it did not become Primary'),
         operation: {
           kind: 'exec',
           argv: ['systemctl', 'stop', mariadbUnit],
@@ -194,7 +195,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
 
 // Steps that stop servers which run and serve nobody, so that the decision can be made from what lies on the disks.
 
-export const idleStage: Stage = {id: 'galera-idle', title: 'stop the databases that serve nobody', mode: 'parallel'};
+export const idleStage: Stage = {id: 'galera-idle', title: t('stop the databases that serve nobody'), mode: 'parallel'};
 
 /** Servers that answer SQL without a Primary: a clean stop writes their positions down. */
 export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
@@ -202,7 +203,7 @@ export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
     step({
       stage: idleStage.id,
       on,
-      title: 'stop mariadb',
+      title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
       after: [check('galera-at-rest')],
       timeoutMs: 600_000,
@@ -221,7 +222,7 @@ export function endWaitingSteps(hosts: readonly HostName[]): readonly Step[] {
     step({
       stage: idleStage.id,
       on,
-      title: 'end mariadb, which waits in vain',
+      title: t('end mariadb, which waits in vain'),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', endScript, 'hpcha-galera-end'],

@@ -20,6 +20,7 @@ import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {asideStep, joinStep} from './bootstrap-steps.ts';
@@ -31,9 +32,9 @@ export type ResolveInput = {readonly keep?: string};
 export const resolveNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
 
 const stages: readonly Stage[] = [
-  {id: 'split-stop', title: 'stop the databases of the other sides', mode: 'parallel'},
-  {id: 'split-aside', title: 'put their data aside', mode: 'parallel'},
-  {id: 'split-join', title: 'join them one by one, with a full copy', mode: 'rolling'},
+  {id: 'split-stop', title: t('stop the databases of the other sides'), mode: 'parallel'},
+  {id: 'split-aside', title: t('put their data aside'), mode: 'parallel'},
+  {id: 'split-join', title: t('join them one by one, with a full copy'), mode: 'rolling'},
 ];
 
 export function planResolve({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
@@ -64,12 +65,18 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
     kind: 'plan',
     plan: {
       action: 'resolve-split-brain',
-      title: `keep the data of ${namesOf(keep.nodes)} and put aside those of ${namesOf(losers)}`,
+      title: t('keep the data of {hosts} and put aside those of {others}', {
+        hosts: namesOf(keep.nodes),
+        others: namesOf(losers),
+      }),
       danger: 'destructive',
       target: config.cluster.name,
       stages: stages.filter(({id}) => used.has(id)),
       steps,
-      mayLose: `Everything that was written on ${namesOf(losers)} alone leaves the cluster; their data stay in /var/lib/hpcha-aside there.`,
+      mayLose: t(
+        'Everything that was written on {hosts} alone leaves the cluster; their data stay in /var/lib/hpcha-aside there.',
+        {hosts: namesOf(losers)},
+      ),
       notes: [
         ...unseen.accepted.map((finding): Finding => ({...finding, level: 'warning'})),
         ...(primary.length === 0 ? [thenBootstrap()] : []),
@@ -140,14 +147,14 @@ function historyOfData(node: SeenNode, given: BootstrapCase): string | undefined
 /** What helps to choose: who serves, how far each side is. */
 function sidesTable(given: BootstrapCase): EvidenceTable {
   return {
-    head: ['history', 'node', 'serves', 'position', 'members it sees'],
+    head: [t('history'), t('node'), t('serves'), t('position'), t('members it sees')],
     rows: given.seen.map((node) => {
       const position = positionOf(node, given.recovery[node.host]);
       const {status} = node.facts;
       return [
         shortUuid(historyOfData(node, given)),
         node.host,
-        isPrimary(node.facts) ? 'yes' : isUp(node.facts) ? 'not Primary' : 'stopped',
+        isPrimary(node.facts) ? t('yes') : isUp(node.facts) ? t('not Primary') : t('stopped'),
         status?.['wsrep_last_committed'] ?? (position.kind === 'known' ? String(position.seqno) : '?'),
         status?.['wsrep_incoming_addresses'] ?? '-',
       ];
@@ -159,7 +166,7 @@ function stopStep(on: HostName): Step {
   return step({
     stage: 'split-stop',
     on,
-    title: 'stop mariadb and mask it',
+    title: t('stop mariadb and mask it'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
     timeoutMs: 600_000,

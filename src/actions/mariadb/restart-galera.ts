@@ -5,9 +5,11 @@ import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstra
 import {galeraSize} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
 import {applyOverrides} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {awaitsTransfer, check, checkOn, step} from '../step.ts';
@@ -15,7 +17,7 @@ import {mariadbUnit} from './deploy-server.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
-const stage = {id: 'galera-restart', title: 'restart the database nodes one by one', mode: 'rolling'} as const;
+const stage = {id: 'galera-restart', title: t('restart the database nodes one by one'), mode: 'rolling'} as const;
 
 export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const {snapshot, config} = context;
@@ -31,12 +33,12 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'restart-galera',
-      title: `restart Galera node by node: ${order.join(', ')}`,
+      title: t('restart Galera node by node: {hosts}', {hosts: order.join(', ')}),
       danger: 'disruptive',
       target: config.cluster.name,
       stages: [stage],
       steps: order.flatMap((host) => restartSteps(host, hosts, size)),
-      mayLose: 'Nothing stored: connections to the node that restarts break, the others serve on.',
+      mayLose: t('Nothing stored: connections to the node that restarts break, the others serve on.'),
       notes: accepted.map((finding): Finding => ({...finding, level: 'warning'})),
       decidedBy: {order: order.join(' ')},
     },
@@ -51,7 +53,7 @@ function inOrder(hosts: readonly HostName[], owners: readonly HostName[]): reado
 
 /** Every node Synced in one complete component, no transfer, no backup: said of each node that is not. */
 function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): readonly Finding[] {
-  const against = (state: string): readonly Finding[] => [
+  const against = (state: Text): readonly Finding[] => [
     {
       code: 'GaleraRestartGate',
       level: 'critical',
@@ -62,15 +64,17 @@ function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): re
     },
   ];
   if (each.kind === 'unseen') return against(each.why);
-  if (each.kind === 'bare') return against('not deployed');
+  if (each.kind === 'bare') return against(t('not deployed'));
   const {status, process, sqlError} = each.facts;
-  if (status === null) return against(sqlError ?? 'no answer');
-  if (process === 'sst') return against('a state transfer is running');
-  if (!isPrimary(each.facts)) return against(status['wsrep_cluster_status'] ?? 'not Primary');
-  if (!isSynced(each.facts)) return against(status['wsrep_local_state_comment'] ?? 'not Synced');
+  if (status === null) return against(sqlError ?? t('no answer'));
+  if (process === 'sst') return against(t('a state transfer is running'));
+  if (!isPrimary(each.facts)) return against(status['wsrep_cluster_status'] ?? t('not Primary'));
+  if (!isSynced(each.facts)) return against(status['wsrep_local_state_comment'] ?? t('not Synced'));
   if (Number(status['wsrep_cluster_size'] ?? '0') !== size)
-    return against(`its component has ${status['wsrep_cluster_size'] ?? '?'} of ${size} members`);
-  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? against('desynchronised, as a backup does it') : [];
+    return against(
+      t('its component has {count} of {size} members', {count: status['wsrep_cluster_size'] ?? '?', size}),
+    );
+  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? against(t('desynchronised, as a backup does it')) : [];
 }
 
 /** After one is taken away a majority must survive another loss: three is the least. */
@@ -96,7 +100,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
     step({
       stage: stage.id,
       on,
-      title: 'stop mariadb',
+      title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
       before: complete,
       after: [check('galera-at-rest'), checkOn(other, 'galera-size', {size: size - 1})],
@@ -105,7 +109,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
     step({
       stage: stage.id,
       on,
-      title: 'start mariadb again',
+      title: t('start mariadb again'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', clears: ['mariadb']},
       after: [check('galera-synced'), check('galera-same-cluster', {as: other}), check('galera-size', {size})],
       ...awaitsTransfer,

@@ -16,6 +16,7 @@ import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import type {Part} from '../compose.ts';
 import {hostnames, inOrder, insertBefore, objection, part} from '../compose.ts';
@@ -102,13 +103,15 @@ export function planMembers(context: Context): PlanResult {
       action: 'node',
       title:
         removed === ''
-          ? `take ${added} into the cluster`
+          ? t('take {hosts} into the cluster', {hosts: added})
           : added === ''
-            ? `take ${removed} out for good`
-            : `put ${added} in the place of ${removed}`,
+            ? t('take {hosts} out for good', {hosts: removed})
+            : t('put {host} in the place of {old}', {host: added, old: removed}),
       danger: leaver === undefined ? 'disruptive' : 'destructive',
       mayLose: isOfControllers
-        ? 'No data. Until the end no other controller may fail; Slurm takes no new jobs for some seconds, and running ones go on.'
+        ? t(
+            'No data. Until the end no other controller may fail; Slurm takes no new jobs for some seconds, and running ones go on.',
+          )
         : phased.plan.mayLose,
       notes: [
         ...[...accepted, ...dead.map((host) => objection('MembersKeepOff', {}, host))].map(
@@ -132,7 +135,7 @@ function withoutRestart(each: Step): Step {
 /** Before the members change, and without a restart. */
 function timeToAgree(snapshot: Snapshot, config: ClusterConfig): Part {
   const options = agreementOptions(config);
-  const title = 'give the databases time to agree';
+  const title = t('give the databases time to agree');
   return part(
     'members-galera',
     title,
@@ -202,7 +205,7 @@ function drained({snapshot, config}: Context, target: ClusterConfig, nodes: read
   const isKnown = seenValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
   return part(
     'members-drain',
-    'let its jobs end',
+    t('let its jobs end'),
     on === undefined || nodes.length === 0 || !isKnown
       ? []
       : drainSteps(on, foldHosts(nodes), 'is taken out for good', config),
@@ -212,7 +215,7 @@ function drained({snapshot, config}: Context, target: ClusterConfig, nodes: read
 function retired({snapshot, config, input}: Context): Part {
   return part(
     'members-retire',
-    'keep it from coming back',
+    t('keep it from coming back'),
     input.goes
       .filter((host) => surveyOf(snapshot, host) !== undefined)
       .flatMap((on) => {
@@ -223,12 +226,12 @@ function retired({snapshot, config, input}: Context): Part {
         return [
           {
             on,
-            title: 'switch its services off for good',
+            title: t('switch its services off for good'),
             operation: converge('members/retire', 'retire', ...own, 'slurm*.service', 'hpcha-*'),
           },
           {
             on,
-            title: 'unmount the volume',
+            title: t('unmount the volume'),
             operation: converge('members/forget-mount', 'forget', config.storage.gluster.mount_point),
           },
         ];
@@ -242,10 +245,10 @@ function idleArbitrators(config: ClusterConfig): Part {
   );
   return part(
     'members-garb',
-    'stop the arbitrator',
+    t('stop the arbitrator'),
     hosts.map((on) => ({
       on,
-      title: 'stop the arbitrator',
+      title: t('stop the arbitrator'),
       operation: converge('members/retire', 'retire', 'garb.service'),
     })),
   );
@@ -255,7 +258,7 @@ function idleArbitrators(config: ClusterConfig): Part {
 function forgetSentinels(config: ClusterConfig): Part {
   const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
   const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
-  const title = 'let the sentinels forget who is gone';
+  const title = t('let the sentinels forget who is gone');
   const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
   const reset = (list: string): Operation => ({
     kind: 'redis',
@@ -269,7 +272,11 @@ function forgetSentinels(config: ClusterConfig): Part {
     hosts.flatMap((on) =>
       ['SENTINELS', 'REPLICAS'].map((list) => ({
         on,
-        title: `let its sentinel forget ${list.toLowerCase()} that are gone`,
+        title: t(
+          list === 'SENTINELS'
+            ? 'let its sentinel forget sentinels that are gone'
+            : 'let its sentinel forget replicas that are gone',
+        ),
         operation: reset(list),
         after: [check('sentinel-agrees', {name, others})],
         timeoutMs: timeouts.unit,
@@ -293,15 +300,15 @@ function pauseSlurm(context: Context, config: ClusterConfig): Part {
   return inOrder(
     part(
       'members-slurmctld',
-      'stop the Slurm controllers',
+      t('stop the Slurm controllers'),
       steps.filter(({stage}) => stage === 'stop-slurmctld'),
       {mode: 'rolling'},
     ),
-    part('members-slurmdbd', 'stop accounting', [
+    part('members-slurmdbd', t('stop accounting'), [
       ...steps.filter(({stage}) => stage === 'stop-slurmdbd'),
       ...idle.map((on) => ({
         on,
-        title: 'keep accounting off here',
+        title: t('keep accounting off here'),
         operation: converge('members/retire', 'retire', 'slurmdbd.service'),
       })),
     ]),

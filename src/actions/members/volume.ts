@@ -9,6 +9,7 @@ import type {HostName} from '../../core/service.ts';
 import {majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Part} from '../compose.ts';
 import {act, everyTime, hostnames, inOrder, objection, part} from '../compose.ts';
 import {brickOwners, brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
@@ -51,7 +52,8 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
     return refuse(objection('MembersVolumeUnfit', {whole, count: volume.bricks.length}));
   const path = config.storage.gluster.brick_path;
   const used = coming.filter((host) => !isBlank(host));
-  if (used.length > 0) return refuse(...used.map((host) => objection('GlusterBrickUsed', {path, brick: 'used'}, host)));
+  if (used.length > 0)
+    return refuse(...used.map((host) => objection('GlusterBrickUsed', {path, brick: t('used')}, host)));
 
   const pool = {snapshot, config, volume, helper, facts};
   const blank = volume.bricks.filter(({host}) => owners.includes(host) && isBlank(host));
@@ -73,7 +75,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
   ];
   const healed = {
     on: helper,
-    title: 'wait until everything is healed',
+    title: t('wait until everything is healed'),
     operation: act(['true']),
     timeoutMs: 24 * healTimeoutMs,
     after: [
@@ -90,10 +92,10 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
         pool,
         hosts.filter((host) => !knows(host)),
       ),
-      part('members-spare', 'see the volume healed', isLive ? [{...healed, after: healed.after.slice(1)}] : []),
+      part('members-spare', t('see the volume healed'), isLive ? [{...healed, after: healed.after.slice(1)}] : []),
       part(
         'members-brick-place',
-        'make its place',
+        t('make its place'),
         brickSteps('', config)
           .filter(({on}) => filled.includes(on))
           .map((each) => ({...each, before})),
@@ -101,19 +103,19 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
       // A glusterd that learnt of its brick before the folder was there calls the brick new (GlusterFS 10.3), until it starts again.
       part(
         'members-brick-path',
-        'let glusterd find its brick',
+        t('let glusterd find its brick'),
         blank.map(({host: on}) => ({
           on,
-          title: 'let glusterd find its brick',
+          title: t('let glusterd find its brick'),
           ...everyTime(['systemctl', 'restart', 'glusterd.service']),
           after: [check('gluster-volume-started', {volume: volume.name})],
         })),
       ),
-      part('members-bricks', 'move the bricks', [
+      part('members-bricks', t('move the bricks'), [
         optionStep('', helper, config),
         ...changes.map(([verb = '', ...words]) => ({
           on: helper,
-          title: `gluster ${verb} ${words.join(' ')}`,
+          title: t('gluster {verb} {any}', {verb, any: words.join(' ')}),
           before,
           ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...words)),
         })),
@@ -121,11 +123,11 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
           .filter(({hostname}) => gone.includes(hostname))
           .map(({hostname}) => ({
             on: helper,
-            title: `gluster peer detach ${hostname}`,
+            title: t('gluster peer detach {host}', {host: hostname}),
             ...everyTime(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
           })),
       ]),
-      part('members-heal', 'see the volume healed', owners.length > 1 ? [healed] : []),
+      part('members-heal', t('see the volume healed'), owners.length > 1 ? [healed] : []),
     ),
   };
 }
@@ -159,7 +161,7 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
   return inOrder(
     part(
       'members-glusterd',
-      'install and start glusterd',
+      t('install and start glusterd'),
       strangers.flatMap((on) => {
         const own = identity(on);
         const peers = members.filter(({uuid}) => uuid !== own).map(({uuid, hostname}) => `${uuid}=${hostname}`);
@@ -169,7 +171,7 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
             : [
                 {
                   on,
-                  title: 'give glusterd its old identity',
+                  title: t('give glusterd its old identity'),
                   operation: converge('members/identity', 'give', own, version, ...peers),
                 },
               ]),
@@ -179,10 +181,10 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
     ),
     part(
       'members-gluster-pool',
-      'form the pool',
+      t('form the pool'),
       strangers.map((host) => ({
         on: helper,
-        title: `probe ${host}`,
+        title: t('probe {host}', {host}),
         ...everyTime(shellProgram('members/gluster', 'peer', 'probe', host)),
         after: [checkOn(host, 'gluster-volume-started', {volume: volume.name})],
       })),

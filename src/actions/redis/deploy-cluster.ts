@@ -8,6 +8,7 @@ import type {Check, RedisWord} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {PhasePart} from '../action.ts';
 import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';
@@ -39,7 +40,7 @@ export function meetStep(from: ControllerConfig, target: ControllerConfig, port:
   return step({
     stage: 'redis-meet',
     on: from.hostname,
-    title: `meet ${target.hostname}:${port}`,
+    title: t('meet {instance}', {instance: `${target.hostname}:${port}`}),
     operation: {
       kind: 'redis',
       port: 6379,
@@ -75,7 +76,7 @@ function waitStep(on: string, controllers: number): Step {
   return step({
     stage: 'redis-gossip',
     on,
-    title: 'wait until the instances know each other',
+    title: t('wait until the instances know each other'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [6379, 6380].map((port) => check('redis-knows-all', {port, nodes: 2 * controllers})),
     timeoutMs: 60_000,
@@ -87,7 +88,7 @@ function slotStep(snapshot: Snapshot, controller: ControllerConfig, index: numbe
   return step({
     stage: 'redis-slots',
     on: controller.hostname,
-    title: `take slots ${from}-${to}`,
+    title: t('take slots {slots}', {slots: `${from}-${to}`}),
     operation: {
       kind: 'redis',
       port: 6379,
@@ -115,7 +116,7 @@ export function ringStep(
   return step({
     stage: 'redis-ring',
     on: controller.hostname,
-    title: `let 6380 follow the master of ${masterHost}`,
+    title: t('let {port} follow the master of {host}', {port: '6380', host: masterHost}),
     operation: replicate(6380, master),
     after: [check('redis-cluster-healthy', {port: 6380, nodes: 2 * controllers})],
     timeoutMs: 60_000,
@@ -213,7 +214,7 @@ function waitForNewcomer({controller, port}: Newcomer, controllers: number): Ste
   return step({
     stage: 'redis-gossip',
     on: controller.hostname,
-    title: `wait until ${port} knows the others`,
+    title: t('wait until {port} knows the others', {port}),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [check('redis-knows-all', {port, nodes: 2 * controllers})],
     timeoutMs: 60_000,
@@ -224,7 +225,7 @@ function followStep({controller, port}: Newcomer, master: RedisClusterNodeFacts)
   return step({
     stage: 'redis-ring',
     on: controller.hostname,
-    title: `let ${port} follow ${master.ip}:${master.port}`,
+    title: t('let {port} follow {master}', {port, master: `${master.ip}:${master.port}`}),
     operation: replicate(port, master.id),
     after: [check('redis-settled', {port, replicas: 0})],
     timeoutMs: 60_000,
@@ -249,7 +250,11 @@ function forgetSteps(
           step({
             stage: 'redis-forget',
             on: controller.hostname,
-            title: `let ${port} forget ${node.id.slice(0, 8)} (${node.ip}:${node.port})`,
+            title: t('let {port} forget {node} ({address})', {
+              port,
+              node: node.id.slice(0, 8),
+              address: `${node.ip}:${node.port}`,
+            }),
             operation: {
               kind: 'redis',
               port,
@@ -265,15 +270,15 @@ function forgetSteps(
 const instances: readonly Instance[] = [firstInstance, secondInstance];
 
 const stages: readonly Stage[] = [
-  {id: 'redis-files', title: 'Redis: packages and configuration', mode: 'parallel'},
-  {id: 'redis-start', title: 'Redis: start the servers', mode: 'parallel'},
-  {id: 'redis-forget', title: 'Redis: forget instances that no longer exist', mode: 'rolling'},
-  {id: 'redis-meet', title: 'Redis: make the instances know each other', mode: 'rolling'},
-  {id: 'redis-gossip', title: 'Redis: wait for the gossip', mode: 'parallel'},
-  {id: 'redis-slots', title: 'Redis: give each master its slots', mode: 'parallel'},
-  {id: 'redis-ring', title: 'Redis: attach the replicas', mode: 'parallel'},
-  {id: 'redis-settings', title: 'Redis: settings', mode: 'parallel'},
-  {id: 'redis-restart', title: 'Redis: restart what its unit demands', mode: 'rolling'},
+  {id: 'redis-files', title: t('Redis: packages and configuration'), mode: 'parallel'},
+  {id: 'redis-start', title: t('Redis: start the servers'), mode: 'parallel'},
+  {id: 'redis-forget', title: t('Redis: forget instances that no longer exist'), mode: 'rolling'},
+  {id: 'redis-meet', title: t('Redis: make the instances know each other'), mode: 'rolling'},
+  {id: 'redis-gossip', title: t('Redis: wait for the gossip'), mode: 'parallel'},
+  {id: 'redis-slots', title: t('Redis: give each master its slots'), mode: 'parallel'},
+  {id: 'redis-ring', title: t('Redis: attach the replicas'), mode: 'parallel'},
+  {id: 'redis-settings', title: t('Redis: settings'), mode: 'parallel'},
+  {id: 'redis-restart', title: t('Redis: restart what its unit demands'), mode: 'rolling'},
 ];
 
 /**
@@ -317,7 +322,7 @@ function prepare(config: ClusterConfig, controller: ControllerConfig, controller
     step({
       stage: 'redis-start',
       on: controller.hostname,
-      title: `start ${instance.mark}`,
+      title: t('start {unit}', {unit: instance.mark}),
       operation: {kind: 'unit', unit: instance.unit, state: 'started', enabled: true, clears: [instance.mark]},
       after: [check('redis-answers', {port: instance.port})],
     }),

@@ -3,6 +3,7 @@
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
+import {t} from '../../text/phrases.ts';
 import {monitorPassword, redisPassword, render} from '../render.ts';
 import {check, step} from '../step.ts';
 
@@ -136,13 +137,13 @@ export function instanceFiles(
     step({
       stage,
       on,
-      title: `make ${instance.dataDir}`,
+      title: t('make {path}', {path: instance.dataDir}),
       operation: {kind: 'directory', path: instance.dataDir, mode: '0750', ...owned},
     }),
     step({
       stage,
       on,
-      title: `seed ${instance.file}`,
+      title: t('seed {path}', {path: instance.file}),
       operation: seed,
       before: [check('redis-data-is-ours', {file: instance.file, directory: instance.dataDir})],
     }),
@@ -172,7 +173,7 @@ export function sentinelFiles(
     step({
       stage,
       on,
-      title: `seed ${sentinelFile}`,
+      title: t('seed {path}', {path: sentinelFile}),
       operation: {kind: 'file', path: sentinelFile, content, mode: '0640', owner: 'redis', group: 'redis', seed: true},
     }),
     ...dropIn(stage, on, sentinelUnit, sentinelMark, command),
@@ -186,7 +187,7 @@ function dropIn(stage: string, on: string, unit: string, mark: string, command: 
     step({
       stage,
       on,
-      title: `write ${path}`,
+      title: t('write {path}', {path}),
       operation: {kind: 'file', path, content, mode: '0644', owner: 'root', group: 'root', marks: [mark]},
     }),
   ];
@@ -211,7 +212,7 @@ export function convergeInstance(
     step({
       stage,
       on: controller.hostname,
-      title: `set ${setting.name} of redis:${instance.port}`,
+      title: t('set {name} of {instance}', {name: setting.name, instance: `redis:${instance.port}`}),
       operation: {
         kind: 'redis',
         port: instance.port,
@@ -238,7 +239,7 @@ export function convergeSentinel(
     step({
       stage,
       on: controller.hostname,
-      title: `set ${setting.name} of the sentinel`,
+      title: t('set {name} of the sentinel', {name: setting.name}),
       operation: {
         kind: 'redis',
         port: 26379,
@@ -268,7 +269,7 @@ export function restartStep(
   return step({
     stage,
     on,
-    title: `restart ${unit.mark} if its unit has changed`,
+    title: t('restart {unit} if its unit has changed', {unit: unit.mark}),
     operation: {kind: 'restart', unit: unit.unit, mark: unit.mark, how: 'restart'},
     after,
   });

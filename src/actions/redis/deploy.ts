@@ -10,6 +10,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {isUnusableInRedis, isUnusableInSentinel} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
@@ -31,11 +32,11 @@ import {chooseMaster, redisRefusals} from './masters.ts';
 // Redis in sentinel mode: one master, the other controllers follow it, a sentinel beside each (docs/services.md#redis-sentinels).
 
 export const sentinelStages: readonly Stage[] = [
-  {id: 'redis-files', title: 'Redis: packages and configuration', mode: 'parallel'},
-  {id: 'redis-start', title: 'Redis: start the servers', mode: 'parallel'},
-  {id: 'redis-sentinels', title: 'Redis: start the sentinels', mode: 'parallel'},
-  {id: 'redis-settings', title: 'Redis: settings', mode: 'parallel'},
-  {id: 'redis-restart', title: 'Redis: restart what its unit demands', mode: 'rolling'},
+  {id: 'redis-files', title: t('Redis: packages and configuration'), mode: 'parallel'},
+  {id: 'redis-start', title: t('Redis: start the servers'), mode: 'parallel'},
+  {id: 'redis-sentinels', title: t('Redis: start the sentinels'), mode: 'parallel'},
+  {id: 'redis-settings', title: t('Redis: settings'), mode: 'parallel'},
+  {id: 'redis-restart', title: t('Redis: restart what its unit demands'), mode: 'rolling'},
 ];
 
 /** `master` is who is the master now, or becomes it on bare machines. */
@@ -81,7 +82,7 @@ function startServer({hostname}: ControllerConfig, controllers: number): Step {
   return step({
     stage: 'redis-start',
     on: hostname,
-    title: `start ${mark}`,
+    title: t('start {unit}', {unit: mark}),
     operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
     after: [check('redis-settled', {port, replicas: controllers - 1, patience})],
   });
@@ -91,7 +92,7 @@ function startSentinel(config: ClusterConfig, {hostname}: ControllerConfig, sent
   return step({
     stage: 'redis-sentinels',
     on: hostname,
-    title: `start ${sentinelMark}`,
+    title: t('start {unit}', {unit: sentinelMark}),
     operation: {kind: 'unit', unit: sentinelUnit, state: 'started', enabled: true, clears: [sentinelMark]},
     after: [sentinelGate(config, sentinels)],
   });
@@ -195,7 +196,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: 'make the account redis',
+      title: t('make the account {account}', {account: 'redis'}),
       operation: {
         kind: 'user',
         name: 'redis',
@@ -208,7 +209,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: 'make /etc/redis',
+      title: t('make {path}', {path: '/etc/redis'}),
       operation: {kind: 'directory', path: '/etc/redis', mode: '0770', owner: 'redis', group: 'redis'},
     }),
     unit(firstInstance.unit, {role: 'server', file: firstInstance.file, runtime: 'redis'}),
@@ -217,7 +218,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: 'let the commands of Redis mean Valkey',
+      title: t('let the commands of Redis mean Valkey'),
       operation: {
         kind: 'exec',
         argv: script(

@@ -7,6 +7,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, DrainKind, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
@@ -15,9 +16,9 @@ import {infoOf, masterAgainst, masterOf, promotable, type RedisNode, redisNodes}
 import {afterSwaps, lossOf, type Placed, placedNodes, survives} from './switch-cluster.ts';
 import {priorityStep, usualPriority} from './switch-redis.ts';
 
-const sentinels: Stage = {id: 'stop-sentinels', title: 'stop the sentinels', mode: 'parallel'};
-const replicas: Stage = {id: 'stop-redis-replicas', title: 'stop the replicas', mode: 'parallel'};
-const masters: Stage = {id: 'stop-redis-masters', title: 'stop the masters', mode: 'parallel'};
+const sentinels: Stage = {id: 'stop-sentinels', title: t('stop the sentinels'), mode: 'parallel'};
+const replicas: Stage = {id: 'stop-redis-replicas', title: t('stop the replicas'), mode: 'parallel'};
+const masters: Stage = {id: 'stop-redis-masters', title: t('stop the masters'), mode: 'parallel'};
 
 const server = 'redis-server.service';
 const second = 'redis-server@6380.service';
@@ -182,12 +183,12 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   const seen = sentinels.map(({host}) => checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}));
   return [
     back(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
-    priorityStep({stage, on, title: 'keep it from being promoted with old data', value: '0', after: seen}),
+    priorityStep({stage, on, title: t('keep it from being promoted with old data'), value: '0', after: seen}),
     // Elections without a winner are held again after twice failover-timeout.
     back(stage, on, 'redis-sentinel.service', agrees, 300_000),
     followStep(on, [6379], others.length),
     priorityStep({
-      ...{stage, on, title: 'be a replica like the others again'},
+      ...{stage, on, title: t('be a replica like the others again')},
       ...{value: usualPriority, after: []},
     }),
   ];
@@ -205,7 +206,7 @@ function followStep(on: HostName, ports: readonly number[], replicas: number): S
   return step({
     stage: 'return-redis',
     on,
-    title: 'see Redis in step again',
+    title: t('see Redis in step again'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: ports.map((port) => check('redis-settled', {port, replicas})),
     timeoutMs: 600_000,
@@ -214,14 +215,14 @@ function followStep(on: HostName, ports: readonly number[], replicas: number): S
 
 /** Masters of a Redis cluster that share a machine since this one left: one of them moves back. */
 export const spreadStage: Stage = {
-  ...{id: 'return-masters', title: 'let it hold Redis slots again', mode: 'rolling', group: 'redis'},
+  ...{id: 'return-masters', title: t('let it hold Redis slots again'), mode: 'rolling', group: 'redis'},
 };
 
 export const redisDrain: Drain = {
   effects: redisEffects,
-  out: {stages: [{id: 'leave-redis', title: 'take it out of Redis', mode: 'rolling'}], steps: leaveRedis},
+  out: {stages: [{id: 'leave-redis', title: t('take it out of Redis'), mode: 'rolling'}], steps: leaveRedis},
   back: {
-    stages: [{id: 'return-redis', title: 'bring it back into Redis', mode: 'rolling', group: 'redis'}, spreadStage],
+    stages: [{id: 'return-redis', title: t('bring it back into Redis'), mode: 'rolling', group: 'redis'}, spreadStage],
     steps: returnRedis,
   },
 };

@@ -4,24 +4,26 @@ import {namedHost, type RedisHost, redisHosts, sentinelView} from '../../cluster
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {RedisInstanceFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Params, Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 
 export type RedisNode = RedisHost & {
   /** Why it was not seen; null: it was. */
-  readonly why: string | null;
+  readonly why: Text | null;
 };
 
 export function redisNodes(snapshot: Snapshot, config: ClusterConfig): readonly RedisNode[] {
   return redisHosts({snapshot, config}).map((node) => ({...node, why: whyUnseen(node)}));
 }
 
-function whyUnseen({reading}: RedisHost): string | null {
+function whyUnseen({reading}: RedisHost): Text | null {
   if (reading.kind === 'seen') return null;
-  return reading.kind === 'lost' ? reading.error.what : 'Redis is not deployed there';
+  return reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed there');
 }
 
 export function infoOf(node: RedisNode): Readonly<Record<string, string>> | null {
@@ -56,7 +58,7 @@ export function promotable(
 
 /** Everything that keeps a replica from being promoted without loss, not only the first. */
 export function replicaAgainst(node: RedisNode, master: RedisNode, lagBytes: number): readonly Finding[] {
-  const against = (code: string, params: FindingParams): Finding => ({
+  const against = (code: string, params: Params): Finding => ({
     code,
     level: 'critical',
     where: node.host,
@@ -75,7 +77,7 @@ export function replicaAgainst(node: RedisNode, master: RedisNode, lagBytes: num
       : []),
     ...(info['slave_priority'] === '0' ? [against('RedisTargetNever', {})] : []),
     // Its own sentinel is the one that is asked to move the master.
-    ...(sentinel?.master == null ? [against('RedisSentinelUnfit', {why: sentinel?.error ?? 'no answer'})] : []),
+    ...(sentinel?.master == null ? [against('RedisSentinelUnfit', {why: sentinel?.error ?? t('no answer')})] : []),
     ...(behind > lagBytes ? [against('RedisTargetBehind', {bytes: behind})] : []),
   ];
 }
@@ -101,7 +103,7 @@ export type Presence =
   | {readonly kind: 'stopped'}
   | {readonly kind: 'running'; readonly instances: readonly RedisInstanceFacts[]}
   /** It runs and does not answer us, or could not be asked: nothing may be built on that. */
-  | {readonly kind: 'unclear'; readonly why: string};
+  | {readonly kind: 'unclear'; readonly why: Text};
 
 export type Placed = {readonly controller: ControllerConfig; readonly standing: Presence};
 
@@ -121,7 +123,8 @@ function standingOf(snapshot: Snapshot, host: HostName): Presence {
   const instances = facts?.instances ?? [];
   const answering = instances.filter((instance) => instance.info !== null);
   const mute = instances.find((instance) => instance.info === null && isUp(instance));
-  if (mute !== undefined) return {kind: 'unclear', why: `port ${mute.port}: ${mute.error ?? 'no answer'}`};
+  if (mute !== undefined)
+    return {kind: 'unclear', why: t('port {port}: {why}', {port: mute.port, why: mute.error ?? t('no answer')})};
   if (answering.length > 0) return {kind: 'running', instances: answering};
   return data ? {kind: 'stopped'} : {kind: 'bare'};
 }

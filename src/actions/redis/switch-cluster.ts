@@ -4,9 +4,11 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {RedisClusterNodeFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
+import {joinTexts} from '../../core/message.ts';
 import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 
@@ -156,14 +158,14 @@ function countsOf(placed: readonly Placed[]): Map<HostName, number> {
   return counts;
 }
 
-export const swapStage: Stage = {id: 'redis-swap', title: 'promote replicas, one after another', mode: 'rolling'};
+export const swapStage: Stage = {id: 'redis-swap', title: t('promote replicas, one after another'), mode: 'rolling'};
 
 export function planClusterSwitch({snapshot, config, input}: ActionContext<{readonly to?: HostName}>): PlanResult {
   const controllers = controllersOf(config, 'redis');
   const unseen = controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'redis', hostname);
     if (reading.kind === 'seen') return [];
-    const why = reading.kind === 'lost' ? reading.error.what : 'Redis is not deployed there';
+    const why = reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed there');
     return [against('RedisTargetUnseen', hostname, {why})];
   });
   const names = controllers.map(({hostname}) => hostname);
@@ -185,14 +187,17 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
   if (findings.length > 0) return {kind: 'refusal', findings, evidence};
   const plan: Plan = {
     action: 'switch-redis',
-    title: swaps
-      .map(({master, replica}) => `move slots ${master.slotRanges} from ${master.host} to ${replica.host}`)
-      .join('; '),
+    title: joinTexts(
+      swaps.map(({master, replica}) =>
+        t('move slots {slots} from {from} to {to}', {slots: master.slotRanges, from: master.host, to: replica.host}),
+      ),
+      '; ',
+    ),
     danger: 'disruptive',
     target: input.to ?? swaps[0]?.replica.host ?? config.cluster.name,
     stages: [swapStage],
     steps: swaps.map((swap) => swapStep(swap, swapStage.id)),
-    mayLose: 'Nothing: each master holds its writes back until its replica has all of them, and a majority agrees.',
+    mayLose: t('Nothing: each master holds its writes back until its replica has all of them, and a majority agrees.'),
     notes: [],
     evidence,
     decidedBy: {swaps: swaps.map(({master, replica}) => `${master.id}>${replica.id}`).join(' ')},
@@ -204,7 +209,10 @@ export function swapStep({master, replica}: Swap, stage: string): Step {
   return step({
     stage,
     on: replica.host,
-    title: `promote the replica of ${master.host}:${master.port} on port ${replica.port}`,
+    title: t('promote the replica of {master} on port {port}', {
+      master: `${master.host}:${master.port}`,
+      port: replica.port,
+    }),
     operation: {
       kind: 'redis',
       port: replica.port,
@@ -236,7 +244,7 @@ function nothingToMove(placed: readonly Placed[], to: HostName | undefined): Fin
 
 function tableOf(placed: readonly Placed[], swaps: readonly Swap[]): EvidenceTable {
   return {
-    head: ['', 'controller', 'port', 'role', 'slots', 'state'],
+    head: ['', t('controller'), t('port'), t('role'), t('slots'), t('state')],
     rows: placed
       .toSorted((a, b) => a.host.localeCompare(b.host) || a.port - b.port)
       .map((node) => [
@@ -245,7 +253,7 @@ function tableOf(placed: readonly Placed[], swaps: readonly Swap[]): EvidenceTab
         String(node.port),
         node.flags.includes('master') ? 'master' : 'replica',
         node.slotRanges || '-',
-        isFit(node) ? 'connected' : node.flags.join(','),
+        isFit(node) ? t('connected') : node.flags.join(','),
       ]),
   };
 }

@@ -5,6 +5,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {replicaPriority} from './deploy-files.ts';
@@ -14,13 +15,13 @@ import {planClusterSwitch} from './switch-cluster.ts';
 // Steps of a switchover in sentinel mode without loss: writes wait, the replica has all of them, then the sentinels move the master.
 
 export const sentinelSwitchStages: readonly Stage[] = [
-  {id: 'redis-prefer', title: 'prefer the target in the sentinels’ choice', mode: 'parallel'},
-  {id: 'redis-pause', title: 'let writes wait until the target has them all', mode: 'parallel'},
-  {id: 'redis-move', title: 'let the sentinels move the master', mode: 'parallel'},
-  {id: 'redis-follow', title: 'let the old master follow the new one', mode: 'parallel'},
-  {id: 'redis-unpause', title: 'let writes go on', mode: 'parallel', when: 'always'},
-  {id: 'redis-level', title: 'take the preference back', mode: 'parallel', when: 'always'},
-  {id: 'redis-prove', title: 'see every sentinel and every replica agree', mode: 'parallel'},
+  {id: 'redis-prefer', title: t('prefer the target in the sentinels’ choice'), mode: 'parallel'},
+  {id: 'redis-pause', title: t('let writes wait until the target has them all'), mode: 'parallel'},
+  {id: 'redis-move', title: t('let the sentinels move the master'), mode: 'parallel'},
+  {id: 'redis-follow', title: t('let the old master follow the new one'), mode: 'parallel'},
+  {id: 'redis-unpause', title: t('let writes go on'), mode: 'parallel', when: 'always'},
+  {id: 'redis-level', title: t('take the preference back'), mode: 'parallel', when: 'always'},
+  {id: 'redis-prove', title: t('see every sentinel and every replica agree'), mode: 'parallel'},
 ];
 
 /** Longer than the whole switch; ended by the steps themselves, and by itself if they cannot. */
@@ -48,7 +49,7 @@ export function sentinelSwitchSteps(
     priorityStep({
       stage: 'redis-prefer',
       on: to.host,
-      title: 'prefer this replica',
+      title: t('prefer this replica'),
       value: preferred,
       after: sentinels.map(({host}) =>
         checkOn(host, 'sentinel-sees-priority', {name, address: to.address, priority: Number(preferred)}),
@@ -57,7 +58,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-pause',
       on: from.host,
-      title: 'let writes wait',
+      title: t('let writes wait'),
       operation: {
         kind: 'redis',
         port: 6379,
@@ -71,7 +72,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-move',
       on: to.host,
-      title: 'ask the sentinel to move the master here',
+      title: t('ask the sentinel to move the master here'),
       operation: {
         kind: 'redis',
         port: 26_379,
@@ -90,7 +91,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-follow',
       on: from.host,
-      title: 'follow the new master',
+      title: t('follow the new master'),
       operation: {
         kind: 'redis',
         port: 6379,
@@ -104,20 +105,20 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-unpause',
       on: from.host,
-      title: 'let writes go on',
+      title: t('let writes go on'),
       operation: {kind: 'verify', act: {via: 'redis', port: 6379, commands: [['CLIENT', 'UNPAUSE']], tolerates: '^$'}},
     }),
     priorityStep({
       stage: 'redis-level',
       on: to.host,
-      title: 'be a replica like the others again',
+      title: t('be a replica like the others again'),
       value: priorityBefore(to),
       after: [],
     }),
     step({
       stage: 'redis-prove',
       on: to.host,
-      title: 'see all replicas and sentinels settled',
+      title: t('see all replicas and sentinels settled'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [
         check('redis-settled', {port: 6379, replicas}),
@@ -190,12 +191,12 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
   const others = replicas.filter(({host}) => host !== target.node.host);
   const plan: Plan = {
     action: 'switch-redis',
-    title: `move the Redis master from ${master.host} to ${target.node.host}`,
+    title: t('move the Redis master from {from} to {to}', {from: master.host, to: target.node.host}),
     danger: 'disruptive',
     target: target.node.host,
     stages: sentinelSwitchStages,
     steps: sentinelSwitchSteps(master, target.node, others, config),
-    mayLose: 'Nothing: writes wait a few seconds until the new master has all of them; clients connect anew.',
+    mayLose: t('Nothing: writes wait a few seconds until the new master has all of them; clients connect anew.'),
     notes: [],
     evidence,
     decidedBy: {from: master.host, to: target.node.host, others: others.map(({host}) => host).join(' ')},
@@ -251,14 +252,14 @@ function unique(findings: readonly Finding[]): readonly Finding[] {
 
 function tableOf(nodes: readonly RedisNode[], master: RedisNode | undefined) {
   return {
-    head: ['', 'controller', 'role', 'link', 'offset', 'its sentinel names'],
+    head: ['', t('controller'), t('role'), t('link'), t('offset'), t('its sentinel names')],
     rows: nodes.map((node) => {
       const info = infoOf(node);
       const offset = info?.['role'] === 'master' ? info['master_repl_offset'] : info?.['slave_repl_offset'];
       return [
         node.host === master?.host ? '●' : '',
         node.host,
-        info?.['role'] ?? `NOT SEEN: ${node.why ?? 'no answer'}`,
+        info?.['role'] ?? t('NOT SEEN: {why}', {why: node.why ?? t('no answer')}),
         info?.['master_link_status'] ?? '-',
         offset ?? '-',
         node.facts?.sentinel?.master?.['ip'] ?? '-',

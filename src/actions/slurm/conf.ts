@@ -2,7 +2,7 @@
 
 import {controllersOf, hasGpus, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -57,7 +57,7 @@ export function scriptKeeping(snapshot: Snapshot, config: ClusterConfig): Option
   return {AccountingStoreFlags: keeps ? 'job_script' : undefined};
 }
 
-export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: Options = {}): Text {
+export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: Options = {}): Content {
   const {lines = [], include = [], options} = config.slurm;
   const rendered = renderPlain('slurm/slurm.conf', {
     clusterName: slurmClusterName(config),
@@ -121,7 +121,7 @@ function impliedOptions(config: ClusterConfig): Options {
 }
 
 /** Undefined where none is needed; and who chooses the plugin keeps the file that goes with it, until `slurm.cgroup` describes that. */
-export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): Text | undefined {
+export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): Content | undefined {
   const chosenBySite = Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
   if (chosenBySite ? slurm.cgroup === undefined : tracking !== 'cgroup') return undefined;
   const devices = {ConstrainDevices: nodes.compute_nodes.some(hasGpus) ? 'yes' : undefined};

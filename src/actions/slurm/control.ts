@@ -2,14 +2,16 @@
 
 import {hostNamed, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, FindingParams} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Params, Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 
 export type SlurmNode = SlurmHost & {
   /** Why it was not seen; null: it was. */
-  readonly why: string | null;
+  readonly why: Text | null;
 };
 
 export type SlurmControl = {
@@ -33,9 +35,9 @@ export function slurmControl(snapshot: Snapshot, config: ClusterConfig): SlurmCo
   };
 }
 
-function whyUnseen({reading}: SlurmHost): string | null {
+function whyUnseen({reading}: SlurmHost): Text | null {
   if (reading.kind === 'seen') return null;
-  return reading.kind === 'lost' ? reading.error.what : 'Slurm is not deployed there';
+  return reading.kind === 'lost' ? reading.error.what : t('Slurm is not deployed there');
 }
 
 /**
@@ -62,7 +64,7 @@ export function unresponsiveControllers(control: SlurmControl): readonly HostNam
 
 /** Every unmet condition: answers pings, the same state read there, the same configuration and key, a clock that agrees. */
 export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
-  const against = (code: string, params: FindingParams = {}): Finding => ({
+  const against = (code: string, params: Params = {}): Finding => ({
     code,
     level: 'critical',
     where: host,
@@ -89,13 +91,13 @@ export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: 
       : [against('SlurmTargetStopped', {state: facts.slurmctld.active})]),
     ...(isRunning(facts.slurmctld) && !pinged ? [against('SlurmTargetSilent')] : []),
     ...(facts.heartbeat === null
-      ? [against('SlurmTargetState', {why: facts.heartbeatError ?? 'it finds no heartbeat there'})]
+      ? [against('SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
       : []),
     ...(facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs' && control.nodes.length > 1
-      ? [against('SlurmTargetState', {why: `its state lies on ${facts.stateLocation.fstype}`})]
+      ? [against('SlurmTargetState', {why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype})})]
       : []),
     ...(mount?.mountAnswers === false
-      ? [against('SlurmTargetState', {why: mount.mountError ?? 'the mount does not answer'})]
+      ? [against('SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
       : []),
     ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [against('SlurmTargetKey')] : []),
     ...(differs(facts.configDigest, active?.configDigest) ? [against('SlurmTargetConfig')] : []),

@@ -9,6 +9,7 @@ import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {plannedComputeNodes, surveyOf} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {slurmId} from './paths.ts';
@@ -87,7 +88,7 @@ function keySteps(stage: string, situation: MungeSituation, on: HostName): reado
     step({
       stage,
       on,
-      title: 'write the munge key of the cluster',
+      title: t('write the munge key of the cluster'),
       operation: {
         kind: 'file',
         path: keyFile,
@@ -108,14 +109,14 @@ function unitSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: 'start munge',
+      title: t('start munge'),
       operation: {kind: 'unit', unit: mungeUnit, state: 'started', enabled: true, clears: ['munge']},
       after: works,
     }),
     step({
       stage,
       on,
-      title: 'restart munge if its key has changed',
+      title: t('restart munge if its key has changed'),
       operation: {kind: 'restart', unit: mungeUnit, mark: 'munge', how: 'restart'},
       after: works,
     }),
@@ -145,7 +146,7 @@ export function chosenAccounts(snapshot: Snapshot, config: ClusterConfig): reado
 }
 
 export function accountStep(stage: string, on: HostName, operation: UserOperation): Step {
-  return step({stage, on, title: `make the account ${operation.name}`, operation});
+  return step({stage, on, title: t('make the account {account}', {account: operation.name}), operation});
 }
 
 /**

@@ -8,6 +8,7 @@ import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
@@ -28,7 +29,7 @@ export function stateSteps(config: ClusterConfig): readonly Step[] {
     step({
       stage: 'slurm-state',
       on: first.hostname,
-      title: `make ${path}`,
+      title: t('make {path}', {path}),
       operation: {kind: 'directory', path, mode: '0755', owner: 'slurm', group: 'slurm'},
       before: mounted,
     }),
@@ -59,7 +60,7 @@ function registerStep(config: ClusterConfig, {hostname}: ControllerConfig): Step
   return step({
     stage: 'slurm-cluster',
     on: hostname,
-    title: `register the cluster ${name}`,
+    title: t('register the cluster {name}', {name}),
     operation: {
       kind: 'exec',
       argv: [sacctmgr, '--immediate', 'add', 'cluster', name],
@@ -107,7 +108,7 @@ export function nodeSteps(
     step({
       stage: 'slurm-nodes-ready',
       on: first.hostname,
-      title: 'wait until the nodes take jobs',
+      title: t('wait until the nodes take jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [
         check('slurm-nodes-usable', {bin: slurmPlaces(config).bin, nodes: awaited.map(({hostname}) => hostname)}),
@@ -127,7 +128,7 @@ function startStep(
   return step({
     stage,
     on,
-    title: `start ${daemon}`,
+    title: t('start {unit}', {unit: daemon}),
     operation: {kind: 'unit', unit: `${daemon}.service`, state: 'started', enabled: true, clears: [daemon]},
     after,
     timeoutMs,
@@ -160,7 +161,7 @@ function restartStep(stage: string, on: HostName, daemon: Daemon, after: readonl
   return step({
     stage,
     on,
-    title: `restart ${daemon} if its configuration has changed`,
+    title: t('restart {unit} if its configuration has changed', {unit: daemon}),
     operation: {kind: 'restart', unit: `${daemon}.service`, mark: daemon, how: 'restart'},
     after,
   });

@@ -3,10 +3,11 @@
 import {controllersOf, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
 import {step, writeStep} from '../step.ts';
@@ -48,7 +49,7 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
     step({
       stage,
       on,
-      title: `write ${path}`,
+      title: t('write {path}', {path}),
       operation: {
         ...{kind: 'file', path, content: render(template, data), mode},
         ...{owner: 'root', group: 'root', marks},
@@ -85,7 +86,7 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig, 
     step({
       stage,
       on,
-      title: `make ${path}`,
+      title: t('make {path}', {path}),
       operation: {kind: 'directory', path, mode: '0755', owner, group: owner},
     });
   return [
@@ -102,10 +103,10 @@ export function configurationSteps(
   stage: string,
   on: HostName,
   places: SlurmPlaces,
-  texts: {readonly slurm: Text; readonly cgroup: Text | undefined},
+  texts: {readonly slurm: Content; readonly cgroup: Content | undefined},
   daemons: readonly Daemon[],
 ): readonly Step[] {
-  const write = (name: string, content: Text) => writeStep(stage, on, `${places.etc}/${name}`, content, daemons);
+  const write = (name: string, content: Content) => writeStep(stage, on, `${places.etc}/${name}`, content, daemons);
   return [write('slurm.conf', texts.slurm), ...(texts.cgroup ? [write('cgroup.conf', texts.cgroup)] : [])];
 }
 
@@ -123,7 +124,7 @@ export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, 
   return step({
     stage,
     on,
-    title: `write ${path}`,
+    title: t('write {path}', {path}),
     operation: {kind: 'file', path, content, mode: '0600', owner: 'slurm', group: 'slurm', marks: ['slurmdbd']},
   });
 }
@@ -137,7 +138,7 @@ export function unmaskSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: `take the lasting mask of ${daemon} away`,
+      title: t('take the lasting mask of {daemon} away', {daemon}),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'unmask', `${daemon}.service`],
@@ -197,7 +198,7 @@ function ownUnitSteps(stage: string, on: HostName, places: SlurmPlaces, daemon: 
     step({
       stage,
       on,
-      title: `put ${hiding} aside`,
+      title: t('put {path} aside', {path: hiding}),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', aside, 'hpcha-unit-aside', hiding],
@@ -208,7 +209,7 @@ function ownUnitSteps(stage: string, on: HostName, places: SlurmPlaces, daemon: 
   ];
 }
 
-function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Text {
+function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Content {
   if (daemon === 'slurmctld') {
     return render('slurm/slurmctld-unit.conf', {
       mountPoint: config.storage.gluster.mount_point,
@@ -220,7 +221,7 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Text {
   return render('slurm/daemon-unit.conf', {after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target'});
 }
 
-function prefixUnit(places: SlurmPlaces, daemon: Daemon): Text {
+function prefixUnit(places: SlurmPlaces, daemon: Daemon): Content {
   const file = daemon === 'slurmdbd' ? 'slurmdbd.conf' : 'slurm.conf';
   const named = daemon === 'slurmdbd' ? [] : ['-f', `${places.etc}/slurm.conf`];
   return render('slurm/prefix.service', {

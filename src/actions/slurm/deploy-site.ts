@@ -5,12 +5,14 @@ import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
 import {goneSlurmWords, shownVersion} from '../../core/capabilities.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
-import {maskText, type Text} from '../../core/secret.ts';
+import {type Content, maskContent} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {expandHosts, foldHosts, type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import {distributionOn, siteText, surveyOf, unreadableFiles} from '../platform.ts';
 import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
 import type {Tracking} from './conf.ts';
@@ -57,7 +59,7 @@ export function siteRefusals(snapshot: Snapshot, config: ClusterConfig): readonl
 }
 
 /** On one controller, where the site has any setting of its own. */
-export function trySteps(stage: string, conf: Text, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+export function trySteps(stage: string, conf: Content, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const {options, lines, include = [], partitions, prefix} = config.slurm;
   const on = controllersOf(config, 'slurm')[0]?.hostname;
   if (
@@ -72,7 +74,7 @@ export function trySteps(stage: string, conf: Text, snapshot: Snapshot, config: 
     return [];
   const whole = include.reduce(
     (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteText(snapshot, path)),
-    maskText(conf),
+    maskContent(conf),
   );
   const {bin, etc} = slurmPlaces(config);
   // The file that is tried lies elsewhere.
@@ -87,7 +89,7 @@ export function trySteps(stage: string, conf: Text, snapshot: Snapshot, config: 
     step({
       stage,
       on,
-      title: 'let Slurm read the new slurm.conf',
+      title: t('let Slurm read the new slurm.conf'),
       operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/try-conf', `${bin}scontrol`), stdin}},
     }),
   ];
@@ -120,7 +122,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
   if (on === undefined) return [];
   const {slurm, users = []} = config;
   const entity = (
-    title: string,
+    title: Text,
     which: readonly [kind: string, name: string, account: string],
     settings: object = {},
   ): Step => {
@@ -135,12 +137,12 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
   const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
   return [
-    ...[...qos].map((name) => entity(`set the QOS ${name}`, ['qos', name, ''], slurm.qos?.[name])),
+    ...[...qos].map((name) => entity(t('set the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
     ...accounts.flatMap((name) => {
       const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
       const own = users.filter(({account}) => account === name).map((user) => user.name);
       return [
-        entity(`set the Slurm account ${name}`, ['account', name, ''], {
+        entity(t('set the Slurm account {name}', {name}), ['account', name, ''], {
           parent,
           fairshare,
           'qos+': allowed?.join(),
@@ -148,7 +150,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
         }),
         ...[...new Set([...own, ...members])].map((user) =>
           entity(
-            `let ${user} use the Slurm account ${name}`,
+            t('let {user} use the Slurm account {name}', {user, name}),
             ['user', user, name],
             own.includes(user) ? {DefaultAccount: name} : {},
           ),
@@ -208,7 +210,7 @@ export function gpuSteps(
     step({
       stage: 'slurm-nodes-ready',
       on,
-      title: 'resume nodes that have their GPUs now',
+      title: t('resume nodes that have their GPUs now'),
       operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
     }),
   ];

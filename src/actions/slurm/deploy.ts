@@ -11,6 +11,7 @@ import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
@@ -121,7 +122,7 @@ export function accountingWatchSteps(
     step({
       stage,
       on,
-      title: `write ${path}`,
+      title: t('write {path}', {path}),
       operation: {
         kind: 'file',
         path,
@@ -135,7 +136,7 @@ export function accountingWatchSteps(
     step({
       stage,
       on,
-      title: 'let the watch come with slurmdbd',
+      title: t('let the watch come with slurmdbd'),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'enable', unit],
@@ -146,19 +147,24 @@ export function accountingWatchSteps(
 }
 
 const stages: readonly Stage[] = [
-  {id: 'slurm-try', title: 'Slurm: try the settings', mode: 'parallel'},
-  {id: 'slurm-ground', title: 'Slurm: packages, accounts, files', mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-munge', title: 'Slurm: munge', mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-state', title: 'Slurm: shared state', mode: 'parallel'},
-  {id: 'slurm-accounting', title: 'Slurm: accounting daemons', mode: 'rolling'},
-  {id: 'slurm-cluster', title: 'Slurm: register the cluster', mode: 'parallel'},
-  {id: 'slurm-primary', title: 'Slurm: the first controller', mode: 'parallel'},
-  {id: 'slurm-standbys', title: 'Slurm: the standby controllers', mode: 'parallel'},
-  {id: 'slurm-nodes', title: 'Slurm: compute nodes', mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-restart-accounting', title: 'Slurm: restart slurmdbd where it changed', mode: 'rolling'},
-  {id: 'slurm-restart', title: 'Slurm: restart slurmctld where it changed', mode: 'rolling'},
-  {id: 'slurm-restart-nodes', title: 'Slurm: restart slurmd where it changed', mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-nodes-ready', title: 'Slurm: compute nodes take jobs', mode: 'parallel'},
+  {id: 'slurm-try', title: t('Slurm: try the settings'), mode: 'parallel'},
+  {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'},
+  {id: 'slurm-accounting', title: t('Slurm: accounting daemons'), mode: 'rolling'},
+  {id: 'slurm-cluster', title: t('Slurm: register the cluster'), mode: 'parallel'},
+  {id: 'slurm-primary', title: t('Slurm: the first controller'), mode: 'parallel'},
+  {id: 'slurm-standbys', title: t('Slurm: the standby controllers'), mode: 'parallel'},
+  {id: 'slurm-nodes', title: t('Slurm: compute nodes'), mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-restart-accounting', title: t('Slurm: restart slurmdbd where it changed'), mode: 'rolling'},
+  {id: 'slurm-restart', title: t('Slurm: restart slurmctld where it changed'), mode: 'rolling'},
+  {
+    id: 'slurm-restart-nodes',
+    title: t('Slurm: restart slurmd where it changed'),
+    mode: 'parallel',
+    atOnce: hostsAtOnce,
+  },
+  {id: 'slurm-nodes-ready', title: t('Slurm: compute nodes take jobs'), mode: 'parallel'},
 ];
 
 export const slurmPhase: Phase = {

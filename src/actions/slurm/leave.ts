@@ -9,6 +9,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
 import type {Peer} from '../mariadb/leave.ts';
 import {databasePeer} from '../mariadb/leave.ts';
@@ -19,9 +20,9 @@ import {accountingHosts, slurmPlaces} from './paths.ts';
 import {nodeOperation} from './slurm-work.ts';
 import {nextStandby} from './takeover-slurm.ts';
 
-const controllers: Stage = {id: 'stop-slurmctld', title: 'stop the Slurm controllers', mode: 'rolling'};
-const nodes: Stage = {id: 'stop-slurmd', title: 'stop slurmd on controllers that run jobs', mode: 'rolling'};
-const accounting: Stage = {id: 'stop-slurmdbd', title: 'stop accounting', mode: 'rolling'};
+const controllers: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm controllers'), mode: 'rolling'};
+const nodes: Stage = {id: 'stop-slurmd', title: t('stop slurmd on controllers that run jobs'), mode: 'rolling'};
+const accounting: Stage = {id: 'stop-slurmdbd', title: t('stop accounting'), mode: 'rolling'};
 
 export function stopSlurm({config}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'slurm')
@@ -46,7 +47,7 @@ export function stopSlurm({config}: ActionContext<StopInput>): StopPart {
 
 // A controller that runs jobs as well: they end before anything else is taken from it, and new ones begin when all of it is back.
 
-export const leaveNodeStage: Stage = {id: 'leave-node', title: 'let its jobs end', mode: 'rolling'};
+export const leaveNodeStage: Stage = {id: 'leave-node', title: t('let its jobs end'), mode: 'rolling'};
 
 /** Seconds; who has longer jobs drains the node beforehand. */
 const patience = 600;
@@ -74,12 +75,12 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
   ] as const;
   return [
     step({
-      ...{stage, on, title: 'let it take no new jobs'},
+      ...{stage, on, title: t('let it take no new jobs')},
       operation: nodeOperation(config, nodes, 'drain', reason),
       undo: nodeOperation(config, nodes, 'resume', ''),
     }),
     step({
-      ...{stage, on, title: 'wait until its jobs have ended'},
+      ...{stage, on, title: t('wait until its jobs have ended')},
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', untilNone, 'hpcha-jobs', ...jobs],
@@ -96,7 +97,7 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
   return [
     back('return-slurm', on, 'slurmd.service', []),
     step({
-      ...{stage: 'return-slurm', on, title: 'let it take jobs again'},
+      ...{stage: 'return-slurm', on, title: t('let it take jobs again')},
       operation: nodeOperation(config, on, 'resume', ''),
       before: [check('slurm-in-control', {bin})],
     }),
@@ -145,11 +146,11 @@ export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer): re
 
 export const slurmDrain: Drain = {
   effects: slurmEffects,
-  out: {stages: [{id: 'leave-slurm', title: 'take it out of Slurm', mode: 'rolling'}], steps: leaveSlurm},
+  out: {stages: [{id: 'leave-slurm', title: t('take it out of Slurm'), mode: 'rolling'}], steps: leaveSlurm},
   back: {
     stages: [
-      {id: 'return-accounting', title: 'bring its accounting back', mode: 'rolling', group: 'accounting'},
-      {id: 'return-slurm', title: 'bring it back into Slurm', mode: 'rolling', group: 'slurm'},
+      {id: 'return-accounting', title: t('bring its accounting back'), mode: 'rolling', group: 'accounting'},
+      {id: 'return-slurm', title: t('bring it back into Slurm'), mode: 'rolling', group: 'slurm'},
     ],
     steps: (on, config, snapshot) => returnSlurm(on, config, databasePeer(on, config, snapshot)),
   },

@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-offer.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Check, Operation} from '../../core/operation.ts';
 import type {Danger, PlanResult} from '../../core/plan.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';
@@ -19,6 +20,7 @@ import {
   timeWord,
 } from '../../core/slurm-job.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from '../action.ts';
 import {check, never, shellProgram, step, succeeds} from '../step.ts';
 import {slurmControl} from './control.ts';
@@ -38,13 +40,13 @@ export type ReservationInput = {readonly name: string; readonly settings: readon
 
 type Work = {
   readonly action: string;
-  readonly title: string;
+  readonly title: Text;
   readonly danger: Danger;
   readonly target: string;
   readonly operation: Operation;
   readonly undo?: Operation;
   readonly after?: readonly Check[];
-  readonly mayLose: string;
+  readonly mayLose: Text;
 };
 
 export function planNodes(context: ActionContext<NodeInput>): PlanResult {
@@ -53,14 +55,14 @@ export function planNodes(context: ActionContext<NodeInput>): PlanResult {
   const drain = mode === 'drain';
   return work(context, {
     action: 'slurm-node',
-    title: drain ? `drain ${nodes}: ${why}` : `let ${nodes} take jobs again`,
+    title: drain ? t('drain {nodes}: {why}', {nodes, why}) : t('let {nodes} take jobs again', {nodes}),
     danger: 'safe',
     target: nodes,
     operation: nodeOperation(context.config, nodes, mode, why),
     undo: drain
       ? nodeOperation(context.config, nodes, 'resume', '')
       : nodeOperation(context.config, nodes, 'drain', 'resume undone'),
-    mayLose: drain ? 'Nothing: running jobs end, no new ones begin there.' : 'Nothing.',
+    mayLose: drain ? t('Nothing: running jobs end, no new ones begin there.') : t('Nothing.'),
   });
 }
 
@@ -85,15 +87,15 @@ export function planJob(context: ActionContext<JobInput>): PlanResult {
   const {bin} = slurmPlaces(context.config);
   return work(context, {
     action: 'slurm-job',
-    title: `${mode} job ${job}`,
+    title: t(`${mode} job {job}`, {job}),
     danger: cancel ? 'disruptive' : 'safe',
     target: job,
     operation: jobOperation(bin, job, mode),
     ...(way === null ? {} : {undo: jobOperation(bin, job, way)}),
     mayLose: {
-      hold: 'Nothing: a job that runs already goes on; it is held if it is queued again.',
-      release: 'Nothing.',
-      cancel: `What job ${job} has computed and not stored.`,
+      hold: t('Nothing: a job that runs already goes on; it is held if it is queued again.'),
+      release: t('Nothing.'),
+      cancel: t('What job {job} has computed and not stored.', {job}),
     }[mode],
   });
 }
@@ -105,7 +107,10 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
   const words = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
   return work(context, {
     action: 'slurm-job',
-    title: mode === 'requeue' ? `requeue job ${job}` : `give job ${job} the limits ${limits.join(' ')}`,
+    title:
+      mode === 'requeue'
+        ? t('requeue job {job}', {job})
+        : t('give job {job} the limits {limits}', {job, limits: limits.join(' ')}),
     danger: 'disruptive',
     target: job,
     ...told(
@@ -114,8 +119,8 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
     ),
     mayLose:
       mode === 'requeue'
-        ? `What job ${job} has computed and not stored.`
-        : 'A job that has run for longer than its new limit is ended.',
+        ? t('What job {job} has computed and not stored.', {job})
+        : t('A job that has run for longer than its new limit is ended.'),
   });
 }
 
@@ -139,14 +144,14 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
   if (findings.length > 0) return {kind: 'refusal', findings};
   return work(context, {
     action: 'slurm-node',
-    title: `reboot ${nodes} when their jobs have ended`,
+    title: t('reboot {nodes} when their jobs have ended', {nodes}),
     danger: 'disruptive',
     target: nodes,
     ...told(
       [`${slurmPlaces(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
       config,
     ),
-    mayLose: 'Nothing: running jobs end, no new ones begin there.',
+    mayLose: t('Nothing: running jobs end, no new ones begin there.'),
   });
 }
 
@@ -156,11 +161,13 @@ export function planReservation(context: ActionContext<ReservationInput>): PlanR
   const creates = settings.length > 0;
   return work(context, {
     action: 'slurm-reservation',
-    title: creates ? `reserve ${name}: ${settings.join(' ')}` : `end the reservation ${name}`,
+    title: creates
+      ? t('reserve {name}: {settings}', {name, settings: settings.join(' ')})
+      : t('end the reservation {name}', {name}),
     danger: 'safe',
     target: name,
     ...told([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
-    mayLose: 'Nothing.',
+    mayLose: t('Nothing.'),
   });
 }
 
@@ -218,9 +225,12 @@ function work({snapshot, config}: ActionContext<object>, wanted: Work): PlanResu
 export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
   const names = textOf('slurm-node', 'nodes', nodes);
   if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
-    throw wrongInput('slurm-node', `--nodes ${names}: node001, or node[001-064]`);
+    throw wrongInput('slurm-node', t('--nodes {given}: node001, or node[001-064]', {given: names}));
   if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
-    throw wrongInput('slurm-node', `--mode ${String(mode)}: one of drain, resume, reboot`);
+    throw wrongInput(
+      'slurm-node',
+      t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'drain, resume, reboot'}),
+    );
   return {nodes: names, mode, why: mode !== 'resume' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
 }
 
@@ -228,12 +238,18 @@ export function readJob({job, mode, ...rest}: ActionInput): JobInput {
   const id = textOf('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
   const parsed = parseJobId(id);
   if (parsed === null)
-    throw wrongInput('slurm-job', `--job ${id}: an id as squeue prints it: 123, 123_4, 123_[5-9], 123+1`);
+    throw wrongInput(
+      'slurm-job',
+      t('--job {given}: an id as squeue prints it: 123, 123_4, 123_[5-9], 123+1', {given: id}),
+    );
   if (parsed.step !== null && mode !== 'cancel')
-    throw wrongInput('slurm-job', `--job ${id}: a step can only be cancelled`);
+    throw wrongInput('slurm-job', t('--job {given}: a step can only be cancelled', {given: id}));
   if (mode === 'limit') return {job: id, mode, limits: readLimits(rest)};
   if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
-  throw wrongInput('slurm-job', `--mode ${String(mode)}: one of hold, release, cancel, requeue, limit`);
+  throw wrongInput(
+    'slurm-job',
+    t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'hold, release, cancel, requeue, limit'}),
+  );
 }
 
 /** `Key=value` for each field that was given. */
@@ -252,7 +268,7 @@ function settingsOf(
     const given = String(input[field] ?? '').trim();
     if (given === '') return [];
     if (form.test(word(given))) return `${key}=${word(given)}`;
-    throw wrongInput(action, `--${field} ${given}: such as ${example}`);
+    throw wrongInput(action, t('--{flag} {value}: such as {example}', {flag: field, value: given, example}));
   });
 }
 
@@ -274,13 +290,14 @@ function readLimits(input: ActionInput): readonly string[] {
     ['qos', 'QOS', names, 'normal'],
   ]);
   if (limits.length > 0) return limits;
-  throw wrongInput('slurm-job', 'which limit?', '--time, --cpus, --memory, --partition, --qos');
+  throw wrongInput('slurm-job', t('which limit?'), '--time, --cpus, --memory, --partition, --qos');
 }
 
 export function readReservation(input: ActionInput): ReservationInput {
   const action = 'slurm-reservation';
   const name = textOf(action, 'name', input['name']);
-  if (!/^\w[\w.-]{0,63}$/.test(name)) throw wrongInput(action, `--name ${name}: such as course`);
+  if (!/^\w[\w.-]{0,63}$/.test(name))
+    throw wrongInput(action, t('--{flag} {value}: such as {example}', {flag: 'name', value: name, example: 'course'}));
   if (input['mode'] === 'delete') return {name, settings: []};
   const whole = {
     nodes: textOf(action, 'nodes', input['nodes']),

@@ -3,12 +3,14 @@
 import {controllersOf, hostOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
+import {allOf, t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, shellProgram, step} from '../step.ts';
 import {type SlurmControl, silentWriter, slurmControl, standbyAgainst, unresponsiveControllers} from './control.ts';
@@ -17,12 +19,12 @@ import {slurmPlaces} from './paths.ts';
 // Steps that give control of Slurm to a standby: the takeover itself, and the proof that it is there and kept everything.
 
 export const takeoverStages: readonly Stage[] = [
-  {id: 'slurm-count', title: 'count the jobs', mode: 'parallel'},
-  {id: 'slurm-end', title: 'end what hangs', mode: 'parallel'},
-  {id: 'slurm-yield', title: 'keep the first controller from taking control back', mode: 'parallel'},
-  {id: 'slurm-takeover', title: 'hand control over', mode: 'parallel'},
-  {id: 'slurm-back', title: 'see the old one stand by', mode: 'parallel'},
-  {id: 'slurm-kept', title: 'see that it kept the jobs and takes new ones', mode: 'rolling'},
+  {id: 'slurm-count', title: t('count the jobs'), mode: 'parallel'},
+  {id: 'slurm-end', title: t('end what hangs'), mode: 'parallel'},
+  {id: 'slurm-yield', title: t('keep the first controller from taking control back'), mode: 'parallel'},
+  {id: 'slurm-takeover', title: t('hand control over'), mode: 'parallel'},
+  {id: 'slurm-back', title: t('see the old one stand by'), mode: 'parallel'},
+  {id: 'slurm-kept', title: t('see that it kept the jobs and takes new ones'), mode: 'rolling'},
 ];
 
 const jobsFile = '/run/hpcha/slurm-jobs-before';
@@ -48,7 +50,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     step({
       stage: 'slurm-count',
       on: to,
-      title: 'count the jobs',
+      title: t('count the jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
     }),
     ...unresponsiveControllers(control)
@@ -61,7 +63,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       step({
         stage: 'slurm-back',
         on,
-        title: 'see slurmctld stay away',
+        title: t('see slurmctld stay away'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: [check('unit-inactive', {unit})],
         timeoutMs: 30_000,
@@ -72,7 +74,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       step({
         stage: 'slurm-back',
         on: host,
-        title: 'keep slurmctld running as a standby',
+        title: t('keep slurmctld running as a standby'),
         operation: {kind: 'unit', unit: 'slurmctld.service', state: 'started'},
         after: [
           check('slurmctld-answers', {bin, host}),
@@ -84,7 +86,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     step({
       stage: 'slurm-kept',
       on: to,
-      title: 'submit a held job and cancel it',
+      title: t('submit a held job and cancel it'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', kept, 'hpcha-slurm-kept']}},
       after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index})],
       timeoutMs: 60_000,
@@ -99,7 +101,7 @@ function endStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-end',
     on,
-    title: 'end slurmctld, which answers nobody',
+    title: t('end slurmctld, which answers nobody'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
@@ -125,7 +127,7 @@ function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-yield',
     on,
-    title: 'mask slurmctld until it is called back',
+    title: t('mask slurmctld until it is called back'),
     operation: {kind: 'unit', unit, masked: 'runtime'},
     undo: {kind: 'unit', unit, masked: false, state: 'started'},
     undoAfter: [
@@ -149,7 +151,7 @@ echo "slurmctld on $2 did not answer, was ended, and does not answer again" >&2;
   return step({
     stage: 'slurm-back',
     on,
-    title: 'end slurmctld if it hangs in giving control away',
+    title: t('end slurmctld if it hangs in giving control away'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', end, 'hpcha-slurm-end', `${bin}scontrol`, on],
@@ -168,7 +170,7 @@ function endMaskedStep(on: HostName): Step {
   return step({
     stage: 'slurm-back',
     on,
-    title: 'end slurmctld if it does not end by itself',
+    title: t('end slurmctld if it does not end by itself'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
@@ -183,7 +185,7 @@ function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-takeover',
     on,
-    title: 'take control',
+    title: t('take control'),
     operation: {
       kind: 'exec',
       argv: [`${bin}scontrol`, 'takeover', String(index)],
@@ -204,7 +206,7 @@ function takeBackStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-takeover',
     on,
-    title: 'start slurmctld, which takes control back',
+    title: t('start slurmctld, which takes control back'),
     operation: {kind: 'unit', unit, state: 'started', masked: false},
     after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index: 0}), check('slurm-in-control', {bin})],
     timeoutMs: 90_000,
@@ -240,7 +242,7 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
     target: to,
     stages: takeoverStages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: 'Nothing stored: commands of Slurm wait or fail for a few seconds; jobs run on.',
+    mayLose: t('Nothing stored: commands of Slurm wait or fail for a few seconds; jobs run on.'),
     notes: notesOf(to, control),
     evidence,
     decidedBy: {
@@ -269,13 +271,17 @@ function notesOf(to: HostName, control: SlurmControl): readonly Finding[] {
   ];
 }
 
-function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[]): string {
+function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[]): Text {
   const {inControl} = control;
-  const ended = `end the slurmctld of ${ends.join(' and ')}, which answers nobody`;
-  if (to === inControl) return `${ended}, and keep control of Slurm on ${to}`;
-  const silent = silentWriter(control) === undefined ? '' : ', which answers nobody,';
-  const given = `give control of Slurm from ${inControl ?? '?'}${silent} to ${to}`;
-  return ends.length === 0 ? given : `${ended}, and ${given}`;
+  const silent = (hosts: Text): Text => t('{hosts}, which answers nobody', {hosts});
+  const ended = silent(allOf(ends));
+  if (to === inControl) return t('end the slurmctld of {ended}, and keep control of Slurm on {to}', {ended, to});
+  const from = inControl ?? '?';
+  const given =
+    silentWriter(control) === undefined
+      ? t('give control of Slurm from {from} to {to}', {from, to})
+      : t('give control of Slurm from {from}, to {to}', {from: silent(from), to});
+  return ends.length === 0 ? given : t('end the slurmctld of {ended}, and {given}', {ended, given});
 }
 
 /** Those who hang beside the one in control. One that is in control itself may just be taking over: it is left alone. */
@@ -342,7 +348,7 @@ function splitBrainAgainst({snapshot, config}: TakeoverContext): readonly Findin
 
 function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
   return {
-    head: ['', 'controller', 'place', 'slurmctld', 'heartbeat', 'against it'],
+    head: ['', t('controller'), t('place'), 'slurmctld', t('heartbeat'), t('against it')],
     rows: control.order.map((host, index) => {
       const facts = control.nodes.find((node) => node.host === host)?.facts ?? null;
       const beat = facts?.heartbeat ?? null;
@@ -350,13 +356,15 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
         host === control.inControl ? '●' : '',
         host,
         String(index),
-        facts === null ? 'NOT SEEN' : facts.slurmctld.active,
-        beat === null ? '-' : `by ${beat.index}, ${Math.round(beat.ageSeconds)} s ago`,
+        facts === null ? t('NOT SEEN') : facts.slurmctld.active,
+        beat === null
+          ? '-'
+          : t('by {index}, {seconds} s ago', {index: beat.index, seconds: Math.round(beat.ageSeconds)}),
         host === control.inControl
-          ? 'in control'
+          ? t('in control')
           : standbyAgainst(host, control, snapshot)
               .map(({code}) => code)
-              .join(' ') || 'nothing',
+              .join(' ') || t('nothing'),
       ];
     }),
   };

@@ -3,11 +3,13 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
+import {concat, type Text} from '../../core/message.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {managedServices} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 
 /** The names that `--test` takes: those of the reference README's test chapter. */
@@ -35,14 +37,20 @@ export function testOfStage(stage: string): TestName | undefined {
 }
 
 /** Every scenario is begun whatever became of the others, and cleans up whatever became of itself. */
-export function stage(test: TestName, part: string, title: string, mode: Stage['mode'] = 'parallel'): Stage {
+export function stage(test: TestName, part: string, title: Text, mode: Stage['mode'] = 'parallel'): Stage {
   const cleans = part === 'clean' ? {when: 'always' as const} : {};
-  return {id: stageId(test, part), title: `${test}: ${title}`, mode, group: test, ...cleans};
+  return {
+    id: stageId(test, part),
+    title: test === 'backup' ? t('backup: {what}', {what: title}) : concat`${test}: ${title}`,
+    mode,
+    group: test,
+    ...cleans,
+  };
 }
 
 export type Act = {
   readonly on: HostName;
-  readonly title: string;
+  readonly title: Text;
   readonly argv: Argv;
   readonly before?: readonly Check[];
   readonly after?: readonly Check[];

@@ -5,11 +5,13 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {testAccount} from '../../core/web/accounts.ts';
 import {webServices} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
 import {backupProgram, backupProof} from '../mariadb/backup.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
 import {check, checkOn} from '../step.ts';
@@ -22,21 +24,21 @@ const writeFile = 'mkdir -p "${1%/*}" && cat /proc/sys/kernel/random/uuid > "$1"
 /** A file with fresh content, written through each controller's mount and read through all. */
 export function glusterScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const prove = stage('glusterfs', 'prove', 'written through each mount, read through all');
-  const clean = stage('glusterfs', 'clean', 'the files are taken away');
+  const prove = stage('glusterfs', 'prove', t('written through each mount, read through all'));
+  const clean = stage('glusterfs', 'clean', t('the files are taken away'));
   const pathOf = (host: string) => `${config.storage.gluster.mount_point}/.hpcha/test-${host}`;
   const steps = hosts.flatMap((on) => {
     const path = pathOf(on);
     return [
       act(prove, {
         on,
-        title: `write a file on ${on}, read it on every controller`,
+        title: t('write a file on {host}, read it on every controller', {host: on}),
         argv: ['sh', '-c', writeFile, 'hpcha-test-file', path],
         after: [check('verify-same-file', {path, hosts})],
       }),
       act(clean, {
         on,
-        title: `remove the file of ${on}`,
+        title: t('remove the file of {host}', {host: on}),
         argv: ['rm', '-f', path],
         after: [check('verify-no-file', {path, hosts})],
       }),
@@ -52,9 +54,9 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const [first] = hosts;
   if (first === undefined) return nothing;
-  const prove = stage('mariadb', 'prove', 'a database made on one node');
-  const see = stage('mariadb', 'see', 'a row written on each node, read on all');
-  const clean = stage('mariadb', 'clean', 'the database is taken away');
+  const prove = stage('mariadb', 'prove', t('a database made on one node'));
+  const see = stage('mariadb', 'see', t('a row written on each node, read on all'));
+  const clean = stage('mariadb', 'clean', t('the database is taken away'));
   const create =
     `CREATE DATABASE IF NOT EXISTS ${database};` +
     ` CREATE TABLE IF NOT EXISTS ${database}.proof (id INT PRIMARY KEY, value CHAR(36)) ENGINE=InnoDB;`;
@@ -62,18 +64,18 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
     ...nothing,
     stages: [prove, see, clean],
     steps: [
-      act(prove, {on: first, title: 'make a database and a table', argv: ['mariadb', '-e', create]}),
+      act(prove, {on: first, title: t('make a database and a table'), argv: ['mariadb', '-e', create]}),
       ...hosts.map((on, id) =>
         act(see, {
           on,
-          title: `write a row on ${on}, read it on every node`,
+          title: t('write a row on {host}, read it on every node', {host: on}),
           argv: ['mariadb', '-e', `REPLACE INTO ${database}.proof VALUES (${id}, UUID())`],
           after: [check('verify-same-row', {hosts, database, id})],
         }),
       ),
       act(clean, {
         on: first,
-        title: 'drop the database',
+        title: t('drop the database'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${database}`],
         after: [check('verify-no-database', {database, hosts})],
       }),
@@ -83,9 +85,9 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
 
 /** A counter on the master, whoever that is, with its new value on every replica. */
 export function redisScenario(config: ClusterConfig): Scenario {
-  const prove = stage('redis', 'prove', 'count on the master');
-  const see = stage('redis', 'see', 'the new value is on every instance');
-  const clean = stage('redis', 'clean', 'the counters are taken away');
+  const prove = stage('redis', 'prove', t('count on the master'));
+  const see = stage('redis', 'see', t('the new value is on every instance'));
+  const clean = stage('redis', 'clean', t('the counters are taken away'));
   const stages = {prove: prove.id, see: see.id, clean: stageId('redis', 'clean')};
   return {...nothing, stages: [prove, see, clean], steps: redisProof(config, {stages, key: 'hpcha:test'})};
 }
@@ -98,28 +100,28 @@ export function slurmScenario(config: ClusterConfig): Scenario {
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return nothing;
   const {bin} = slurmPlaces(config);
-  const prove = stage('slurm', 'prove', 'a job submitted on each controller, seen on all');
-  const run = stage('slurm', 'run', 'a job run through each controller', 'rolling');
-  const clean = stage('slurm', 'clean', 'the held jobs are cancelled');
+  const prove = stage('slurm', 'prove', t('a job submitted on each controller, seen on all'));
+  const run = stage('slurm', 'run', t('a job run through each controller'), 'rolling');
+  const clean = stage('slurm', 'clean', t('the held jobs are cancelled'));
   const steps = hosts.flatMap((on) => {
     const job = `hpcha-test-${on}`;
     const held = ['--hold', `--job-name=${job}`, `--partition=${partition.name}`, '--output=/dev/null', '--wrap=true'];
     return [
       act(prove, {
         on,
-        title: `submit a held job on ${on}, see it on every controller`,
+        title: t('submit a held job on {host}, see it on every controller', {host: on}),
         argv: [`${bin}sbatch`, ...held],
         after: [check('slurm-queue-has', {bin, job, hosts, present: true})],
       }),
       act(run, {
         on,
-        title: `run a job from ${on} on a compute node`,
+        title: t('run a job from {host} on a compute node', {host: on}),
         argv: ['sh', '-c', jobScript, 'hpcha-test-job', `${bin}sinfo`, `${bin}srun`, partition.name],
         timeoutMs: 90_000,
       }),
       act(clean, {
         on,
-        title: `cancel the held job of ${on}`,
+        title: t('cancel the held job of {host}', {host: on}),
         argv: [`${bin}scancel`, `--name=${job}`],
         after: [check('slurm-queue-has', {bin, job, hosts, present: false})],
       }),
@@ -137,22 +139,22 @@ export function backupScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const on = hosts.at(-1);
   if (on === undefined) return nothing;
-  const prove = stage('backup', 'prove', 'copied, and brought back beside the cluster');
-  const clean = stage('backup', 'clean', 'the row of the proof is taken away');
+  const prove = stage('backup', 'prove', t('copied, and brought back beside the cluster'));
+  const clean = stage('backup', 'clean', t('the row of the proof is taken away'));
   return {
     ...nothing,
     stages: [prove, clean],
     steps: [
       act(prove, {
         on,
-        title: 'copy every database and bring it back in a server of its own',
+        title: t('copy every database and bring it back in a server of its own'),
         argv: ['sh', '-c', run, 'hpcha-test-backup', backupProgram],
         before: [check('galera-synced')],
         timeoutMs: 3_600_000,
       }),
       act(clean, {
         on,
-        title: 'drop the database of the proof',
+        title: t('drop the database of the proof'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${backupProof}`],
         after: [check('verify-no-database', {database: backupProof, hosts})],
       }),
@@ -166,11 +168,11 @@ export function backupScenario(config: ClusterConfig): Scenario {
 const flag = '/run/hpcha/vrrp.maint';
 
 const stages = {
-  prove: stage('keepalived', 'prove', 'one owner, and it answers every controller'),
-  move: stage('keepalived', 'move', 'keepalived stops on the owner, another takes the address'),
-  start: {...stage('keepalived', 'start', 'keepalived is started again'), when: 'always' as const},
-  back: stage('keepalived', 'back', 'the others stand aside, the address goes back'),
-  clean: stage('keepalived', 'clean', 'the others take part again'),
+  prove: stage('keepalived', 'prove', t('one owner, and it answers every controller')),
+  move: stage('keepalived', 'move', t('keepalived stops on the owner, another takes the address')),
+  start: {...stage('keepalived', 'start', t('keepalived is started again')), when: 'always' as const},
+  back: stage('keepalived', 'back', t('the others stand aside, the address goes back')),
+  clean: stage('keepalived', 'clean', t('the others take part again')),
 };
 
 function setFlag(value: 0 | 1): Argv {
@@ -184,7 +186,7 @@ export function keepalivedScenario(config: ClusterConfig, snapshot: Snapshot): S
   const prove = hosts.map((on) =>
     act(stages.prove, {
       on,
-      title: 'reach the virtual address',
+      title: t('reach the virtual address'),
       argv: ['true'],
       after: [check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
     }),
@@ -206,7 +208,7 @@ function moveAway(owner: HostName, others: readonly HostName[], vip: string): re
   return [
     act(stages.move, {
       on: owner,
-      title: 'stop keepalived on the owner',
+      title: t('stop keepalived on the owner'),
       argv: ['systemctl', 'stop', 'keepalived'],
       before: others.map((host) => checkOn(host, 'vrrp-takes-part')),
       after: [
@@ -216,7 +218,7 @@ function moveAway(owner: HostName, others: readonly HostName[], vip: string): re
     }),
     act(stages.start, {
       on: owner,
-      title: 'start keepalived again',
+      title: t('start keepalived again'),
       argv: ['systemctl', 'start', 'keepalived'],
       after: [check('vrrp-takes-part')],
     }),
@@ -230,7 +232,7 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
     ...others.map((on) =>
       act(stages.back, {
         on,
-        title: 'stand aside',
+        title: t('stand aside'),
         argv: setFlag(1),
         before: [checkOn(owner, 'vrrp-takes-part')],
         after: [check('vip-owned-once', {vip, hosts: [owner]})],
@@ -239,7 +241,7 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
     ...others.map((on) =>
       act(stages.clean, {
         on,
-        title: 'take part again',
+        title: t('take part again'),
         argv: setFlag(0),
         after: [check('vrrp-takes-part'), check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
       }),
@@ -253,11 +255,11 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
 const visitTimeoutMs = 180_000;
 
 const webStages = {
-  prove: stage('web', 'prove', 'every service through nginx'),
+  prove: stage('web', 'prove', t('every service through nginx')),
   // Here and below one after the other: what they make and take away is the cluster's, and nginx counts who signs in by address.
-  prepare: stage('web', 'prepare', 'the account of the test', 'rolling'),
-  visit: stage('web', 'visit', 'signed in, files, a job and its events, signed out', 'rolling'),
-  clean: stage('web', 'clean', 'user, job, files and account of the test are taken away', 'rolling'),
+  prepare: stage('web', 'prepare', t('the account of the test'), 'rolling'),
+  visit: stage('web', 'visit', t('signed in, files, a job and its events, signed out'), 'rolling'),
+  clean: stage('web', 'clean', t('user, job, files and account of the test are taken away'), 'rolling'),
 };
 
 /**
@@ -279,23 +281,26 @@ export function webScenario(config: ClusterConfig, account: string | null = null
       ...ways.map((address) =>
         act(webStages.prove, {
           on,
-          title: `reach every service through ${nameOf(address, vip)}`,
+          title: t('reach every service through {way}', {way: nameOf(address, vip)}),
           argv: ['true'],
           after: [check('web-site-answers', {address, services})],
         }),
       ),
       act(webStages.prepare, {
         on,
-        title: wish.account === null ? 'take away what tests left' : `prepare the account ${wish.account}`,
+        title:
+          wish.account === null
+            ? t('take away what tests left')
+            : t('prepare the account {account}', {account: wish.account}),
         argv: trip('prepare'),
       }),
       act(webStages.visit, {
         on,
-        title: `sign in, work and sign out through ${nameOf(way, vip)}`,
+        title: t('sign in, work and sign out through {way}', {way: nameOf(way, vip)}),
         argv: trip(way),
         timeoutMs: visitTimeoutMs,
       }),
-      act(webStages.clean, {on, title: 'take away what the test made', argv: trip('sweep')}),
+      act(webStages.clean, {on, title: t('take away what the test made'), argv: trip('sweep')}),
     ];
   });
   return {...nothing, stages: Object.values(webStages), steps, notes: [wish.note]};
@@ -318,6 +323,6 @@ function wishOf(config: ClusterConfig, account: string): Wish {
   return {account, words: [...words, '--partition', partition.name], note: note('TestWebTraces', {account})};
 }
 
-function nameOf(address: string, vip: string): string {
-  return address === vip ? 'the virtual address' : 'its own nginx';
+function nameOf(address: string, vip: string): Text {
+  return address === vip ? t('the virtual address') : t('its own nginx');
 }

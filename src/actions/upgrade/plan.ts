@@ -5,6 +5,7 @@ import {slurmSeries} from '../../core/capabilities.ts';
 import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../action.ts';
 import {hostnames, inOrder, marksCleared, marksOn, once, part, unfinished} from '../compose.ts';
@@ -16,14 +17,14 @@ import {copiesFirst, fetchStep, planRelease, upgradeStep} from './release.ts';
 export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
 
 export function readUpgrade({to, emptyQueue}: ActionInput): UpgradeInput {
-  if (to === undefined && emptyQueue === true) throw wrongInput('upgrade', '--to is needed');
+  if (to === undefined && emptyQueue === true) throw wrongInput('upgrade', t('--{flag} is needed', {flag: 'to'}));
   if (to === undefined) return {emptyQueue: false};
   const codename = distributionNamed(String(to))?.codename ?? String(to);
   if (releaseBefore(codename) !== undefined) return {to: codename, emptyQueue: emptyQueue === true};
   throw wrongInput(
     'upgrade',
-    `--to ${to}: no release to which a way is known`,
-    'one of: bookworm, trixie, forky, jammy, noble, resolute',
+    t('--to {to}: no release to which a way is known', {to: String(to)}),
+    t('one of: {names}', {names: 'bookworm, trixie, forky, jammy, noble, resolute'}),
   );
 }
 
@@ -48,7 +49,7 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
   const head = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
   const restarts = (on: HostName, ...units: readonly string[]) => ({
     on,
-    title: 'restart what still runs the old version',
+    title: t('restart what still runs the old version'),
     operation: once('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
   });
   if (host === undefined) {
@@ -57,15 +58,15 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
       kind: 'plan',
       plan: {
         ...head,
-        title: 'upgrade the compute nodes',
-        mayLose: 'Nothing: jobs go on. A new kernel needs slurm-node --mode reboot.',
+        title: t('upgrade the compute nodes'),
+        mayLose: t('Nothing: jobs go on. A new kernel needs slurm-node --mode reboot.'),
         notes: platformNotes(snapshot, config),
         decidedBy: {},
         failAlone: nodes,
         ...inOrder(
           part(
             'upgrade-nodes',
-            'upgrade the packages',
+            t('upgrade the packages'),
             nodes.flatMap((on) => [upgradeStep(on), restarts(on, 'slurmd', 'chrony')]),
           ),
           marksCleared(hosts),
@@ -83,15 +84,15 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
   const whole = isInstalled
     ? inOrder(
         turn.plan,
-        part('upgrade-returned', 'note how far it has come', [
-          {on: host, title: 'note how far it has come', operation: once('returned')},
+        part('upgrade-returned', t('note how far it has come'), [
+          {on: host, title: t('note how far it has come'), operation: once('returned')},
         ]),
       )
     : inOrder(
-        part('upgrade-fetch', 'fetch the packages', fetches),
+        part('upgrade-fetch', t('fetch the packages'), fetches),
         host === controllers[0] ? copiesFirst(context) : inOrder(),
         turn.plan,
-        part('upgrade-packages', 'upgrade the packages', [
+        part('upgrade-packages', t('upgrade the packages'), [
           upgradeStep(host),
           restarts(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
         ]),
@@ -104,8 +105,13 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
       ...head,
       continues: true,
       ...(!isInstalled && {
-        title: `upgrade ${controllers.slice(controllers.indexOf(host)).join(', ')}, one after the other`,
-        mayLose: `Nothing; meanwhile one controller less may fail. The way back: install the old package again, then maintenance off ${host}.`,
+        title: t('upgrade {hosts}, one after the other', {
+          hosts: controllers.slice(controllers.indexOf(host)).join(', '),
+        }),
+        mayLose: t(
+          'Nothing; meanwhile one controller less may fail. The way back: install the old package again, then maintenance off {host}.',
+          {host},
+        ),
       }),
     },
   };

@@ -6,10 +6,12 @@ import type {Argv} from '../../core/argv.ts';
 import {shownVersion, slurmSeries, slurmSuccessors, type Versions} from '../../core/capabilities.ts';
 import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {planEverything} from '../archive/backup.ts';
 import {
@@ -88,14 +90,14 @@ export function planRelease(context: Context): PlanResult {
     kind: 'plan',
     plan: {
       action: 'upgrade',
-      title: `upgrade ${config.cluster.name} to ${to}`,
+      title: t('upgrade {cluster} to {to}', {cluster: config.cluster.name, to}),
       danger: 'destructive',
       target: config.cluster.name,
       continues: true,
       ...inOrder(
         part(
           'upgrade-fetch',
-          'fetch the packages',
+          t('fetch the packages'),
           old
             .filter((host) => !has(mark)(host))
             .map((on) =>
@@ -110,11 +112,11 @@ export function planRelease(context: Context): PlanResult {
         isBegun ? inOrder() : preparation(context),
         part(
           'upgrade-nodes',
-          'take the compute nodes off the volume',
+          t('take the compute nodes off the volume'),
           nodes.flatMap((on) => [
             {
               on,
-              title: 'stop slurmd',
+              title: t('stop {unit}', {unit: 'slurmd'}),
               operation: converge('members/retire', 'retire', 'slurmd.service', 'hpcha-gluster-keep-mounted.service'),
             },
             unmountStep(on, config),
@@ -123,12 +125,12 @@ export function planRelease(context: Context): PlanResult {
         stop?.plan ?? inOrder(),
         part(
           'upgrade-hold',
-          'hold all services; until here the way back is start',
+          t('hold all services; until here the way back is start'),
           old.flatMap((on) => [
-            {on, title: 'note how far it has come', operation: once(mark)},
+            {on, title: t('note how far it has come'), operation: once(mark)},
             {
               on,
-              title: 'hold its services, also over a boot',
+              title: t('hold its services, also over a boot'),
               operation: once(
                 'held',
                 shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...heldUnits),
@@ -138,25 +140,26 @@ export function planRelease(context: Context): PlanResult {
         ),
         part(
           'upgrade-packages',
-          'upgrade the packages; the way back is the backup on the old release',
+          t('upgrade the packages; the way back is the backup on the old release'),
           old.flatMap((on) => [
             {
               on,
-              title: `let the package sources name ${to}`,
+              title: t('let the package sources name {to}', {to}),
               operation: once('switched', shellProgram('upgrade/sources', 'switch', from, to)),
               timeoutMs: timeouts.packages,
             },
             upgradeStep(on),
             {
               on,
-              title: 'restart what still runs the old version',
+              title: t('restart what still runs the old version'),
               operation: once('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
             },
           ]),
         ),
       ),
-      mayLose:
+      mayLose: t(
         'All services are away for 10 to 30 minutes, and while Slurm converts a large database. Once packages are installed, only the backup leads back.',
+      ),
       notes: [
         ...platformNotes(snapshot, config),
         ...(hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu') ? [untried] : []),
@@ -217,13 +220,13 @@ function preparation(context: Context): Part {
     copiesFirst(context),
     part(
       'upgrade-healed',
-      'see the volume healed',
+      t('see the volume healed'),
       brick === undefined || replica_count === 1
         ? []
         : [
             {
               on: brick,
-              title: 'wait until everything is healed',
+              title: t('wait until everything is healed'),
               operation: act(['true']),
               after: [check('gluster-heal-zero', {volume})],
             },
@@ -231,7 +234,7 @@ function preparation(context: Context): Part {
     ),
     part(
       'upgrade-queue',
-      'let no more jobs begin',
+      t('let no more jobs begin'),
       on === undefined
         ? []
         : [
@@ -239,7 +242,7 @@ function preparation(context: Context): Part {
               ? [
                   {
                     on,
-                    title: 'export accounts and history',
+                    title: t('export accounts and history'),
                     ...everyTime(accounting(context, 'export')),
                     timeoutMs: copyTimeoutMs,
                   },
@@ -247,7 +250,7 @@ function preparation(context: Context): Part {
               : []),
             {
               on,
-              title: 'let no more jobs begin',
+              title: t('let no more jobs begin'),
               ...everyTime(
                 shellProgram(
                   'upgrade/close-queue',
@@ -271,7 +274,7 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
   const start = planSetup({...context, input: allPhases}, mark);
   if (start.kind !== 'plan') return start;
   const marked = hosts.filter((host) => marksOn(snapshot, host).includes(mark));
-  const slurmStep = (title: string, verb: string): Part =>
+  const slurmStep = (title: Text, verb: string): Part =>
     part(
       `upgrade-${verb}`,
       title,
@@ -283,7 +286,7 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
     .filter((on) => marked.includes(on))
     .map((on) => ({
       on,
-      title: 'upgrade the system tables',
+      title: t('upgrade the system tables'),
       operation: once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']),
       timeoutMs: copyTimeoutMs,
     }));
@@ -297,17 +300,17 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
   whole = insertBefore(
     whole,
     /^slurm-state/,
-    part('upgrade-tables', 'upgrade the system tables', tables, {mode: 'rolling'}),
-    slurmStep('put the old state and accounting aside', 'empty'),
+    part('upgrade-tables', t('upgrade the system tables'), tables, {mode: 'rolling'}),
+    slurmStep(t('put the old state and accounting aside'), 'empty'),
   );
   if (accountingHosts(config).length > 0)
-    whole = insertBefore(whole, /^slurm-primary/, slurmStep('bring accounts and QOS back', 'import'));
+    whole = insertBefore(whole, /^slurm-primary/, slurmStep(t('bring accounts and QOS back'), 'import'));
   const release = part(
     'upgrade-release',
-    'let the services start again',
+    t('let the services start again'),
     marked.map((on) => ({
       on,
-      title: 'let the services start again',
+      title: t('let the services start again'),
       operation: once('released', shellProgram('upgrade/hold', 'release')),
     })),
   );
@@ -317,10 +320,11 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
       ...start.plan,
       ...inOrder(release, whole, marksCleared(marked)),
       action: 'upgrade',
-      title: `start ${config.cluster.name} on ${to}`,
+      title: t('start {cluster} on {to}', {cluster: config.cluster.name, to}),
       danger: 'destructive',
-      mayLose:
+      mayLose: t(
         'The services convert their data. Afterwards reboot one controller after the other, each in maintenance, for the new kernel.',
+      ),
     },
   };
 }
@@ -352,7 +356,7 @@ function versionsTable(context: Context): EvidenceTable {
   const both = [versionsNow(context), distributionNamed(context.input.to)?.versions];
   const programs = ['slurm', 'mariadb', 'glusterfs', 'redis', 'keepalived'] as const;
   return {
-    head: ['program', 'now', 'afterwards'],
+    head: [t('program'), t('now'), t('afterwards')],
     rows: programs.map((name) => [name, ...both.map((versions) => shownVersion(versions?.[name] ?? '?'))]),
   };
 }
@@ -361,7 +365,7 @@ function versionsTable(context: Context): EvidenceTable {
 export function fetchStep(on: HostName, from: string, to: string, slurm: readonly string[]): Spec {
   return {
     on,
-    title: 'fetch the packages',
+    title: t('fetch the packages'),
     operation: act(shellProgram('upgrade/sources', 'fetch', from, to, ...slurm)),
     timeoutMs: timeouts.packages,
   };
@@ -370,7 +374,7 @@ export function fetchStep(on: HostName, from: string, to: string, slurm: readonl
 export function upgradeStep(on: HostName): Spec {
   return {
     on,
-    title: 'upgrade the packages',
+    title: t('upgrade the packages'),
     operation: {kind: 'package', names: [], upgrade: true},
     timeoutMs: copyTimeoutMs,
   };

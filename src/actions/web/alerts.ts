@@ -3,9 +3,11 @@
 import {controllerNamed, observersOf} from '../../config/order.ts';
 import type {ActionInput} from '../../core/action-offer.ts';
 import {script} from '../../core/argv.ts';
+import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {silencesFolder} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../action.ts';
 import type {StepSpec} from '../step.ts';
@@ -13,7 +15,7 @@ import {check, never, step} from '../step.ts';
 import {program} from './paths.ts';
 
 export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
-  return onObservers(context, 'test-alerts', 'send a test alert', {
+  return onObservers(context, 'test-alerts', t('send a test alert'), {
     operation: {kind: 'verify', act: {via: 'exec', argv: [program, 'send-test-alert']}},
     timeoutMs: 90_000,
   });
@@ -23,9 +25,9 @@ export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult 
 export function planSilence(context: ActionContext<ActionInput>): PlanResult {
   const {hours, host} = context.input;
   if (typeof hours !== 'number' || hours < 0 || hours > 720)
-    throw wrongInput('silence', `--hours ${String(hours)}: 0 to 720`);
+    throw wrongInput('silence', t('--hours {hours}: 0 to 720', {hours: String(hours)}));
   const about = host ? controllerNamed(context.config, String(host))?.hostname : 'all';
-  if (about === undefined) throw wrongInput('silence', `there is no controller ${host}`);
+  if (about === undefined) throw wrongInput('silence', t('there is no controller {host}', {host: String(host)}));
   const path = `${silencesFolder}/${about}`;
   const argv = script(
     'hpcha-silence',
@@ -33,7 +35,7 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
     path,
     String(Math.round(hours * 3600)),
   );
-  return onObservers(context, 'silence', `no alerts about ${about} for ${hours} h`, {
+  return onObservers(context, 'silence', t('no alerts about {about} for {hours} h', {about, hours}), {
     operation: {kind: 'exec', argv, unless: never},
     after: [check('path-exists', {path})],
   });
@@ -42,7 +44,7 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
 function onObservers(
   {snapshot, config}: ActionContext<ActionInput>,
   action: string,
-  title: string,
+  title: Text,
   work: Omit<StepSpec, 'stage' | 'on' | 'title'>,
 ): PlanResult {
   const hosts = observersOf(config)
@@ -59,7 +61,7 @@ function onObservers(
       target: config.cluster.name,
       stages: [{id: action, title, mode: 'parallel'}],
       steps: hosts.map((on) => step({stage: action, on, title, ...work})),
-      mayLose: 'Nothing.',
+      mayLose: t('Nothing.'),
       notes: [],
       decidedBy: {},
     },

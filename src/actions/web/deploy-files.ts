@@ -4,12 +4,14 @@ import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/message.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import type {SecretRef, Text} from '../../core/secret.ts';
+import type {Content, SecretRef} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {appFolders, appPackages, type CredentialName, sessionPackages} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
 import {plannedComputeNodes} from '../platform.ts';
 import {authPassword, redisPassword, render, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPlaces} from '../slurm/paths.ts';
@@ -23,7 +25,7 @@ const bytesPerGb = 1024 ** 3;
 const keyHole = '@token-key@';
 
 /** The text of web.json; the public key of the tokens is derived from a secret, so only the Runner can write it. */
-export function settingsText(config: ClusterConfig, controller: ControllerConfig): Text {
+export function settingsText(config: ClusterConfig, controller: ControllerConfig): Content {
   const [before = '', after = ''] = `${JSON.stringify(settingsOf(config, controller), null, 2)}\n`.split(keyHole);
   return text`${before}${tokenSecret(config, `token-key/${config.cluster.name}`)}${after}`;
 }
@@ -104,7 +106,7 @@ export const servicesMark = 'hpcha-web';
 /** A file of root on a controller, with the pending restarts that a change of it leaves. */
 export type RootFile = {
   readonly path: string;
-  readonly content: Text;
+  readonly content: Content;
   readonly mode: string;
   readonly marks: readonly string[];
 };
@@ -114,7 +116,7 @@ export function groundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: `make the account ${account}`,
+      title: t('make the account {account}', {account}),
       operation: {
         ...{kind: 'user', name: account, group: account, home: '/nonexistent', system: true},
         shell: '/usr/sbin/nologin',
@@ -126,7 +128,7 @@ export function groundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: 'bring the program',
+      title: t('bring the program'),
       operation: {kind: 'program', path: program, marks: [servicesMark]},
       after: [check('path-exists', {path: program})],
       timeoutMs: timeouts.transfer,
@@ -174,7 +176,7 @@ export function directory(stage: string, on: HostName, path: string, mode: strin
   return step({
     stage,
     on,
-    title: `make ${path}`,
+    title: t('make {path}', {path}),
     operation: {kind: 'directory', path, mode, owner, group: owner},
   });
 }
@@ -183,20 +185,20 @@ export function fileStep(
   stage: string,
   on: HostName,
   path: string,
-  content: Text,
+  content: Content,
   mode: string,
   marks: readonly string[],
 ): Step {
   return step({
     stage,
     on,
-    title: `write ${path}`,
+    title: t('write {path}', {path}),
     operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
   });
 }
 
 /** One step for all of them: what a busy machine is short of is the starting of programs. */
-export function filesStep(stage: string, on: HostName, title: string, files: readonly RootFile[]): Step {
+export function filesStep(stage: string, on: HostName, title: Text, files: readonly RootFile[]): Step {
   const operation = {kind: 'files', files: files.map((file) => ({...file, owner: 'root', group: 'root'}))} as const;
   return step({stage, on, title, operation});
 }
@@ -209,8 +211,8 @@ const timer = 'hpcha-inventory.timer';
 export function appStages({web}: ClusterConfig): readonly Stage[] {
   if (web.apps === undefined) return [];
   return [
-    {id: folders, title: 'Web: folders of apps and templates', mode: 'parallel'},
-    {id: nodes, title: 'Web: apps on the nodes', mode: 'parallel'},
+    {id: folders, title: t('Web: folders of apps and templates'), mode: 'parallel'},
+    {id: nodes, title: t('Web: apps on the nodes'), mode: 'parallel'},
   ];
 }
 
@@ -220,7 +222,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
   if (apps === undefined || first === undefined) return [];
   const paths = appFolders(config.storage.gluster.mount_point);
   const script = `${scripts}/inventory`;
-  const file = (path: string, content: Text): RootFile => ({path, content, mode: '0644', marks: []});
+  const file = (path: string, content: Content): RootFile => ({path, content, mode: '0644', marks: []});
   return [
     ...Object.values(paths).map((path) => directory(folders, first, path, path === paths.templates ? '1777' : '0755')),
     ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
@@ -229,7 +231,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
       return [
         packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
         directory(nodes, on, scripts, '0755'),
-        filesStep(nodes, on, 'write the units of the inventory', [
+        filesStep(nodes, on, t('write the units of the inventory'), [
           file(script, [programText('apps/inventory.sh'), '\n']),
           file(
             `${system}/hpcha-inventory.service`,
@@ -240,13 +242,13 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
         step({
           stage: nodes,
           on,
-          title: 'list programs and images',
+          title: t('list programs and images'),
           operation: converge('apps/inventory', 'write', ...words),
         }),
         step({
           stage: nodes,
           on,
-          title: 'keep that list current',
+          title: t('keep that list current'),
           operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
         }),
       ];

@@ -7,6 +7,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 import {render, text} from '../render.ts';
 import {check, step} from '../step.ts';
@@ -48,14 +49,14 @@ export function historySteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: 'start Prometheus',
+      title: t('start Prometheus'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
       after: [check('unit-active', {unit})],
     }),
     step({
       stage,
       on,
-      title: 'restart Prometheus if it has changed',
+      title: t('restart Prometheus if it has changed'),
       operation: {kind: 'restart', unit, mark, how: 'restart'},
       after: [check('unit-active', {unit})],
     }),
@@ -102,7 +103,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
   return [
     directory(stage, on, folder, '0755'),
     directory(stage, on, files, '0755'),
-    filesStep(stage, on, 'write the settings of Grafana', [
+    filesStep(stage, on, t('write the settings of Grafana'), [
       {path: password, content: text`${{secret: 'web.grafana_password'}}`, mode: '0600', marks: [grafanaMark]},
       file(`${files}/hpcha-overview.json`, 'web/grafana-dashboard.json'),
       file(`${provisioning}/datasources/hpcha.yaml`, 'web/grafana-datasource.yml'),
@@ -113,14 +114,14 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: 'start Grafana',
+      title: t('start Grafana'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [grafanaMark]},
       after: [check('unit-active', {unit})],
     }),
     step({
       stage,
       on,
-      title: 'restart Grafana if it has changed',
+      title: t('restart Grafana if it has changed'),
       operation: {kind: 'restart', unit, mark: grafanaMark, how: 'restart'},
       after: [check('unit-active', {unit})],
     }),
@@ -128,7 +129,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: 'give the administrator of Grafana the configured password',
+      title: t('give the administrator of Grafana the configured password'),
       operation: {
         kind: 'exec',
         argv: [script, 'set'],

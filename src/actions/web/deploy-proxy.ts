@@ -2,13 +2,15 @@
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import {quote} from '../../core/quoting.ts';
-import type {Text} from '../../core/secret.ts';
+import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {bodyBytesByName, webServices} from '../../core/web/services.ts';
 import {nginxSiteFile} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
 import {allCan, siteText} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
@@ -64,7 +66,7 @@ export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: "take the distribution's own page away",
+      title: t("take the distribution's own page away"),
       operation: {
         kind: 'exec',
         argv: ['rm', '-f', distributionSite],
@@ -76,7 +78,7 @@ export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: 'let nginx hold more connections',
+      title: t('let nginx hold more connections'),
       operation: {
         kind: 'line',
         path: '/etc/nginx/nginx.conf',
@@ -94,7 +96,7 @@ export function proxyStart(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: 'start nginx',
+      title: t('start nginx'),
       operation: {kind: 'unit', unit: proxyUnit, state: 'started', enabled: true, clears: [siteMark, daemonMark]},
       after: [check('web-front-answers')],
     }),
@@ -103,7 +105,7 @@ export function proxyStart(stage: string, on: HostName): readonly Step[] {
 
 /** Reloaded only with a configuration that nginx itself accepts; connections that are open stay. */
 export function proxyRestarts(stage: string, on: HostName): readonly Step[] {
-  const restart = (title: string, mark: string, how: 'reload' | 'restart'): Step =>
+  const restart = (title: Text, mark: string, how: 'reload' | 'restart'): Step =>
     step({
       stage,
       on,
@@ -113,8 +115,8 @@ export function proxyRestarts(stage: string, on: HostName): readonly Step[] {
       after: [check('web-front-answers')],
     });
   return [
-    restart('reload nginx if its site has changed', siteMark, 'reload'),
-    restart('restart nginx if its unit has changed', daemonMark, 'restart'),
+    restart(t('reload nginx if its site has changed'), siteMark, 'reload'),
+    restart(t('restart nginx if its unit has changed'), daemonMark, 'restart'),
   ];
 }
 
@@ -126,7 +128,7 @@ const timer = 'hpcha-web-certificate.timer';
 const acmeTimeoutMs = 180_000;
 
 export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
-  const file = (path: string, content: Text, mode: string): RootFile => ({path, content, mode, marks: []});
+  const file = (path: string, content: Content, mode: string): RootFile => ({path, content, mode, marks: []});
   return [
     file(script, certificateScript(config), '0755'),
     // Made once for the cluster: a browser that trusts it trusts every controller.
@@ -146,7 +148,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
     step({
       stage,
       on,
-      title: 'make the certificate',
+      title: t('make the certificate'),
       operation: {
         kind: 'exec',
         argv: [script, 'make-startable'],
@@ -156,7 +158,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
     step({
       stage,
       on,
-      title: 'renew the certificate in time',
+      title: t('renew the certificate in time'),
       operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
       after: [check('unit-active', {unit: timer})],
     }),
@@ -170,7 +172,7 @@ export function authoritySteps(stage: string, on: HostName, config: ClusterConfi
     step({
       stage,
       on,
-      title: 'fetch the certificate from the authority',
+      title: t('fetch the certificate from the authority'),
       operation: {
         kind: 'exec',
         argv: [script, 'renew'],
@@ -181,7 +183,7 @@ export function authoritySteps(stage: string, on: HostName, config: ClusterConfi
   ];
 }
 
-function certificateScript(config: ClusterConfig): Text {
+function certificateScript(config: ClusterConfig): Content {
   const {mode, cert_file, key_file, acme: authority} = config.web.tls;
   const names = siteNames(config);
   const subjects = [...names.map((name) => `DNS:${name}`), ...siteAddresses(config).map((each) => `IP:${each}`)];

@@ -4,6 +4,7 @@ import {controllersOf, observersOf} from '../../config/order.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../compose.ts';
 import {step} from '../step.ts';
@@ -11,9 +12,9 @@ import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {helpers} from './deploy.ts';
 import {inService, prometheus, proxyUnit, webTarget} from './paths.ts';
 
-const away: Stage = {id: 'stop-web-mark', title: 'no longer look for nginx behind the address', mode: 'parallel'};
-const front: Stage = {id: 'stop-web-front', title: 'stop nginx', mode: 'parallel'};
-const services: Stage = {id: 'stop-web-services', title: 'stop the web services', mode: 'parallel'};
+const away: Stage = {id: 'stop-web-mark', title: t('no longer look for nginx behind the address'), mode: 'parallel'};
+const front: Stage = {id: 'stop-web-front', title: t('stop nginx'), mode: 'parallel'};
+const services: Stage = {id: 'stop-web-services', title: t('stop the web services'), mode: 'parallel'};
 
 export function stopWeb(context: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(context.config, 'web').map(({hostname}) => hostname);
@@ -51,7 +52,7 @@ function takeMarkAway(on: HostName): Step {
   return step({
     stage: away.id,
     on,
-    title: 'take the mark away that web is in service here',
+    title: t('take the mark away that web is in service here'),
     operation: {
       kind: 'exec',
       argv: ['rm', '-f', inService],

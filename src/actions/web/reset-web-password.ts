@@ -7,6 +7,7 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, never, step} from '../step.ts';
 import {program} from './paths.ts';
@@ -29,12 +30,16 @@ export function isUserName(text: string): boolean {
 export function planResetPassword({snapshot, config, input: {user}}: ActionContext<ResetInput>): PlanResult {
   const on = whereToAsk(snapshot, config);
   if (on === undefined) return {kind: 'refusal', findings: [nowhere(user)]};
-  const stage = {id: 'reset-web-password', title: `a password for one use for ${user}`, mode: 'parallel'} as const;
+  const stage = {
+    id: 'reset-web-password',
+    title: t('a password for one use for {user}', {user}),
+    mode: 'parallel',
+  } as const;
   return {
     kind: 'plan',
     plan: {
       action: 'reset-web-password',
-      title: `give ${user} of the web services a new password for one use`,
+      title: t('give {user} of the web services a new password for one use', {user}),
       danger: 'disruptive',
       target: user,
       stages: [stage],
@@ -42,7 +47,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
         step({
           stage: stage.id,
           on,
-          title: `write the one-time password of ${user}`,
+          title: t('write the one-time password of {user}', {user}),
           operation: {
             kind: 'exec',
             argv: [program, 'administrator', 'reset', user],
@@ -53,7 +58,10 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
           after: [check('web-password-pending', {program, user})],
         }),
       ],
-      mayLose: `What ${user} is doing in a browser: all sessions of this user end, and the old password opens nothing any more.`,
+      mayLose: t(
+        'What {user} is doing in a browser: all sessions of this user end, and the old password opens nothing any more.',
+        {user},
+      ),
       notes: [],
       decidedBy: {user, on},
     },

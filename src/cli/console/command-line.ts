@@ -3,11 +3,13 @@
 import {Command, CommanderError} from 'commander';
 import {nearestWord} from '../../config/nearest.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {concat} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type PageWord, pageWords} from '../../state/reduce-pages.ts';
 import {offerOf} from '../../text/offers.ts';
+import {t} from '../../text/phrases.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
 import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
@@ -25,7 +27,7 @@ export function splitWords(line: string): readonly string[] {
   for (const match of line.matchAll(/"([^"]*)"|'([^']*)'|(["'])|(\S+)/g)) {
     const [, double, single, open, plain] = match;
     if (open !== undefined) {
-      throw new HpchaError({code: 'usage', where: 'console', what: `a ${open} is not closed`});
+      throw new HpchaError({code: 'usage', where: 'console', what: t('a {quote} is not closed', {quote: open})});
     }
     words.push(double ?? single ?? plain ?? '');
   }
@@ -52,7 +54,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
   try {
     const words = splitWords(line);
     const [first, second, ...rest] = words;
-    if (first === undefined) return {kind: 'wrong', what: 'nothing was typed'};
+    if (first === undefined) return {kind: 'wrong', what: t('nothing was typed')};
     if (words.length === 1) {
       const alone = shortWords[first] ?? aloneMeaning(first, summary);
       if (alone !== undefined) return alone;
@@ -64,7 +66,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
       return isHelp(thrown) ? helpMeaning(splitWords(line)[0] ?? '') : {kind: 'wrong', what: plainMessage(thrown)};
     }
     const {what, hint} = toHpchaError(thrown, 'console');
-    return {kind: 'wrong', what: hint === undefined ? what : `${what} (${hint})`};
+    return {kind: 'wrong', what: hint === undefined ? what : concat`${what} (${hint})`};
   }
 }
 
@@ -89,7 +91,7 @@ function pageOf(
   if (rest.length === 0 && kind === 'controller' && name !== undefined && known.includes(name)) {
     return {kind, host: name};
   }
-  return {kind: 'wrong', what: `${kind} ${name ?? ''}: one of ${known.join(', ')}`};
+  return {kind: 'wrong', what: t('{given}: one of {names}', {given: `${kind} ${name ?? ''}`, names: known.join(', ')})};
 }
 
 function parse(words: readonly string[], summary: ConsoleSummary): Typed {
@@ -206,7 +208,7 @@ function helpMeaning(word: string): LineMeaning {
   const group = commandTree(() => undefined).commands.find((command) => command.name() === word);
   const names = group?.commands.map((command) => command.name()) ?? [];
   if (names.length === 0) return {kind: 'elsewhere', command: `${word} --help`};
-  return {kind: 'wrong', what: `${word}: one of ${names.join(', ')}`};
+  return {kind: 'wrong', what: t('{given}: one of {names}', {given: word, names: names.join(', ')})};
 }
 
 /** Commander's own complaint without its prefix and its second line. */

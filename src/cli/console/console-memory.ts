@@ -6,12 +6,14 @@ import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
 import type {Incident} from '../../core/incident.ts';
 import {causeKinds, incidentStages, keptIncidents, withIncidents} from '../../core/incident.ts';
-import {jsonOrUndefined} from '../../core/json.ts';
+import {jsonOrUndefined, storedJson} from '../../core/json.ts';
+import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {type Alert, type AlertRecord, alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {historyLimit} from '../../state/reduce-text.ts';
+import {parseAnyStored} from '../../text/stored.ts';
 
 // Files of JSON or text lines in the state directory that only grow by appending, readable by their owner alone, bounded.
 
@@ -60,7 +62,7 @@ async function readIfThere(path: string): Promise<string> {
 }
 
 const levels = z.enum(['ok', 'warning', 'critical', 'unknown']);
-const params = z.record(z.string(), z.union([z.string(), z.number()]));
+const params = z.record(z.string(), z.union([z.custom<Text>(isText), z.number()]));
 const acknowledgement = z.object({by: z.string(), at: z.number(), comment: z.string()});
 const finding = z.object({
   code: z.string(),
@@ -111,7 +113,7 @@ async function readMemory(cluster: string, env: Readonly<Record<string, string |
   const alerts = keptLines(join(state, 'alerts', `${fileName(cluster)}.jsonl`), alertLimit);
   const incidents = incidentLog(cluster, env);
   const records = (await alerts.read()).flatMap((line): readonly AlertRecord[] => {
-    const parsed = record.safeParse(jsonOrUndefined(line));
+    const parsed = record.safeParse(jsonOrUndefined(line, parseAnyStored));
     return parsed.success ? [parsed.data] : [];
   });
   return {
@@ -120,7 +122,7 @@ async function readMemory(cluster: string, env: Readonly<Record<string, string |
     incidents: await incidents.read(),
     keepIncident: incidents.keep,
     keepLine: (line) => lines.append(line),
-    keepAlert: (kept) => alerts.append(JSON.stringify(kept)),
+    keepAlert: (kept) => alerts.append(storedJson(kept)),
   };
 }
 
@@ -153,8 +155,10 @@ export function incidentLog(cluster: string, env: Readonly<Record<string, string
     read: async (): Promise<readonly Incident[]> =>
       withIncidents(
         [],
-        (await lines.read()).flatMap((line) => incidentLine.safeParse(jsonOrUndefined(line)).data ?? []),
+        (await lines.read()).flatMap(
+          (line) => incidentLine.safeParse(jsonOrUndefined(line, parseAnyStored)).data ?? [],
+        ),
       ),
-    keep: (incident: Incident): Promise<void> => lines.append(JSON.stringify({schema: 1, ...incident})),
+    keep: (incident: Incident): Promise<void> => lines.append(storedJson({schema: 1, ...incident})),
   };
 }

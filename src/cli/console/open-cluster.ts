@@ -28,6 +28,7 @@ import {
   type Stop,
 } from '../../state/console-deps.ts';
 import {offers} from '../../text/offers.ts';
+import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
@@ -74,11 +75,11 @@ export function refuseSameName(clusters: readonly OpenCluster[]): void {
   const names = clusters.map(({loaded}) => loaded.config.cluster.name);
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice === undefined) return;
-  const hint = 'give each configuration a cluster.name of its own';
+  const hint = t('give each configuration a cluster.name of its own');
   throw new HpchaError({
     code: 'config',
     where: 'console',
-    what: `two configurations name their cluster ${twice}`,
+    what: t('two configurations name their cluster {name}', {name: twice}),
     hint,
   });
 }
@@ -88,8 +89,8 @@ function noPromptNow(prompt: string): HpchaError {
   return new HpchaError({
     code: 'auth',
     where: 'console',
-    what: `a password is wanted (${prompt.trim()})`,
-    hint: 'leave the console and start it again: it asks before it opens',
+    what: t('a password is wanted ({question})', {question: prompt.trim()}),
+    hint: t('leave the console and start it again: it asks before it opens'),
   });
 }
 
@@ -204,8 +205,8 @@ function ofAnother(runId: string, cluster: string): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: `run ${runId}`,
-    what: `run ${runId} belongs to the cluster ${cluster}`,
-    hint: `open the console with the configuration of ${cluster}`,
+    what: t('run {run} belongs to the cluster {cluster}', {run: runId, cluster}),
+    hint: t('open the console with the configuration of {cluster}', {cluster}),
   });
 }
 
@@ -213,8 +214,8 @@ function runnerGone(runId: string): HpchaError {
   return new HpchaError({
     code: 'missing',
     where: `run ${runId}`,
-    what: 'its Runner is gone and left no end: how the last step ended is not known',
-    hint: 'hpcha-tui runs release lets go of its lock; running the same phases again converges',
+    what: t('its Runner is gone and left no end: how the last step ended is not known'),
+    hint: t('hpcha-tui runs release lets go of its lock; running the same phases again converges'),
   });
 }
 

@@ -1,13 +1,16 @@
 // The one table of what people typed before: names of the replaced scripts, their flags, and their names for services and phases.
 
+import type {Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
+
 /** What an old word means today. */
 export type Meaning =
   /** Other words in its place; `=` stands for the value that was given. `command`: words that belong in front of all flags. */
   | {readonly becomes: readonly string[]; readonly command?: readonly string[]}
   /** Accepted without an effect; the sentence says why on stderr, null: it asks for what is done anyway. */
-  | {readonly accepted: string | null}
+  | {readonly accepted: Text | null}
   /** Not done. One sentence, and the line to type instead. `refused`: it would have deleted data (exit code 77 instead of 64). */
-  | {readonly answer: string; readonly type: string; readonly refused?: true};
+  | {readonly answer: Text; readonly type: Text; readonly refused?: true};
 
 export type OldWord = {
   /** Commands of today and old scripts that know it. */
@@ -35,10 +38,10 @@ const phaseScripts = [
   'phase4_keepalived.sh',
   'phase5_web.sh',
 ];
-const images = 'hpcha-tui copies no container images to the nodes';
+const images = t('hpcha-tui copies no container images to the nodes');
 const copyImage = 'scp IMAGE.sif node001:/opt/apptainers/';
 const backupPhase = {
-  answer: 'the phase backup only looked whether the scripts of the backup are there',
+  answer: t('the phase backup only looked whether the scripts of the backup are there'),
   type: 'hpcha-tui backup',
 };
 
@@ -47,30 +50,30 @@ export const oldWords: readonly OldWord[] = [
   {
     of: ['setup', 'start'],
     word: '--force',
-    means: {accepted: '--force has no effect: each run compares everything and changes only what differs'},
+    means: {accepted: t('--force has no effect: each run compares everything and changes only what differs')},
   },
   {
     of: ['stop'],
     word: '--force',
-    means: {accepted: '--force has no effect: each service gets the time that it needs to stop'},
+    means: {accepted: t('--force has no effect: each service gets the time that it needs to stop')},
   },
   {
     of: ['stop'],
     word: '--keep-data',
-    means: {accepted: '--keep-data has no effect: no data is deleted, and start mounts the volume again'},
+    means: {accepted: t('--keep-data has no effect: no data is deleted, and start mounts the volume again')},
   },
   {
     of: ['setup', 'start'],
     word: '--skip-ssl',
-    means: {accepted: '--skip-ssl has no effect: browsers always get https, with a certificate of its own'},
+    means: {accepted: t('--skip-ssl has no effect: browsers always get https, with a certificate of its own')},
   },
   {
     of: ['setup', 'start', 'stop'],
     word: '--reset-all',
     means: {
       refused: true,
-      answer: '--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs',
-      type: 'hpcha-tui setup; a saved copy comes back with: hpcha-tui restore',
+      answer: t('--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs'),
+      type: t('hpcha-tui setup; a saved copy comes back with: hpcha-tui restore'),
     },
   },
   {
@@ -78,8 +81,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-db',
     means: {
       refused: true,
-      answer: '--reset-db would delete the databases, which hpcha-tui never does',
-      type: 'hpcha-tui restore puts a saved copy back',
+      answer: t('--reset-db would delete the databases, which hpcha-tui never does'),
+      type: t('hpcha-tui restore puts a saved copy back'),
     },
   },
   {
@@ -87,8 +90,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-redis',
     means: {
       refused: true,
-      answer: '--reset-redis would delete the keys of Redis, which hpcha-tui never does',
-      type: 'hpcha-tui start --phase 3 repairs Redis and keeps its keys',
+      answer: t('--reset-redis would delete the keys of Redis, which hpcha-tui never does'),
+      type: t('hpcha-tui start --phase 3 repairs Redis and keeps its keys'),
     },
   },
   {
@@ -96,8 +99,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-gluster',
     means: {
       refused: true,
-      answer: '--reset-gluster would delete the files of the volume, which hpcha-tui never does',
-      type: 'hpcha-tui replace-brick --host HOST fills one lost brick from the others',
+      answer: t('--reset-gluster would delete the files of the volume, which hpcha-tui never does'),
+      type: t('hpcha-tui replace-brick --host HOST fills one lost brick from the others'),
     },
   },
   {of: ['start'], word: '--phase', value: ['backup'], means: backupPhase},
@@ -107,7 +110,9 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['8', 'containers'],
     means: {
-      answer: '--phase =: a phase is a number from 0 to 7, and hpcha-tui copies no container images',
+      answer: t('--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui copies no container images', {
+        phase: '=',
+      }),
       type: copyImage,
     },
   },
@@ -116,8 +121,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['9', 'software'],
     means: {
-      answer: '--phase =: a phase is a number from 0 to 7, and hpcha-tui installs neither MPI nor apptainer',
-      type: 'apt-get install openmpi-bin apptainer, on each node',
+      answer: t('--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui installs neither MPI nor apptainer', {
+        phase: '=',
+      }),
+      type: t('apt-get install openmpi-bin apptainer, on each node'),
     },
   },
   // What is not there needs no skipping.
@@ -149,7 +156,7 @@ export const oldWords: readonly OldWord[] = [
     word: '--service',
     value: true,
     means: {
-      answer: 'which controllers run a service stands beside each controller in the file',
+      answer: t('which controllers run a service stands beside each controller in the file'),
       type: 'hpcha-tui config get nodes.controllers',
     },
   },
@@ -157,7 +164,7 @@ export const oldWords: readonly OldWord[] = [
     of: ['parser.py'],
     word: '--current',
     means: {
-      answer: 'it makes no difference on which controller hpcha-tui runs',
+      answer: t('it makes no difference on which controller hpcha-tui runs'),
       type: 'hpcha-tui config get nodes.controllers',
     },
   },
@@ -169,8 +176,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-dir',
     value: true,
     means: {
-      answer: 'where copies lie is a setting: write = under backup.path in the file',
-      type: 'hpcha-tui start --phase 2, then hpcha-tui backup',
+      answer: t('where copies lie is a setting: write {path} under backup.path in the file', {path: '='}),
+      type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
   {
@@ -178,8 +185,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--retention',
     value: true,
     means: {
-      answer: 'how many copies are kept is a setting: write = under backup.keep in the file',
-      type: 'hpcha-tui start --phase 2, then hpcha-tui backup',
+      answer: t('how many copies are kept is a setting: write {count} under backup.keep in the file', {count: '='}),
+      type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
   {
@@ -187,7 +194,9 @@ export const oldWords: readonly OldWord[] = [
     word: '--services',
     value: true,
     means: {
-      answer: 'a copy always holds the databases, the settings and the state of Slurm, and neither Redis nor Gluster',
+      answer: t(
+        'a copy always holds the databases, the settings and the state of Slurm, and neither Redis nor Gluster',
+      ),
       type: 'hpcha-tui backup',
     },
   },
@@ -199,22 +208,22 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-path',
     value: true,
     means: {
-      answer: 'a copy is named by its time and its controller, and copies of the old scripts cannot be read',
-      type: 'hpcha-tui restore --dry-run lists them, hpcha-tui restore --from NAME --host HOST takes one',
+      answer: t('a copy is named by its time and its controller, and copies of the old scripts cannot be read'),
+      type: t('hpcha-tui restore --dry-run lists them, hpcha-tui restore --from NAME --host HOST takes one'),
     },
   },
   {
     of: ['restore'],
     word: '--services',
     value: true,
-    means: {answer: 'only databases are put back, all or one', type: 'hpcha-tui restore --database NAME'},
+    means: {answer: t('only databases are put back, all or one'), type: 'hpcha-tui restore --database NAME'},
   },
   {of: ['db_backup.sh'], word: '--type', value: ['full'], means: {accepted: null}},
   {
     of: ['db_backup.sh'],
     word: '--type',
     value: ['incremental'],
-    means: {answer: 'every copy is a full one', type: 'hpcha-tui backup'},
+    means: {answer: t('every copy is a full one'), type: 'hpcha-tui backup'},
   },
 
   // How a service comes up is decided by what is seen of it.
@@ -227,7 +236,10 @@ export const oldWords: readonly OldWord[] = [
   {
     of: ['start_all_services.sh', 'start.sh'],
     word: '--mock',
-    means: {answer: 'there are no mock services: a lab on this machine runs the real ones', type: 'hpcha-tui lab up'},
+    means: {
+      answer: t('there are no mock services: a lab on this machine runs the real ones'),
+      type: 'hpcha-tui lab up',
+    },
   },
   {of: ['install_slurm.py'], word: '-c', value: true, means: {becomes: ['--config', '=']}},
 ];
@@ -247,14 +259,14 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['node_add.sh'],
     means: {
-      answer: 'the command node changes the file and the cluster together',
+      answer: t('the command node changes the file and the cluster together'),
       type: 'hpcha-tui node add HOST --address IP --like OTHER',
     },
   },
   {
     names: ['node_remove.sh'],
     means: {
-      answer: 'the command node changes the file and the cluster together',
+      answer: t('the command node changes the file and the cluster together'),
       type: 'hpcha-tui node remove HOST',
     },
   },
@@ -263,7 +275,7 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['redis_backup.sh', 'redis_restore.sh'],
     means: {
-      answer: 'Redis is part of every snapshot in backup.repository',
+      answer: t('Redis is part of every snapshot in backup.repository'),
       type: 'hpcha-tui backup; hpcha-tui restore --service redis',
     },
   },
@@ -273,15 +285,16 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['wait_for_slurmctld.sh'],
     means: {
-      answer: 'status says by its exit code whether Slurm is ready',
+      answer: t('status says by its exit code whether Slurm is ready'),
       type: 'until hpcha-tui status --service slurm; do sleep 2; done',
     },
   },
   {
     names: ['setup_ssh_passwordless_multihead.sh', 'quick_sudo_setup.sh'],
     means: {
-      answer:
+      answer: t(
         'setup brings the key to machines that know none yet, and asks for the password of sudo where it is needed',
+      ),
       type: 'hpcha-tui setup',
     },
   },
@@ -295,7 +308,7 @@ export const oldScripts: readonly OldScript[] = [
       'verify_offline_deployment.sh',
     ],
     means: {
-      answer: 'packages are collected in a folder, which the file names as packages.offline',
+      answer: t('packages are collected in a folder, which the file names as packages.offline'),
       type: 'hpcha-tui bundle --release 22.04 --output offline_packages; hpcha-tui setup',
     },
   },
@@ -306,8 +319,8 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['start_license_update.sh'],
     means: {
-      answer: 'hpcha-tui copies no licence files to the nodes',
-      type: 'scp LICENCE node001:, or a path on the shared volume',
+      answer: t('hpcha-tui copies no licence files to the nodes'),
+      type: t('scp LICENCE node001:, or a path on the shared volume'),
     },
   },
   {names: ['start_all_services.sh'], means: {becomes: ['start']}},
@@ -317,13 +330,16 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['setup_letsencrypt.sh'],
     means: {
-      answer: 'the certificate is a setting: web.domain, and web.tls with mode acme',
+      answer: t('the certificate is a setting: web.domain, and web.tls with mode acme'),
       type: 'hpcha-tui start --phase 6',
     },
   },
   {
     names: ['generate_env_files.sh'],
-    means: {answer: 'the settings of the web services stand in the file, under web', type: 'hpcha-tui start --phase 6'},
+    means: {
+      answer: t('the settings of the web services stand in the file, under web'),
+      type: 'hpcha-tui start --phase 6',
+    },
   },
   {
     names: ['start_slurm_cluster.sh', 'sync_config_to_nodes.sh', 'configure_slurm_from_yaml.py'],
@@ -334,7 +350,7 @@ export const oldScripts: readonly OldScript[] = [
   {names: ['galera_new_cluster'], means: {becomes: ['bootstrap-galera']}},
   {
     names: ['mysql'],
-    means: {answer: 'root of the database has no password and logs in on the controller itself', type: 'sudo mysql'},
+    means: {answer: t('root of the database has no password and logs in on the controller itself'), type: 'sudo mysql'},
   },
 ];
 

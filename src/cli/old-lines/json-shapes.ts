@@ -122,11 +122,11 @@ function checkOf(snapshot: Snapshot, node: string, {name, port, kind}: WebServic
   const about = {node, service: oldName(name), type: kind === 'pages' ? 'frontend' : 'backend', port} as const;
   const none = {...about, status: 'unhealthy', http_code: 0, response_time: 0} as const;
   const reading = readingOf(snapshot, 'web', node);
-  if (reading.kind === 'lost') return {...none, systemd_status: 'unknown', message: reading.error.what};
+  if (reading.kind === 'lost') return {...none, systemd_status: 'unknown', message: String(reading.error.what)};
   const facts = reading.kind === 'seen' ? reading.value.services[name] : undefined;
   if (facts === undefined) return {...none, systemd_status: 'stopped', message: 'not deployed'};
   const systemd_status = unitWord(facts.unit);
-  if (facts.http === null) return {...none, systemd_status, message: facts.error ?? 'no answer'};
+  if (facts.http === null) return {...none, systemd_status, message: String(facts.error ?? 'no answer')};
   const healthy = facts.http === 200 && (facts.status ?? 'ok') === 'ok';
   return {
     ...about,

@@ -2,12 +2,13 @@
 
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
+import {mapText, type Text} from '../../core/message.ts';
 import {type Meaning, type OldScript, type OldWord, oldScripts, oldValues, oldWords} from './aliases.ts';
 
 export type TodaysLine = {
   readonly argv: readonly string[];
-  /** What was accepted without an effect, in English sentences, for stderr. */
-  readonly notes: readonly string[];
+  /** What was accepted without an effect,  for stderr. */
+  readonly notes: readonly Text[];
 };
 
 /** HpchaError `usage` or `refused` for an old line that is answered and not carried out; its hint is the line to type. */
@@ -44,7 +45,7 @@ class Line {
   readonly #command: Command;
   /** The old script first: its words may mean something else there. */
   readonly #names: readonly string[];
-  readonly #notes: string[] = [];
+  readonly #notes: Text[] = [];
   readonly #front: string[] = [];
 
   constructor(program: Command, command: Command, script?: string) {
@@ -53,7 +54,7 @@ class Line {
     this.#names = [...(script === undefined ? [] : [script]), command.name()];
   }
 
-  read(words: readonly string[]): {argv: readonly string[]; notes: readonly string[]; command: readonly string[]} {
+  read(words: readonly string[]): {argv: readonly string[]; notes: readonly Text[]; command: readonly string[]} {
     const said: string[] = [];
     for (let index = 0; index < words.length; index += 1) {
       const word = words[index] ?? '';
@@ -113,12 +114,13 @@ function filled(word: string, value: string): string {
   return word.replace('=', () => value);
 }
 
-function answered(
-  where: string,
-  {answer, type, refused}: Extract<Meaning, {answer: string}>,
-  value: string,
-): HpchaError {
-  return new HpchaError({code: refused ? 'refused' : 'usage', where, what: filled(answer, value), hint: type});
+function answered(where: string, {answer, type, refused}: Extract<Meaning, {answer: Text}>, value: string): HpchaError {
+  return new HpchaError({
+    code: refused ? 'refused' : 'usage',
+    where,
+    what: mapText(answer, (text) => filled(text, value)),
+    hint: type,
+  });
 }
 
 /** The command that the words lead to. */

@@ -1,7 +1,7 @@
 // Follows a run from outside: prints what its journal says until it ends, and turns Ctrl-C into a request, not a kill.
 
 import {HpchaError} from '../../core/error.ts';
-import type {Language} from '../../core/message.ts';
+import {type Language, type Text, translate} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {Plan, Step} from '../../core/plan.ts';
 import {
@@ -23,7 +23,7 @@ import {requestCancel, stateDirectory} from '../../runner/record/run-directory.t
 import {actorText, currentActor} from '../../runner/run-request.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {translateStored} from '../../text/plans.ts';
+import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 import {exitCodeOfError} from '../print-error.ts';
 import {padTo} from './plan-text.ts';
@@ -49,9 +49,7 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
     case 'stage-started':
       return plan === null ? [] : [stageLine(plan, event.stage, language)];
     case 'step-progress':
-      return plan === null
-        ? []
-        : [`     ${who(plan, event.step, language)} … ${translateStored(event.line, language)}`];
+      return plan === null ? [] : [`     ${who(plan, event.step, language)} … ${translate(event.line, language)}`];
     case 'step-finished':
       return plan === null ? [] : stepLines(event, stepOf(plan, event.step), options);
     case 'cancel-requested':
@@ -66,7 +64,7 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
 }
 
 function startLine({runId, plan, actor, reason}: RunEventOf<'run-started'>, language: Language): string {
-  const title = translateStored(plan.title, language);
+  const title = translate(plan.title, language);
   return runText(language, 'started', {
     run: runId,
     title,
@@ -80,7 +78,7 @@ function stageLine(plan: Plan, id: string, language: Language): string {
   const stage = stageOf(plan, id);
   if (stage === undefined) return id;
   const phase = stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
-  return `── ${phase}${translateStored(stage.title, language)}`;
+  return `── ${phase}${translate(stage.title, language)}`;
 }
 
 function stepLines(
@@ -95,13 +93,13 @@ function stepLines(
   const tells = saw !== undefined && saw !== '' && isTold(step.operation, result);
   if (!options.verbose && !tells && (result === 'unchanged' || result === 'skipped')) return [];
   const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
-  const title = padTo(translateStored(step.title, language), 44);
+  const title = padTo(translate(step.title, language), 44);
   const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
   // An installation fails alike on all machines: the account at the end says why, once.
   const bad = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
   return [
     line,
-    ...(options.verbose && diff !== undefined ? indented(diff, 'en') : []),
+    ...(options.verbose && diff !== undefined ? indented(diff, language) : []),
     ...((bad || tells || options.verbose) && saw !== undefined ? indented(saw, language) : []),
   ];
 }
@@ -111,7 +109,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
   return [
     '',
     runText(language, `ended.${event.result}`, {seconds: (event.tookMs / 1000).toFixed(1)}),
-    ...(event.stop === undefined || !options.verbose ? [] : [translateStored(event.stop.what, language)]),
+    ...(event.stop === undefined || !options.verbose ? [] : [translate(event.stop.what, language)]),
     ...(event.account === undefined ? [] : indented(event.account, language)),
     countsLine(event.counts),
   ];
@@ -119,15 +117,14 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
 
 function who(plan: Plan, id: string, language: Language): string {
   const step = stepOf(plan, id);
-  return step === undefined ? id : `${step.on} ${translateStored(step.title, language)}`;
+  return step === undefined ? id : `${step.on} ${translate(step.title, language)}`;
 }
 
-/** Output of programs stays as it is; our own lines among it are read. */
-function indented(text: string, language: Language): readonly string[] {
-  return text
+function indented(text: Text, language: Language): readonly string[] {
+  return translate(text, language)
     .trimEnd()
     .split('\n')
-    .map((line) => `       ${translateStored(line, language)}`);
+    .map((line) => `       ${line}`);
 }
 
 /** What a proof saw, and what a command says that was asked for its answer. */
@@ -213,8 +210,8 @@ function exitCodeOf(finished: Finished): number {
 
 /** In the shape of every other error: what happened, and what to do. */
 function stopText({what, hint}: RunStop, language: Language): string {
-  const error = `${runText(language, 'error')}: ${translateStored(what, language)}\n`;
-  return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${translateStored(hint, language)}\n`;
+  const error = `${runText(language, 'error')}: ${translate(what, language)}\n`;
+  return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${translate(hint, language)}\n`;
 }
 
 async function follow(io: CliIo, runId: string, options: AttachOptions) {
@@ -253,7 +250,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
     }
   } catch (thrown) {
     if (thrown instanceof SyntaxError) {
-      throw new HpchaError({code: 'bad-data', where: `run ${runId}`, what: 'its journal is damaged', cause: thrown});
+      throw new HpchaError({code: 'bad-data', where: `run ${runId}`, what: t('its journal is damaged'), cause: thrown});
     }
     throw thrown;
   } finally {

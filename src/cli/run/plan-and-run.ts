@@ -2,7 +2,7 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Language} from '../../core/message.ts';
+import {concat, joinTexts, type Language, type Text, translate} from '../../core/message.ts';
 import {type Danger, operationJson, type Plan, type PlanResult, planHash} from '../../core/plan.ts';
 import {countsLine, type RunProgress} from '../../core/run-event.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -12,7 +12,7 @@ import {lockedError} from '../../runner/lock/see-locks.ts';
 import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {translateStored} from '../../text/plans.ts';
+import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {CliIo} from '../io.ts';
 import {type CommandOptions, languageOf} from '../options.ts';
@@ -42,14 +42,15 @@ export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): P
   refuseWithoutTerminal(io, plan, tier);
   if (tier === 'safe') {
     const answer = await io.ask(runText(language, 'carryOut'));
-    if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmed('nothing was changed');
+    if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmed(t('nothing was changed'));
     return flags.reason;
   }
   const reason =
     tier === 'destructive' ? (flags.reason ?? (await io.ask(runText(language, 'reason'))).trim()) : flags.reason;
-  if (tier === 'destructive' && reason === '') throw notConfirmed('a reason is wanted; nothing was changed');
+  if (tier === 'destructive' && reason === '') throw notConfirmed(t('a reason is wanted; nothing was changed'));
   const typed = await io.ask(runText(language, 'type', {name: plan.target}));
-  if (typed.trim() !== plan.target) throw notConfirmed(`that is not ${plan.target}; nothing was changed`);
+  if (typed.trim() !== plan.target)
+    throw notConfirmed(t('that is not {target}; nothing was changed', {target: plan.target}));
   return reason;
 }
 
@@ -58,13 +59,13 @@ function confirmByFlags(plan: Plan, tier: Danger, {confirm, reason}: ConfirmFlag
   if (confirm !== plan.target) {
     throw notConfirmed(
       confirm === undefined
-        ? `this is ${tier}: --yes alone is not enough`
-        : `--confirm ${confirm} does not name ${plan.target}`,
+        ? t(`this is ${tier}: --yes alone is not enough`)
+        : t('--confirm {given} does not name {target}', {given: confirm, target: plan.target}),
       `--yes --confirm ${plan.target} --reason "why"`,
     );
   }
   if (reason === undefined || reason.trim() === '') {
-    throw notConfirmed(`this is ${tier}: a reason is wanted`, `--yes --confirm ${plan.target} --reason "why"`);
+    throw notConfirmed(t(`this is ${tier}: a reason is wanted`), `--yes --confirm ${plan.target} --reason "why"`);
   }
   return reason;
 }
@@ -75,12 +76,12 @@ function refuseWithoutTerminal(io: CliIo, plan: Plan, tier: Danger): void {
   throw new HpchaError({
     code: 'usage',
     where: plan.action,
-    what: 'there is no terminal to confirm on; nothing was changed',
-    hint: `${flags}, or --dry-run to see what it would do`,
+    what: t('there is no terminal to confirm on; nothing was changed'),
+    hint: t('{flags}, or --dry-run to see what it would do', {flags}),
   });
 }
 
-function notConfirmed(what: string, hint?: string): HpchaError {
+function notConfirmed(what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'refused', where: 'confirmation', what, ...(hint === undefined ? {} : {hint})});
 }
 
@@ -98,12 +99,12 @@ export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapsh
   const [first] = failed;
   const explained = findings.every((finding) => failed.some(({host}) => host === finding.where));
   if (first === undefined || !explained) return;
-  const what = failed.map(({host, error}) => `${host}: ${error.what}`).join('\n');
+  const what = failed.map(({host, error}) => concat`${host}: ${error.what}`);
   throw new HpchaError({
     code: first.error.code,
     where: failed.map(({host}) => host).join(', '),
-    what: failed.length === 1 ? first.error.what : `cannot be reached\n${what}`,
-    hint: first.error.hint ?? 'make them reachable, then run the same again; nothing was changed',
+    what: failed.length === 1 ? first.error.what : joinTexts([t('cannot be reached'), ...what], '\n'),
+    hint: first.error.hint ?? t('make them reachable, then run the same again; nothing was changed'),
   });
 }
 
@@ -167,7 +168,7 @@ async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPla
   if (signal.aborted) return 130;
   return carryOut(
     session,
-    {...wish, flags: {...wish.flags, yes: true, confirm: done.target, reason: wish.flags.reason ?? done.title}},
+    {...wish, flags: {...wish.flags, yes: true, confirm: done.target, reason: wish.flags.reason ?? String(done.title)}},
     run,
   );
 }
@@ -175,7 +176,7 @@ async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPla
 /** All that ran has ended well, but what was asked for has not been done: that is no 0. */
 function undecided(io: CliIo, {plan, why}: NeedsEvidence, {options}: Wish, language: Language): number {
   if (options.json) io.stdout(`${JSON.stringify({schema: 1, action: plan.action, result: 'unknown', why})}\n`);
-  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: translateStored(why, language)}));
+  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: translate(why, language)}));
   return 3;
 }
 
@@ -229,7 +230,7 @@ async function dryRun(session: Session, answer: Planned, wish: Wish, language: L
   }
   io.stdout(planText(plan, language));
   if (answer.kind === 'needs-evidence')
-    io.stdout(`${runText(language, 'evidence', {why: translateStored(answer.why, language)})}\n`);
+    io.stdout(`${runText(language, 'evidence', {why: translate(answer.why, language)})}\n`);
   io.stdout(previewText(plan, previews, language));
   io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
   return counts.failed > 0 ? 1 : 0;
@@ -259,7 +260,7 @@ export async function runPlan(session: Session, answer: Planned, wish: Wish, lan
 /** Whoever confirms has seen it; with --yes the run's own lines tell the same story. */
 function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, wish: Wish): void {
   if (answer.kind === 'needs-evidence')
-    io.stderr(`${runText(language, 'evidenceFirst', {why: translateStored(answer.why, language)})}\n`);
+    io.stderr(`${runText(language, 'evidenceFirst', {why: translate(answer.why, language)})}\n`);
   if (!wish.flags.yes || wish.options.verbose) io.stderr(planText(plan, language));
   else {
     for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);

@@ -2,7 +2,7 @@
 
 import stringWidth from 'string-width';
 import type {Finding} from '../../core/finding.ts';
-import type {Language} from '../../core/message.ts';
+import {type Language, type Text, translate} from '../../core/message.ts';
 import type {EvidenceTable, Plan, Stage} from '../../core/plan.ts';
 import {isLarge} from '../../core/plan.ts';
 import type {RunCounts} from '../../core/run-event.ts';
@@ -10,13 +10,12 @@ import {foldHosts} from '../../core/slurm-conf.ts';
 import type {StepPreview} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {translateStored} from '../../text/plans.ts';
 
 /** One line a stage: where, and how many steps. */
 export function planText(plan: Plan, language: Language): string {
   const lines = [
     ...evidenceLines(plan.evidence, language),
-    `${translateStored(plan.title, language)} — ${runText(language, plan.danger)}`,
+    `${translate(plan.title, language)} — ${runText(language, plan.danger)}`,
     ...plan.stages.map((stage) => stageText(plan, stage, language)),
     lossText(plan, language),
     ...plan.notes.map((note) => noteText(note, language)),
@@ -25,18 +24,18 @@ export function planText(plan: Plan, language: Language): string {
 }
 
 export function lossText({mayLose}: Plan, language: Language): string {
-  return `${runText(language, 'mayLose')}: ${translateStored(mayLose, language)}`;
+  return `${runText(language, 'mayLose')}: ${translate(mayLose, language)}`;
 }
 
 /** What was seen, with heads and judgements in that language. */
 export function evidenceLines(table: EvidenceTable | undefined, language: Language): readonly string[] {
   if (table === undefined) return [];
-  const said = (cells: readonly string[]): readonly string[] => cells.map((cell) => translateStored(cell, language));
+  const said = (cells: readonly Text[]): readonly string[] => cells.map((cell) => translate(cell, language));
   return tableLines({head: said(table.head), rows: table.rows.map(said)});
 }
 
 /** Columns as wide as their widest cell. */
-export function tableLines(table: EvidenceTable): readonly string[] {
+export function tableLines(table: EvidenceTable<string>): readonly string[] {
   const all = [table.head, ...table.rows];
   const widths = table.head.map((_, column) => Math.max(...all.map((row) => stringWidth(row[column] ?? ''))));
   return all.map((row) => `  ${row.map((cell, column) => padTo(cell, widths[column] ?? 0)).join('  ')}`.trimEnd());
@@ -77,7 +76,7 @@ export function previewText(plan: Plan, previews: readonly StepPreview[], langua
     const shown = previews.filter(({step, would}) => step.stage === stage.id && would !== 'nothing');
     if (shown.length === 0) continue;
     const rolling = stage.mode === 'rolling' ? ` (${runText(language, 'rolling')})` : '';
-    lines.push(`── ${phaseWord(stage, language)}${translateStored(stage.title, language)}${rolling}`);
+    lines.push(`── ${phaseWord(stage, language)}${translate(stage.title, language)}${rolling}`);
     for (const preview of isLarge(plan) ? folded(shown) : shown) lines.push(...previewLines(preview, language));
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
@@ -99,8 +98,8 @@ function previewLines({step, would, diff, why}: StepPreview, language: Language)
   const mark = would === 'fail' ? '✖' : '~';
   const detail = would === 'later' ? runText(language, 'seenLater', {why: why ?? ''}) : (why ?? diff ?? '');
   return [
-    `   ${mark} ${step.on.padEnd(10)} ${translateStored(step.title, language)}`,
-    ...detail
+    `   ${mark} ${step.on.padEnd(10)} ${translate(step.title, language)}`,
+    ...translate(detail, language)
       .trimEnd()
       .split('\n')
       .map((line) => `       ${line}`),
@@ -111,7 +110,7 @@ function stageText(plan: Plan, stage: Stage, language: Language): string {
   const steps = plan.steps.filter((step) => step.stage === stage.id);
   const hosts = [...new Set(steps.map((step) => step.on))].join(' ');
   const rolling = stage.mode === 'rolling' ? `, ${runText(language, 'rolling')}` : '';
-  const title = padTo(translateStored(stage.title, language), 44);
+  const title = padTo(translate(stage.title, language), 44);
   return `  ${padTo(phaseWord(stage, language), 9)}${title} ${hosts}${rolling} (${steps.length})`;
 }
 

@@ -2,6 +2,7 @@
 
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
+import {t} from '../../text/phrases.ts';
 import type {CommandOptions} from '../options.ts';
 
 export type RunFlags = {
@@ -24,7 +25,7 @@ export function addRunFlags(command: Command): Command {
 /** Throws HpchaError `usage` for a reason that is too long. */
 export function runFlags({dryRun, yes, confirm, reason, override}: CommandOptions): RunFlags {
   if (typeof reason === 'string' && reason.length > 500)
-    throw new HpchaError({code: 'usage', where: '--reason', what: 'at most 500 characters'});
+    throw new HpchaError({code: 'usage', where: '--reason', what: t('at most 500 characters')});
   const named = {...(typeof confirm === 'string' && {confirm}), ...(typeof reason === 'string' && {reason})};
   return {dryRun: dryRun === true, yes: yes === true, overrides: listOf(override), ...named};
 }
@@ -39,7 +40,7 @@ export const phaseWords: readonly string[] = [...'01234567'];
 export function phaseNumber(text: unknown, flag: string): number | undefined {
   if (text === undefined) return undefined;
   if (typeof text === 'string' && phaseWords.includes(text)) return Number(text);
-  const what = `${flag} ${String(text)}: a phase is a number from 0 to 7`;
+  const what = t('{flag} {phase}: a phase is a number from 0 to 7', {flag, phase: String(text)});
   const hint = '0 prepare, 1 glusterfs, 2 mariadb, 3 redis, 4 slurm, 5 keepalived, 6 web, 7 verify';
   throw new HpchaError({code: 'usage', where: 'phases', what, hint});
 }
@@ -57,7 +58,7 @@ export function withoutSkipped(
   const skip = [...numbers].filter((one) => one >= range.from && one <= range.to).sort();
   if (skip.length === 0) return range;
   if (skip.length <= range.to - range.from) return {...range, skip: skip.join(' ')};
-  throw new HpchaError({code: 'usage', where: 'phases', what: '--skip-phase leaves nothing to do'});
+  throw new HpchaError({code: 'usage', where: 'phases', what: t('--skip-phase leaves nothing to do')});
 }
 
 function collect(value: string, before: readonly string[]): readonly string[] {

@@ -21,6 +21,7 @@ import {systemClock} from '../../runner/clock.ts';
 import type {DrillSupport, Power} from '../../runner/drill/drill-deps.ts';
 import {runRunner} from '../../runner/runner.ts';
 import {ownCommand} from '../../runner/spawn-runner.ts';
+import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import {existingProgram, freshProgram} from '../own-program.ts';
@@ -71,8 +72,10 @@ async function answered(prompt: string, answers: ReadonlyMap<string, Secret>): P
   throw new HpchaError({
     code: 'auth',
     where: 'runner',
-    what: `nobody can be asked: ${prompt}`,
-    hint: 'allow it without a question (sudo NOPASSWD, ssh-agent), or run it again and answer while the plan is made',
+    what: t('nobody can be asked: {question}', {question: prompt}),
+    hint: t(
+      'allow it without a question (sudo NOPASSWD, ssh-agent), or run it again and answer while the plan is made',
+    ),
   });
 }
 

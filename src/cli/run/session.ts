@@ -2,11 +2,12 @@
 
 import {findConfig} from '../../config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../config/load.ts';
+import {translate} from '../../core/message.ts';
 import type {Secret} from '../../core/secret.ts';
 import {type ActionRequest, type Asked, askWithEvidence} from '../../operate/plan-action.ts';
 import {type Holder, holders, seeLocks} from '../../runner/lock/see-locks.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
-import {translateStored} from '../../text/plans.ts';
+import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport, type PasswordLogin, type TransportOptions} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
@@ -51,7 +52,7 @@ export async function withSession<T>(
   const controllers = loaded.config.nodes.controllers.map(({hostname}) => transport.connection(hostname).inspector);
   const progress = (done: number, total: number): void => {
     if (done % Math.ceil(total / 10) === 0)
-      io.stderr(`${translateStored(`looked at ${done} of ${total} nodes`, languageOf(options, io.env))}\n`);
+      io.stderr(`${translate(t('looked at {done} of {total} nodes', {done, total}), languageOf(options, io.env))}\n`);
   };
   const plan = async (request: ActionRequest) => {
     const [asked, locks] = await Promise.all([

@@ -1,7 +1,9 @@
 // Rows B5 to B13 of docs/services.md#galera-bootstrap: every server that was seen is at rest, and one of them may lead. All objections at once.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {addressMembers} from '../mariadb.ts';
 import type {BootstrapDecision} from './decide.ts';
 import {
@@ -204,19 +206,21 @@ function preference(a: Known, b: Known, {recovery, hosts}: BootstrapCase): numbe
   return rank(b) - rank(a) || hosts.indexOf(a.host) - hosts.indexOf(b.host);
 }
 
-function reason(best: Known, tie: readonly Known[], flag: boolean): string {
-  if (flag && best.position.by === 'clean stop') return 'it left last, by its own record, and nobody is ahead of it';
-  if (tie.length === 1) return 'it is the furthest of all that were seen';
-  return `${tie.map(({host}) => host).join(', ')} have come equally far, so their data are the same, and it comes first`;
+function reason(best: Known, tie: readonly Known[], flag: boolean): Text {
+  if (flag && best.position.by === 'clean stop') return t('it left last, by its own record, and nobody is ahead of it');
+  if (tie.length === 1) return t('it is the furthest of all that were seen');
+  return t('{hosts} have come equally far, so their data are the same, and it comes first', {
+    hosts: tie.map(({host}) => host).join(', '),
+  });
 }
 
-function seqnoText(position: Position): string {
+function seqnoText(position: Position): Text {
   switch (position.kind) {
     case 'known':
-      return `at ${position.seqno}`;
+      return t('at {seqno}', {seqno: String(position.seqno)});
     case 'empty':
-      return 'empty';
+      return t('empty');
     default:
-      return 'at an unknown position';
+      return t('at an unknown position');
   }
 }

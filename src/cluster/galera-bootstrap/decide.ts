@@ -1,7 +1,9 @@
 // Decides how a Galera that does not serve comes back: rows B1 to B14 of docs/services.md#galera-bootstrap. Pure.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {decideAtRest, settingsAgainst} from './at-rest.ts';
 import {
   againstJoin,
@@ -98,7 +100,12 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   const ahead = stopped.filter((node) => isAhead(node, best.seqno, given)).map(({host}) => host);
   const members = running.map(({host}) => host);
   if (ahead.length > 0)
-    return stopFirst(running, `${ahead.join(', ')} came further than ${members.join(', ')}`, everywhere, given);
+    return stopFirst(
+      running,
+      t('{ahead} came further than {hosts}', {ahead: ahead.join(', '), hosts: members.join(', ')}),
+      everywhere,
+      given,
+    );
   const objections = [
     ...everywhere,
     ...componentsApart(running, given),
@@ -109,7 +116,9 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
   // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
   if (given.unseen.length > 0) {
-    const why = `${given.unseen.map(({host}) => host).join(', ')} may be ahead, so the others begin a new history, which takes a start`;
+    const why = t('{hosts} may be ahead, so the others begin a new history, which takes a start', {
+      hosts: given.unseen.map(({host}) => host).join(', '),
+    });
     return stopFirst(running, why, everywhere, given);
   }
   const unknown = stopped.filter((node) => positionOf(node, given.recovery[node.host]).kind === 'unknown');
@@ -189,7 +198,7 @@ function deafTo(running: readonly SeenNode[], {recovery}: BootstrapCase): readon
  */
 function stopFirst(
   running: readonly SeenNode[],
-  why: string,
+  why: Text,
   objections: readonly Finding[],
   given: BootstrapCase,
 ): BootstrapDecision {
@@ -226,7 +235,7 @@ export type BootstrapDecision =
   /** B11: positions that only a recovery can tell. */
   | {readonly kind: 'recover'; readonly row: 'B11'; readonly on: readonly HostName[]}
   /** What runs serves nobody and keeps the others from leading: it is stopped, and all are compared at rest. */
-  | {readonly kind: 'stop'; readonly row: 'B3' | 'B4'; readonly on: readonly HostName[]; readonly why: string}
+  | {readonly kind: 'stop'; readonly row: 'B3' | 'B4'; readonly on: readonly HostName[]; readonly why: Text}
   /** Give Galera the time in which it re-forms by itself. */
   | {readonly kind: 'wait'; readonly row: 'B4'; readonly on: readonly HostName[]; readonly component: string}
   | ({
@@ -250,7 +259,7 @@ export type BootstrapDecision =
       readonly seqno: bigint;
       /** The others in the order in which they join: furthest first. */
       readonly others: readonly HostName[];
-      readonly because: string;
+      readonly because: Text;
       /** How far the next best is behind, where that is known. */
       readonly gap: bigint;
       /** Their positions cannot be recovered: their data are put aside before they join. */
@@ -305,7 +314,7 @@ function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
       kind: 'stop',
       row: 'B3',
       on,
-      why: `${on.join(', ')} wait for members of their last component that do not come`,
+      why: t('{hosts} wait for members of their last component that do not come', {hosts: on.join(', ')}),
     };
   const findings = busy.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
   return {kind: 'refuse', row: 'B3', findings: [...findings, ...against]};

@@ -4,14 +4,16 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraFacts, GaleraRecoveryFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {arbitratorOf, zeroUuid} from '../mariadb.ts';
 
 /** `unseen`: it could not be asked and may be alive and serving. `bare`: nothing of a database is there yet. */
 export type GaleraEvidence = {readonly host: HostName} & (
-  | {readonly kind: 'unseen'; readonly why: string}
+  | {readonly kind: 'unseen'; readonly why: Text}
   | {readonly kind: 'bare'}
   | {readonly kind: 'seen'; readonly facts: GaleraFacts}
 );
@@ -25,7 +27,7 @@ function evidenceOf(snapshot: Snapshot, host: HostName): GaleraEvidence {
   const reading = readingOf(snapshot, 'mariadb', host);
   if (reading.kind === 'seen') return {host, kind: 'seen', facts: reading.value};
   if (reading.kind === 'lost') return {host, kind: 'unseen', why: reading.error.what};
-  return reading.why === 'not-deployed' ? {host, kind: 'bare'} : {host, kind: 'unseen', why: 'it was not looked at'};
+  return reading.why === 'not-deployed' ? {host, kind: 'bare'} : {host, kind: 'unseen', why: t('it was not looked at')};
 }
 
 /** The history that its data belongs to: the running server's, else grastate.dat's; undefined where there is none. */
@@ -57,8 +59,8 @@ export function isUp(facts: GaleraFacts): boolean {
 }
 
 /** What a server that is not Primary is doing, in its own words where it has any. */
-export function stateOf(facts: GaleraFacts): string {
-  if (facts.process === 'sst') return 'state transfer';
+export function stateOf(facts: GaleraFacts): Text {
+  if (facts.process === 'sst') return t('state transfer');
   return facts.status?.['wsrep_local_state_comment'] ?? facts.sqlError ?? `${facts.unit.active} (${facts.unit.sub})`;
 }
 
@@ -87,7 +89,7 @@ export type Position =
   /** Nobody has asked its data yet. */
   | {readonly kind: 'unknown'}
   /** A recovery was tried and failed: treated like a node that cannot be seen (row B11). */
-  | {readonly kind: 'failed'; readonly why: string};
+  | {readonly kind: 'failed'; readonly why: Text};
 
 /** A valid seqno in grastate.dat is a clean stop and wins over a recovery (row B11); -1 says nothing (docs/services.md#galera-facts). */
 export function positionOf(node: SeenNode, recovery: GaleraRecoveryFacts | undefined): Position {
@@ -217,7 +219,7 @@ export function isDamaged({facts: {grastate}}: SeenNode): boolean {
 
 export type Unseen = {
   readonly host: HostName;
-  readonly why: string;
+  readonly why: Text;
   /** A controller that was seen gets an answer from its database port: it runs, whatever ssh says. */
   readonly answersTo: readonly HostName[];
 };

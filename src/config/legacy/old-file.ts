@@ -1,6 +1,8 @@
 // Questions to a file of the replaced scripts that more than one rule asks.
 
+import type {Text} from '../../core/message.ts';
 import {Secret} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import type {LoadedConfig} from '../load.ts';
 import type {KeyPath} from '../message.ts';
 import {substitute, type Variables} from '../substitute.ts';
@@ -210,7 +212,7 @@ type Missing = {
   /** The place in the old file that a message about it names. */
   readonly near: KeyPath;
   /** Where the default is hardly what anybody wants. */
-  readonly warning?: {readonly what: string; readonly hint: string};
+  readonly warning?: {readonly what: Text; readonly hint: Text};
 };
 
 export function missingValues(old: OldFile): readonly Missing[] {
@@ -229,8 +231,8 @@ export function missingValues(old: OldFile): readonly Missing[] {
     ),
     ...old.computeNodes.flatMap(({index, name}) => {
       const node = ['nodes', 'compute_nodes', index];
-      const what = `Slurm uses 1 CPU of ${name}, because the file names no cpus`;
-      const warning = {what, hint: 'write what slurmd -C prints on that node'};
+      const what = t('Slurm uses 1 CPU of {host}, because the file names no cpus', {host: name});
+      const warning = {what, hint: t('write what slurmd -C prints on that node')};
       return [
         {path: [...node, 'cpus'], value: 1, near: [...node, 'hardware', 'cpus'], ...(name === '' ? {} : {warning})},
         {path: [...node, 'memory'], value: 1024, near: [...node, 'hardware', 'memory_mb']},

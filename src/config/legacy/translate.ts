@@ -1,5 +1,7 @@
 // Translates a file of the replaced scripts into today's format, in memory and before the schema sees it.
 
+import type {Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 import {schemaAt} from '../known-keys.ts';
 import {type ConfigMessage, type KeyPath, keyName} from '../message.ts';
 import {nearestWord} from '../nearest.ts';
@@ -188,8 +190,16 @@ function otherValues(source: YamlSource, env: Variables): readonly ConfigMessage
   return Object.entries(section).flatMap(([name, value]) => {
     const real = env[name];
     if (real === undefined || real === '' || real === String(value ?? '')) return [];
-    const what = `the real environment has another value for ${name}, which holds`;
-    return [messageAt(source, ['environment', name], 'warning', what, `unset ${name}, or write the same value here`)];
+    const what = t('the real environment has another value for {name}, which holds', {name});
+    return [
+      messageAt(
+        source,
+        ['environment', name],
+        'warning',
+        what,
+        t('unset {name}, or write the same value here', {name}),
+      ),
+    ];
   });
 }
 
@@ -262,8 +272,9 @@ class Translator {
       return;
     }
     const near = nearestWord(String(path.at(-1)), siblingsOf(path));
-    const hint = near === undefined ? 'remove it, or correct its name' : `did you mean "${near}"?`;
-    this.#say('warning', path, 'neither the old scripts nor this program know this key', hint);
+    const hint =
+      near === undefined ? t('remove it, or correct its name') : t('did you mean {word}?', {word: `"${near}"`});
+    this.#say('warning', path, t('neither the old scripts nor this program know this key'), hint);
   }
 
   #byRule(rule: Rule, name: string, path: KeyPath, value: unknown): void {
@@ -310,10 +321,15 @@ class Translator {
     const names = `${keyName(own)} ${keyName(old)}`;
     if (this.#preferred.has(names)) return;
     this.#preferred.add(names);
-    this.#say('warning', old, `${keyName(own)} says something else, and holds`, 'remove one of the two');
+    this.#say(
+      'warning',
+      old,
+      t('{key} says something else, and holds', {key: keyName(own)}),
+      t('remove one of the two'),
+    );
   }
 
-  #say(level: ConfigMessage['level'], path: KeyPath, what: string, hint: string): void {
+  #say(level: ConfigMessage['level'], path: KeyPath, what: Text, hint: Text): void {
     this.#messages.push(messageAt(this.#source, this.#names.written(path), level, what, hint));
   }
 }

@@ -1,5 +1,7 @@
 // How values of the replaced scripts' files become today's. Each conversion returns undefined where nothing is to be written.
 
+import type {Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 import type {KeyPath} from '../message.ts';
 import {filled, type OldFile, type OldMachine, truth} from './old-file.ts';
 
@@ -19,13 +21,17 @@ export function nodesOfPartition(value: unknown, {old, path, warn, leaveOut}: Co
   const meant = known.length > 0 ? known : namesOf(nodes.filter((node) => belongsTo(partition, node)));
   const called = Array.isArray(value) ? value.join(',') : String(value);
   if (meant.length === 0) {
-    warn(`${called} names no compute node, so this partition is left out`, 'name its nodes here');
+    warn(t('{nodes} names no compute node, so this partition is left out', {nodes: called}), t('name its nodes here'));
     leaveOut();
     return undefined;
   }
-  const hint = 'name the nodes here, or write ALL';
-  if (known.length > 0) warn(`${called} has nodes that are not in the file; taken: ${shortList(meant)}`, hint);
-  else warn(`${called} names no compute node; taken: ${shortList(meant)}`, hint);
+  const hint = t('name the nodes here, or write ALL');
+  if (known.length > 0)
+    warn(
+      t('{nodes} has nodes that are not in the file; taken: {names}', {nodes: called, names: shortList(meant)}),
+      hint,
+    );
+  else warn(t('{nodes} names no compute node; taken: {names}', {nodes: called, names: shortList(meant)}), hint);
   return meant;
 }
 
@@ -67,9 +73,9 @@ export type Context = {
   readonly old: OldFile;
   readonly path: KeyPath;
   /** Needs a decision; the translation goes on. */
-  readonly warn: (what: string, hint: string) => void;
+  readonly warn: (what: Text, hint: Text) => void;
   /** No translation can be right. */
-  readonly refuse: (what: string, hint: string) => void;
+  readonly refuse: (what: Text, hint: Text) => void;
 
   /** Takes the element of the list, in which the key stands, out of the translation. */
   readonly leaveOut: () => void;
@@ -109,8 +115,8 @@ export const oneOwner: Convert = (value, {old, path, warn}) => {
   const owner = old.owner();
   if (owner === undefined || owner.index === path[2]) return true;
   warn(
-    `there is one owner of the VIP at first: ${owner.name}, which has the highest priority`,
-    'write vip_owner: false here, or change the priorities',
+    t('there is one owner of the VIP at first: {host}, which has the highest priority', {host: owner.name}),
+    t('write vip_owner: false here, or change the priorities'),
   );
   return false;
 };
@@ -127,8 +133,8 @@ export const checkCores: Convert = (cores, {old, path, warn}) => {
   const of = (key: string): number => Number(old.at(...path.slice(0, -1), key) ?? 1);
   const product = of('sockets') * Number(cores) * of('threads_per_core');
   if (product === of('cpus')) return;
-  const what = `sockets, cores and threads make ${product} CPUs, but cpus says ${of('cpus')}`;
-  warn(what, 'write what slurmd -C prints on that node');
+  const what = t('sockets, cores and threads make {product} CPUs, but cpus says {cpus}', {product, cpus: of('cpus')});
+  warn(what, t('write what slurmd -C prints on that node'));
 };
 
 export const choose =
@@ -142,7 +148,7 @@ export const checkOnly =
   (word: string): Convert =>
   (value, {refuse}) => {
     if (filled(value) === undefined || value === word) return;
-    refuse(`only ${word} is possible here`, `write ${word}, or remove the key`);
+    refuse(t('only {word} is possible here', {word}), t('write {word}, or remove the key', {word}));
   };
 
 /** `auto`: a copy on each controller with GlusterFS, at most three. */
@@ -152,7 +158,10 @@ export const replicas: Convert = (value, {old}) =>
 export const pingTimeout: Convert = (value, {warn}) => {
   const seconds = Number(value);
   if (seconds > 3) {
-    warn(`files stand still for ${seconds} s when a controller dies`, 'write 3, which is the default of today');
+    warn(
+      t('files stand still for {seconds} s when a controller dies', {seconds}),
+      t('write 3, which is the default of today'),
+    );
   }
   return value;
 };
@@ -167,7 +176,7 @@ export const timeOfDay: Convert = (value, {old, path, warn}) => {
   const [, clock] = /\b(\d{1,2}:\d{2})\b/.exec(text) ?? [];
   const time = minute === undefined ? clock : `${hour}:${minute.padStart(2, '0')}`;
   if (text !== '' && (time === undefined || (rest !== undefined && rest.trim() !== '* * *'))) {
-    warn('copies are made once every night, not by this schedule', 'write backup.at: "02:30", or false for none');
+    warn(t('copies are made once every night, not by this schedule'), t('write backup.at: "02:30", or false for none'));
   }
   return time?.padStart(5, '0');
 };
@@ -182,7 +191,7 @@ export const passwordOf =
 export const checkDatabase: Convert = (value, {warn}) => {
   const name = filled(value);
   if (name === undefined || knownDatabases.includes(name)) return;
-  warn(`the database ${name} is not made`, 'create it by hand where a program of yours needs it');
+  warn(t('the database {name} is not made', {name}), t('create it by hand where a program of yours needs it'));
 };
 
 export const administratorPassword: Convert = (value, {old}) =>
@@ -206,8 +215,8 @@ export const redisMode: Convert = (_value, {old}) => old.redisMode();
 export const checkInstallation: Convert = (value, {old, warn}) => {
   const path = filled(value);
   if (path === undefined || path === '/usr' || old.at('slurm', 'prefix') !== undefined) return;
-  const hint = `add slurm.prefix: ${path} only where slurmctld runs from there (ps -C slurmctld -o cmd)`;
-  warn("the distribution's Slurm runs, as it did with the old scripts", hint);
+  const hint = t('add slurm.prefix: {path} only where slurmctld runs from there (ps -C slurmctld -o cmd)', {path});
+  warn(t("the distribution's Slurm runs, as it did with the old scripts"), hint);
 };
 
 export const checkStatePlace: Convert = (value, {old, refuse}) => {
@@ -215,8 +224,8 @@ export const checkStatePlace: Convert = (value, {old, refuse}) => {
   const expected = `${old.mountPoint().replace(/\/+$/, '')}/slurm/state`;
   if (place === undefined || place.replace(/\/+$/, '') === expected) return;
   refuse(
-    `Slurm keeps its state in ${expected}, below the shared volume`,
-    `write ${expected}, and move the state there before`,
+    t('Slurm keeps its state in {path}, below the shared volume', {path: expected}),
+    t('write {path}, and move the state there before', {path: expected}),
   );
 };
 
@@ -257,7 +266,7 @@ const tlsModes: Readonly<Record<string, string>> = {self_signed: 'self-signed', 
 
 export const tlsMode: Convert = (value, {refuse}) => {
   const mode = filled(value);
-  if (mode === 'none') refuse('browsers always get https', 'write self_signed, or letsencrypt with a domain');
+  if (mode === 'none') refuse(t('browsers always get https'), t('write self_signed, or letsencrypt with a domain'));
   return mode === undefined ? undefined : (tlsModes[mode] ?? mode);
 };
 
@@ -322,8 +331,8 @@ export const gres: Convert = (_value, {old, path}) => {
 
 export const tmpDisk: Convert = (value, {warn}) => {
   warn(
-    'this now takes effect: a node whose /tmp is smaller gets no jobs',
-    'compare with df -m /tmp, or remove the key',
+    t('this now takes effect: a node whose /tmp is smaller gets no jobs'),
+    t('compare with df -m /tmp, or remove the key'),
   );
   return value;
 };
@@ -331,7 +340,7 @@ export const tmpDisk: Convert = (value, {warn}) => {
 export const maxNodes: Convert = (value, {warn}) => {
   if (!/^\d+$/.test(String(value))) return undefined;
   if (Number(value) === 1)
-    warn('this now takes effect: no job here gets a second node', 'remove the key, unless that is meant');
+    warn(t('this now takes effect: no job here gets a second node'), t('remove the key, unless that is meant'));
   return value;
 };
 
@@ -348,7 +357,7 @@ export const ofChannel: Convert = (value, {old, path, warn}) => {
   );
   if (address !== '' && !/\bexample\.(com|org)\b|YOUR/.test(address)) return value;
   if (path.at(-1) === 'type')
-    warn('this channel has no address of yours, and is left out', 'write one, then: hpcha-tui test-alerts');
+    warn(t('this channel has no address of yours, and is left out'), t('write one, then: hpcha-tui test-alerts'));
   return undefined;
 };
 

@@ -1,5 +1,6 @@
 // What a drill is, as data: which fault, on which controller, watched through which streams, and what is expected of it.
 
+import type {Text} from '../message.ts';
 import type {HostName} from '../service.ts';
 
 /** P safe in production within a window; W brief outage expected, explicit confirmation; L lab only. */
@@ -49,7 +50,7 @@ export type Predictions = Readonly<Partial<Record<CanaryService, number | null>>
 export type DrillSpec = {
   readonly drill: string;
   readonly class: DrillClass;
-  readonly title: string;
+  readonly title: Text;
   readonly target: HostName;
   /** The controller of the second vantage, never the target. */
   readonly vantage: HostName | null;
@@ -58,7 +59,7 @@ export type DrillSpec = {
   readonly restore: string;
   readonly streams: readonly StreamSpec[];
   /** Services that are there for no canary, and why, in words for the report. */
-  readonly unwatched?: Readonly<Partial<Record<CanaryService, string>>>;
+  readonly unwatched?: Readonly<Partial<Record<CanaryService, Text>>>;
   /** Milliseconds. `preflight`: how long everything must be green before; `observe` at least and at most; `heal` at most. */
   readonly waits: {
     readonly preflightMs: number;
@@ -95,3 +96,25 @@ export const drillStates = [
   'reported',
 ] as const;
 export type DrillState = (typeof drillStates)[number];
+
+/** Those of src/actions/drills/catalogue.ts. */
+export const drillIds = [
+  'D01',
+  'D02',
+  'D03',
+  'D04',
+  'D05',
+  'D06',
+  'D07',
+  'D08',
+  'D09',
+  'D10',
+  'D11',
+  'D12',
+  'D14',
+  'D16',
+  'D19',
+  'D20',
+  'D21',
+  'D23',
+] as const;

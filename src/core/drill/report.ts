@@ -1,6 +1,7 @@
 // The report of a drill as data (JSON) from which the Markdown is made, and what it still says until a newer drill agrees.
 
 import {type Finding, sortFindings} from '../finding.ts';
+import type {Params, Text} from '../message.ts';
 import type {HostName} from '../service.ts';
 import type {Judgement} from '../verdict.ts';
 import type {CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
@@ -42,12 +43,12 @@ export type DrillReport = {
   readonly runId: string;
   readonly drill: string;
   readonly class: DrillClass;
-  readonly title: string;
+  readonly title: Text;
   readonly cluster: string;
   readonly target: HostName;
   /** null: only this machine watched, and `vantageWhy` says why. */
   readonly vantage: HostName | null;
-  readonly vantageWhy: string | null;
+  readonly vantageWhy: Text | null;
   readonly startedAt: string;
   readonly by: string;
   readonly reason: string | null;
@@ -66,7 +67,7 @@ export type DrillReport = {
   readonly seen: readonly {readonly code: string; readonly where: string; readonly at: number}[];
   readonly timeline: Timeline;
   /** What else was true of the measuring: load of this machine, clock mapping of the second vantage. */
-  readonly conditions: Readonly<Record<string, string | number>>;
+  readonly conditions: Params;
 };
 
 export type Measured = {

@@ -1,5 +1,6 @@
 // What a machine tells of itself: the login, its system, its units, its log; and what is on it before and between phases.
 
+import type {Text} from '../message.ts';
 import type {Order} from '../order.ts';
 import type {Instant} from '../reading.ts';
 import type {HostName} from '../service.ts';
@@ -119,7 +120,7 @@ export type SurveyFacts = {
   /** The site's own firewall, where one is switched on. */
   readonly firewall?: 'ufw' | 'firewalld';
   /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */
-  readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: string};
+  readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: Text};
   /** null: it was not asked, because the configuration wants no Grafana there. */
   readonly grafana: GrafanaStanding | null;
 };

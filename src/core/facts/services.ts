@@ -1,5 +1,6 @@
 // What the services tell of themselves on one controller: Galera, Gluster, keepalived, Redis, Slurm, the web services.
 
+import type {Text} from '../message.ts';
 import type {Instant} from '../reading.ts';
 import type {HostName} from '../service.ts';
 import type {Usage} from '../slurm-job.ts';
@@ -18,7 +19,7 @@ export type GaleraFacts = {
   readonly status: Readonly<Record<string, string>> | null;
   readonly variables: Readonly<Record<string, string>> | null;
   /** Why SQL did not answer. */
-  readonly sqlError: string | null;
+  readonly sqlError: Text | null;
   /** null: no such file. 'malformed': there, but not readable as one. */
   readonly grastate: GrastateFacts | 'malformed' | null;
   readonly gvwstate: 'none' | 'empty' | 'present';
@@ -47,7 +48,7 @@ export type GaleraRecoveryFacts = {
    */
   readonly recovered:
     | {readonly kind: 'position'; readonly uuid: string; readonly seqno: bigint}
-    | {readonly kind: 'error'; readonly why: string}
+    | {readonly kind: 'error'; readonly why: Text}
     | null;
   /** The saved view (gvwstate.dat): its id and its members; null: no such file, or none that can be read. */
   readonly savedView: {readonly id: string; readonly members: readonly string[]} | null;
@@ -89,7 +90,7 @@ export type GlusterFacts = {
   readonly fstabOptions?: string;
   /** statfs on the mount answered as a FUSE filesystem; false: it failed or hung (why in mountError); null: nothing mounted. */
   readonly mountAnswers: boolean | null;
-  readonly mountError: string | null;
+  readonly mountError: Text | null;
   /** Brick paths whose processes run here, and whether a self-heal daemon does: no lock, no glusterd needed. */
   readonly brickProcesses: readonly string[];
   readonly selfHealProcess: boolean;
@@ -204,7 +205,7 @@ export type RedisInstanceFacts = {
   /** A few settings that decide what a failure costs (never passwords); null when they could not be read. */
   readonly config: Readonly<Record<string, string>> | null;
   /** Why it did not answer; null when it did. */
-  readonly error: string | null;
+  readonly error: Text | null;
   /** CLUSTER INFO and CLUSTER NODES (cluster mode); null in sentinel mode and when it did not answer. */
   readonly clusterInfo: Readonly<Record<string, string>> | null;
   readonly clusterNodes: readonly RedisClusterNodeFacts[] | null;
@@ -245,7 +246,7 @@ export type SentinelFacts = {
   readonly quorumCheck: string | null;
   /** It distrusts its own clock and does not act (TILT); null when it did not say. */
   readonly tilt: boolean | null;
-  readonly error: string | null;
+  readonly error: Text | null;
 };
 
 export type RedisFacts = {
@@ -305,11 +306,11 @@ export type SlurmFacts = {
     readonly digest: string;
   } | null;
   /** Why there is no heartbeat: the file system did not answer, refused, or gave less than 16 bytes. null with a null heartbeat: no such file. */
-  readonly heartbeatError: string | null;
+  readonly heartbeatError: Text | null;
   /** `scontrol ping` as this controller sees it; null when it did not answer. */
   readonly ping: readonly {readonly role: string; readonly host: HostName; readonly up: boolean}[] | null;
   /** What else went wrong while asking, part by part, for the pane. */
-  readonly problems: readonly string[];
+  readonly problems: readonly Text[];
 };
 
 /** The cluster as slurmctld tells it: summaries only, never one question a node. */
@@ -365,7 +366,7 @@ export type WebServiceFacts = {
   /** HTTP status of its `/healthz`; null: no answer, `error` says why. */
   readonly http: number | null;
   readonly latencyMs: number | null;
-  readonly error: string | null;
+  readonly error: Text | null;
   /** Its own word; null where it did not say one. */
   readonly status: 'ok' | 'degraded' | 'failed' | null;
   readonly version: string | null;
@@ -391,7 +392,7 @@ export type WebFacts = {
     readonly unit: UnitFacts;
     readonly http: number | null;
     readonly latencyMs: number | null;
-    readonly error: string | null;
+    readonly error: Text | null;
   };
   /** null: there is none, or it cannot be read. */
   readonly certificate: CertificateFacts | null;

@@ -5,6 +5,7 @@ import type {Argv} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {lookAt} from '../host/checks.ts';
@@ -33,20 +34,20 @@ export const glusterChecks: CheckGroup = {
     const {peers} = parsePool(await xml(context, ['pool', 'list'], signal), context.host);
     const connected = peers.filter((peer) => peer.connected).length;
     const saw = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'away'}`).join(', ');
-    return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || 'no other member');
+    return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || t('no other member'));
   },
 
   /** volume */
   'gluster-volume-started': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(`there is no volume ${textArg(args, 'volume')}`);
+    if (volume === undefined) return no(t('there is no volume {volume}', {volume: textArg(args, 'volume')}));
     return holds(volume.started, `${volume.name} is ${volume.started ? 'started' : 'not started'}`);
   },
 
   /** volume, replica, bricks (`host:/path`) */
   'gluster-volume-shape': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(`there is no volume ${textArg(args, 'volume')}`);
+    if (volume === undefined) return no(t('there is no volume {volume}', {volume: textArg(args, 'volume')}));
     const same = [...volume.bricks].sort().join(' ') === [...listArg(args, 'bricks')].sort().join(' ');
     const saw = `${volume.type}, replica ${volume.replicaCount}: ${volume.bricks.join(' ')}`;
     return holds(same && volume.replicaCount === numberArg(args, 'replica'), saw);
@@ -58,8 +59,8 @@ export const glusterChecks: CheckGroup = {
       const volume = textArg(args, 'volume');
       const {bricks} = parseVolumeStatus(await xml(context, ['volume', 'status', volume], signal), context.host);
       const down = [...bricks].filter(([, {online}]) => !online).map(([name]) => name);
-      if (down.length > 0) return no(`offline: ${down.join(', ')}`);
-      return holds(bricks.size === numberArg(args, 'bricks'), `${bricks.size} bricks are online`);
+      if (down.length > 0) return no(t('offline: {bricks}', {bricks: down.join(', ')}));
+      return holds(bricks.size === numberArg(args, 'bricks'), t('{count} bricks are online', {count: bricks.size}));
     }),
 
   /** volume: nothing is left to heal, and every brick said so. */
@@ -69,7 +70,7 @@ export const glusterChecks: CheckGroup = {
   'gluster-brick-spare': async (context, args, signal) => {
     const host = textArg(args, 'leaving');
     const {exitCode} = await lookAt({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
-    if (exitCode === 1) return yes(`no brick runs on ${host}`);
+    if (exitCode === 1) return yes(t('no brick runs on {host}', {host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
@@ -77,7 +78,8 @@ export const glusterChecks: CheckGroup = {
   'gluster-caught-up': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const found = await standingOf(context, path, signal);
-    if (found === 'absent' || found === 'blank') return yes(`${path} waits for replace-brick --host ${context.host}`);
+    if (found === 'absent' || found === 'blank')
+      return yes(t('{path} waits for replace-brick --host {host}', {path, host: context.host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
@@ -92,15 +94,20 @@ export const glusterChecks: CheckGroup = {
       return output.exitCode === 0 ? output.stdout.trim() : '';
     };
     const own = await mountOf(context.host);
-    if (own === '') return unknown(`${context.host} does not tell on which disk ${path} lies`);
+    if (own === '') return unknown(t('{host} does not tell on which disk {path} lies', {host: context.host, path}));
     if (own !== '/') return yes(`${path} lies on ${own}`);
     const others = await Promise.all(listArg(args, 'others').map(async (host) => ({host, mount: await mountOf(host)})));
     const silent = others.filter(({mount}) => mount === '').map(({host}) => host);
-    if (others.some(({mount}) => mount === '/')) return yes(`${path} lies on the system's disk, as on others`);
-    if (silent.length > 0) return unknown(`no word from ${silent.join(', ')} on which disk ${path} lies`);
+    if (others.some(({mount}) => mount === '/'))
+      return yes(t("{path} lies on the system's disk, as on others", {path}));
+    if (silent.length > 0)
+      return unknown(t('no word from {hosts} on which disk {path} lies', {hosts: silent.join(', '), path}));
     const there = others.map(({host, mount}) => `${host}: ${mount}`).join(', ');
     return no(
-      `${path} would lie on the system's disk of ${context.host}, and elsewhere it does not (${there}): mount its disk first, then run this again`,
+      t(
+        "{path} would lie on the system's disk of {host}, and elsewhere it does not ({others}): mount its disk first, then run this again",
+        {path, host: context.host, others: there},
+      ),
     );
   },
 
@@ -112,10 +119,10 @@ export const glusterChecks: CheckGroup = {
     const path = textArg(args, 'path');
     const found = await standingOf(context, path, signal);
     const {host} = context;
-    if (found === 'used') return yes(`${path} is a brick`);
-    if (found === 'absent') return yes(`${path} is not there, so nothing is started on it`);
-    if (found === 'idle') return yes(`glusterd does not run on ${host}, so nothing is started there`);
-    if (found !== 'blank') return unknown(`${host} does not tell what ${path} is`);
+    if (found === 'used') return yes(t('{path} is a brick', {path}));
+    if (found === 'absent') return yes(t('{path} is not there, so nothing is started on it', {path}));
+    if (found === 'idle') return yes(t('glusterd does not run on {host}, so nothing is started there', {host}));
+    if (found !== 'blank') return unknown(t('{host} does not tell what {path} is', {host, path}));
     const wayOut = `Mount its disk; if the disk is new: replace-brick --host ${host}`;
     const others = `To start other bricks before that, stop glusterd on ${host} and run heal-gluster`;
     return no(`${path} on ${host} is empty, and a forced start would take it for a full copy. ${wayOut}. ${others}.`);
@@ -141,10 +148,13 @@ function nothingToHeal(context: CheckContext, volume: string, signal: AbortSigna
     const words = ['volume', 'heal', volume, 'info', 'summary'];
     const bricks = [...parseHealSummary(await xml(context, words, signal), context.host)];
     const silent = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);
-    if (silent.length > 0) return unknown(`no count from ${silent.join(', ')}`);
+    if (silent.length > 0) return unknown(t('no count from {hosts}', {hosts: silent.join(', ')}));
     const pending = bricks.reduce((sum, [, each]) => sum + (each.pending ?? 0), 0);
     const split = bricks.reduce((sum, [, each]) => sum + (each.splitBrain ?? 0), 0);
-    return holds(bricks.length > 0 && pending === 0 && split === 0, `${pending} to heal, ${split} in split brain`);
+    return holds(
+      bricks.length > 0 && pending === 0 && split === 0,
+      t('{pending} to heal, {split} in split brain', {pending, split}),
+    );
   });
 }
 

@@ -232,7 +232,7 @@ export function lostVolumeFindings(input: JudgeInput, reading: LostReading): rea
       input,
       members.filter((host) => !gone.includes(host)),
     );
-  const evidence = {command: 'gluster volume status', raw: reading.error.what, at: reading.at};
+  const evidence = {command: 'gluster volume status', raw: String(reading.error.what), at: reading.at};
   return [
     {
       code: explained ? 'GlusterVolumeBusy' : 'GlusterVolumeUnseen',

@@ -141,7 +141,7 @@ function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): 
     ];
   }
   if (facts.mountAnswers === false)
-    return [say('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, facts.mountError ?? '')];
+    return [say('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, String(facts.mountError ?? ''))];
   return [
     ...writeCheckFindings(facts, say),
     ...(facts.mountInFstab ? oneServer(input, facts, say) : [say('GlusterMountNotInFstab', 'info', {}, '')]),

@@ -24,7 +24,11 @@ export function parseCliOutput(text: string, where: string, what: string): XmlNo
   if (textOf(output, 'opRet') !== '0') {
     const reason = textOf(output, 'opErrstr') || `opRet ${textOf(output, 'opRet')}`;
     const busy = busyPattern.test(reason);
-    throw new HpchaError({code: busy ? 'locked' : 'command', where, what: `${what}: ${reason}`});
+    throw new HpchaError({
+      code: busy ? 'locked' : 'command',
+      where,
+      what: `${what}: ${reason}`,
+    });
   }
   return output;
 }

@@ -5,6 +5,7 @@ import {controllerNamed} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts/services.ts';
+import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
@@ -263,7 +264,7 @@ async function askClients(reader: HostReader, config: ClusterConfig, signal: Abo
   }
 }
 
-type MountAnswer = {readonly answers: boolean; readonly error: string | null};
+type MountAnswer = {readonly answers: boolean; readonly error: Text | null};
 
 /** A mount that fails or hangs is a fact about the mount; it must not cost us the other facts. */
 async function askMount(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<MountAnswer> {

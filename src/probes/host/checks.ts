@@ -2,6 +2,8 @@
 
 import type {Argv} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
+import {concat} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 
@@ -19,7 +21,7 @@ export async function lookAt(
     throw new HpchaError({
       code: 'parse',
       where: context.host,
-      what: `${argv.slice(0, 3).join(' ')} said more than can be read`,
+      what: t('{command} said more than can be read', {command: argv.slice(0, 3).join(' ')}),
     });
   }
   return output;
@@ -29,7 +31,11 @@ async function unitState(context: CheckContext, unit: string, signal: AbortSigna
   const output = await lookAt(context, ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', unit], signal);
   const state = output.stdout.trim();
   if (output.exitCode === 0 && state !== '') return state;
-  throw new HpchaError({code: 'command', where: context.host, what: `systemctl does not tell the state of ${unit}`});
+  throw new HpchaError({
+    code: 'command',
+    where: context.host,
+    what: t('systemctl does not tell the state of {unit}', {unit}),
+  });
 }
 
 export const hostChecks: CheckGroup = {
@@ -56,8 +62,8 @@ export const hostChecks: CheckGroup = {
     const installed = new Set(output.stdout.split('\n').flatMap((line) => /^(\S+) installed$/.exec(line)?.[1] ?? []));
     const missing = names.filter((name) => !installed.has(name));
     return missing.length === 0
-      ? yes(`${names.length} packages are installed`)
-      : no(`not installed: ${missing.join(', ')}`);
+      ? yes(t('{count} packages are installed', {count: names.length}))
+      : no(t('not installed: {names}', {names: missing.join(', ')}));
   },
 
   /** path */
@@ -69,7 +75,10 @@ export const hostChecks: CheckGroup = {
   'path-exists': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const output = await lookAt(context, ['test', '-e', path], signal);
-    return holds(output.exitCode === 0, `${path} is ${output.exitCode === 0 ? '' : 'not '}there`);
+    return holds(
+      output.exitCode === 0,
+      output.exitCode === 0 ? t('{path} is there', {path}) : t('{path} is not there', {path}),
+    );
   },
 
   /** path, seconds: it was written within the last seconds, by this host's clock. */
@@ -82,8 +91,8 @@ export const hostChecks: CheckGroup = {
       signal,
     );
     const age = Number.parseInt(output.stdout, 10);
-    if (output.exitCode !== 0 || Number.isNaN(age)) return no(`${path} is not there`);
-    return holds(age <= within, `${path} is ${age} s old`);
+    if (output.exitCode !== 0 || Number.isNaN(age)) return no(t('{path} is not there', {path}));
+    return holds(age <= within, t('{path} is {seconds} s old', {path, seconds: age}));
   },
 
   /** port: something listens on it. */
@@ -91,21 +100,21 @@ export const hostChecks: CheckGroup = {
     const port = numberArg(args, 'port');
     const output = await lookAt(context, ['ss', '-Hltn', `sport = :${port}`], signal);
     const open = output.exitCode === 0 && output.stdout.trim() !== '';
-    return holds(open, open ? `port ${port} is open` : `nothing listens on port ${port}`);
+    return holds(open, open ? t('port {port} is open', {port}) : t('nothing listens on port {port}', {port}));
   },
 
   /** path, fstype. From the kernel's table: never touches the mount, which may hang. */
   mounted: async (context, args, signal) => {
     const path = textArg(args, 'path');
     const types = await mountedTypes(context, path, signal);
-    return holds(types.at(-1) === textArg(args, 'fstype'), `${path}: ${types.at(-1) ?? 'nothing is mounted'}`);
+    return holds(types.at(-1) === textArg(args, 'fstype'), concat`${path}: ${types.at(-1) ?? t('nothing is mounted')}`);
   },
 
   /** path: nothing is mounted on it. */
   'not-mounted': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const types = await mountedTypes(context, path, signal);
-    return holds(types.length === 0, `${path}: ${types.at(-1) ?? 'nothing is mounted'}`);
+    return holds(types.length === 0, concat`${path}: ${types.at(-1) ?? t('nothing is mounted')}`);
   },
 
   'firewall-loaded': async (context, _args, signal) => {
@@ -113,7 +122,9 @@ export const hostChecks: CheckGroup = {
     const loaded = output.exitCode === 0;
     return holds(
       loaded,
-      loaded ? 'table inet hpcha is loaded' : `no table inet hpcha: ${output.stderr.trim().slice(0, 200)}`,
+      loaded
+        ? t('table inet hpcha is loaded')
+        : t('no table inet hpcha: {output}', {output: output.stderr.trim().slice(0, 200)}),
     );
   },
 };

@@ -2,6 +2,7 @@
 
 import type {Check, CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
 import {pause} from '../probe.ts';
@@ -32,7 +33,7 @@ async function owners(context: CheckContext, args: Args, signal: AbortSignal): P
 async function ownedOnce(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
   const vip = textArg(args, 'vip');
-  if (found.length === 0) return no(`no controller holds ${vip}`);
+  if (found.length === 0) return no(t('no controller holds {vip}', {vip}));
   return holds(found.length === 1, `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} ${vip}`);
 }
 
@@ -41,7 +42,7 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
   const found = await owners(context, args, signal);
   return holds(
     found.length === 1 && found[0] === textArg(args, 'owner'),
-    found.length === 0 ? 'nobody holds it' : `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} it`,
+    found.length === 0 ? t('nobody holds it') : `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} it`,
   );
 }
 
@@ -52,10 +53,11 @@ async function stays(context: CheckContext, args: Args, signal: AbortSignal): Pr
   const wanted = numberArg(args, 'samples');
   for (let sample = 1; sample <= wanted; sample += 1) {
     const seen = await ownedBy(context, args, signal);
-    if (seen.holds !== 'yes') return {...seen, saw: `sample ${sample} of ${wanted}: ${seen.saw}`};
+    if (seen.holds !== 'yes')
+      return {...seen, saw: t('sample {sample} of {count}: {saw}', {sample, count: wanted, saw: seen.saw})};
     if (sample < wanted) await pause(betweenSamplesMs, signal);
   }
-  return holds(true, `${textArg(args, 'owner')} alone holds it, ${wanted} times in a row`);
+  return holds(true, t('{host} alone holds it, {count} times in a row', {host: textArg(args, 'owner'), count: wanted}));
 }
 
 /** The address is on no interface here. */
@@ -73,15 +75,18 @@ async function neighbour(context: CheckContext, args: Args, signal: AbortSignal)
   ]);
   const believed = parseNeighbour(entry.stdout, vip, context.host).neighbourMac;
   const {mac} = parseAddresses(addresses.stdout, {vip, own: vip}, owner);
-  if (believed === null) return no(`${context.host} has no neighbour entry for ${vip}`);
-  return holds(believed === mac, `${context.host} sends to ${believed}, ${owner} has ${mac ?? 'no MAC'}`);
+  if (believed === null) return no(t('{host} has no neighbour entry for {vip}', {host: context.host, vip}));
+  return holds(
+    believed === mac,
+    t('{host} sends to {believed}, {owner} has {mac}', {host: context.host, believed, owner, mac: mac ?? 'no MAC'}),
+  );
 }
 
 /** state: what keepalived's notify script last wrote. */
 async function vrrpState(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const line = (await context.inspector(context.host).readFile(vrrpStatePath, signal))?.content.trim() ?? '';
   const state = line.split(' ')[2] ?? 'no state';
-  return holds(state === textArg(args, 'state'), `keepalived on ${context.host} is ${state}`);
+  return holds(state === textArg(args, 'state'), t('keepalived on {host} is {state}', {host: context.host, state}));
 }
 
 /** Before the address is used for the first time: nobody outside the cluster may answer it already. */
@@ -94,7 +99,9 @@ async function notForeign(context: CheckContext, args: Args, signal: AbortSignal
   const foreign = output.exitCode === 0;
   return holds(
     !foreign,
-    foreign ? `${vip} answers though no controller holds it: another machine has it` : `${vip} is free`,
+    foreign
+      ? t('{vip} answers though no controller holds it: another machine has it', {vip})
+      : t('{vip} is free', {vip}),
   );
 }
 

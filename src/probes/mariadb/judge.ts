@@ -128,7 +128,7 @@ function seenCell(
       version: facts.variables?.['version'] ?? null,
       grastate_seqno: typeof facts.grastate === 'object' ? (facts.grastate?.seqno.toString() ?? null) : facts.grastate,
       safe_to_bootstrap: typeof facts.grastate === 'object' ? (facts.grastate?.safeToBootstrap ?? null) : null,
-      sql_error: facts.sqlError,
+      sql_error: facts.sqlError?.toString() ?? null,
     },
   };
 }

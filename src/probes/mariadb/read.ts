@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {GaleraFacts, GrastateFacts} from '../../core/facts/services.ts';
+import type {Text} from '../../core/message.ts';
 import {unquoted, withoutComment} from '../../core/quoting.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
@@ -165,7 +166,7 @@ function existing(units: ReadonlyMap<string, UnitFacts>, name: string): UnitFact
   return units.get(name) ?? {unit: name, active: 'not-found', sub: '', mainPid: 0, restarts: 0, enabled: ''};
 }
 
-type SqlAnswer = Pick<GaleraFacts, 'status' | 'variables'> & {readonly error: string | null};
+type SqlAnswer = Pick<GaleraFacts, 'status' | 'variables'> & {readonly error: Text | null};
 
 /** A server that does not answer is a fact, not a lost reading: its files say more. A lost connection is a lost reading. */
 async function askSql(reader: HostReader, signal: AbortSignal): Promise<SqlAnswer> {

@@ -1,6 +1,8 @@
 // Checks of Redis and its sentinels that plans may name.
 
+import type {Text} from '../../core/message.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
+import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, yes} from '../check-group.ts';
 import {
@@ -52,27 +54,30 @@ async function answers(context: CheckContext, args: Args, signal: AbortSignal): 
 async function settled(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');
   const facts = await info(context, port, signal);
-  if (facts['loading'] !== '0') return no(`redis:${port} is loading its data`);
+  if (facts['loading'] !== '0') return no(t('redis:{port} is loading its data', {port}));
   const state = replicationState(facts, numberArg(args, 'replicas'));
   const patience = args['patience'];
   const uptime = Number(facts['uptime_in_seconds'] ?? '0');
   if (!state.settled && typeof patience === 'number' && uptime >= patience) {
-    return yes(`${state.saw}; left to the sentinels after ${uptime} s`);
+    return yes(t('{saw}; left to the sentinels after {seconds} s', {saw: state.saw, seconds: uptime}));
   }
   return holds(state.settled, state.saw);
 }
 
-function replicationState(facts: Readonly<Record<string, string>>, replicas: number): {settled: boolean; saw: string} {
+function replicationState(facts: Readonly<Record<string, string>>, replicas: number): {settled: boolean; saw: Text} {
   if (facts['role'] === 'master') {
     const online = Object.entries(facts).filter(
       ([key, value]) => /^slave\d+$/.test(key) && value.includes('state=online'),
     );
-    return {settled: online.length >= replicas, saw: `master with ${online.length} of ${replicas} replicas online`};
+    return {
+      settled: online.length >= replicas,
+      saw: t('master with {online} of {count} replicas online', {online: online.length, count: replicas}),
+    };
   }
   const link = facts['master_link_status'] ?? 'unknown';
   return {
     settled: link === 'up' && facts['master_sync_in_progress'] === '0',
-    saw: `replica of ${facts['master_host'] ?? '?'}, link ${link}`,
+    saw: t('replica of {master}, link {link}', {master: facts['master_host'] ?? '?', link}),
   };
 }
 
@@ -106,7 +111,7 @@ async function replicaLevel(context: CheckContext, args: Args, signal: AbortSign
   const line = Object.entries(facts).find(
     ([key, value]) => /^slave\d+$/.test(key) && value.includes(`ip=${address},`),
   )?.[1];
-  if (line === undefined) return no(`${address} is no replica of this master`);
+  if (line === undefined) return no(t('{address} is no replica of this master', {address}));
   const offset = /offset=(\d+)/.exec(line)?.[1];
   return holds(
     offset === facts['master_repl_offset'],
@@ -118,7 +123,10 @@ async function replicaLevel(context: CheckContext, args: Args, signal: AbortSign
 async function sentinelNames(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const reply = await context.reader(context.host).redis(26379, sentinelQuery('MASTER', textArg(args, 'name')), signal);
   const {ip} = parsePairs(reply, context.host);
-  return holds(ip === textArg(args, 'address'), `the sentinel of ${context.host} names ${ip ?? 'nobody'}`);
+  return holds(
+    ip === textArg(args, 'address'),
+    t('the sentinel of {host} names {master}', {host: context.host, master: ip ?? 'nobody'}),
+  );
 }
 
 /** name, address, priority: this sentinel has read that replica's priority. */
@@ -130,7 +138,7 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
   const found = replicas.find(({ip}) => ip === textArg(args, 'address'))?.['slave-priority'];
   return holds(
     found === String(numberArg(args, 'priority')),
-    `the sentinel of ${context.host} has priority ${found ?? '?'}`,
+    t('the sentinel of {host} has priority {priority}', {host: context.host, priority: found ?? '?'}),
   );
 }
 
@@ -138,7 +146,7 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
 async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const file = textArg(args, 'file');
-  if ((await inspector.readFile(file, signal)) !== null) return yes(`${file} is there`);
+  if ((await inspector.readFile(file, signal)) !== null) return yes(t('{path} is there', {path: file}));
   const directory = textArg(args, 'directory');
   const found = await inspector.inspect(
     [
@@ -166,7 +174,7 @@ async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal
   const names = found.stdout.split('\n').filter((line) => line !== '');
   return holds(
     names.length === 0,
-    names.length === 0 ? 'no data yet' : `data of another installation: ${names.join(' ')}`,
+    names.length === 0 ? t('no data yet') : t('data of another installation: {names}', {names: names.join(' ')}),
   );
 }
 
@@ -193,7 +201,7 @@ async function knows(context: CheckContext, args: Args, signal: AbortSignal): Pr
 async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = numberArg(args, 'nodes');
   const known = await nodes(context, numberArg(args, 'port'), signal);
-  return holds(known.length >= wanted, `knows ${known.length} of ${wanted} nodes`);
+  return holds(known.length >= wanted, t('knows {known} of {count} nodes', {known: known.length, count: wanted}));
 }
 
 /** State ok, all slots served, every node alive, and no replica on its master's machine (anti-affinity, docs/services.md#redis-cluster). */

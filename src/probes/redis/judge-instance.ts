@@ -42,7 +42,7 @@ function judgeSilence(host: RedisHost, instance: RedisInstanceFacts): Finding | 
     params: {port, unit: unit?.unit ?? '', state: unit?.active ?? '', error: instance.error ?? ''},
     evidence: {
       command: running ? `INFO on port ${port}` : `systemctl show ${unit?.unit ?? ''}`,
-      raw: running ? (instance.error ?? '') : `ActiveState=${unit?.active ?? ''} SubState=${unit?.sub ?? ''}`,
+      raw: running ? String(instance.error ?? '') : `ActiveState=${unit?.active ?? ''} SubState=${unit?.sub ?? ''}`,
       ...(host.at === null ? {} : {at: host.at}),
     },
     remedy: 'start',

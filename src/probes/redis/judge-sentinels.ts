@@ -193,7 +193,7 @@ function judgeSentinel(view: SentinelView, host: RedisHost, sentinel: SentinelFa
   }
   if (sentinel.master === null || sentinel.quorumCheck === null) {
     const params = {error: sentinel.error ?? ''};
-    const evidence = {command: 'SENTINEL MASTER', raw: sentinel.error ?? ''};
+    const evidence = {command: 'SENTINEL MASTER', raw: String(sentinel.error ?? '')};
     return [sentinelFinding(host, {code: 'RedisSentinelNotAnswering', level: 'unknown', params, evidence})];
   }
   return [

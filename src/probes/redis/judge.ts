@@ -50,7 +50,7 @@ export function instanceFacts(instance: RedisInstanceFacts | null): CellFacts {
 
 /** The controller is confirmed to be gone; its Redis counts as lost, not as unknown. */
 export function nodeLost(host: RedisHost): Finding {
-  const raw = host.reading.kind === 'lost' ? host.reading.error.what : '';
+  const raw = host.reading.kind === 'lost' ? String(host.reading.error.what) : '';
   return {
     code: 'RedisNodeLost',
     level: 'warning',

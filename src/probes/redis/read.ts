@@ -12,7 +12,9 @@ import type {
   SentinelFacts,
   SentinelPeerFacts,
 } from '../../core/facts/services.ts';
+import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
@@ -163,8 +165,8 @@ function integer(text: string, where: string): number {
   return Number(text);
 }
 
-function notAnAnswer(where: string, what: string): HpchaError {
-  return new HpchaError({code: 'parse', where, what: `Redis answered ${what}`});
+function notAnAnswer(where: string, what: Text): HpchaError {
+  return new HpchaError({code: 'parse', where, what: t('Redis answered {what}', {what})});
 }
 
 /** A healthy instance answers in a millisecond; one that is stopped, swapping or forking must not hold up the rest, login included. */
@@ -267,7 +269,7 @@ async function readInstance(
 ): Promise<RedisInstanceFacts> {
   const silent = {port, unit, info: null, config: null, clusterInfo: null, clusterNodes: null};
   // Nothing listens where nothing runs; asking would only cost a connection that is refused.
-  if (unit.active === 'not-found') return {...silent, error: `${unit.unit} does not exist`};
+  if (unit.active === 'not-found') return {...silent, error: t('{path} does not exist', {path: unit.unit})};
   const ask = asker(reader, port, signal);
   const [info, config] = await Promise.all([
     ask(redisInfoQuery, (reply) => parseInfo(reply, reader.host)),
@@ -330,19 +332,20 @@ function tiltOf(info: Readonly<Record<string, string>> | null): boolean | null {
 }
 
 /** A sentinel says that there is no quorum by an error reply: that is its answer, not a failure to ask. */
-function noQuorumAnswer(error: string | null): string | null {
+function noQuorumAnswer(failure: Text | null): string | null {
+  const error = failure === null ? null : String(failure);
   const at = error?.indexOf('NOQUORUM') ?? -1;
   return error === null || at < 0 ? null : error.slice(at);
 }
 
-type Answer<T> = {readonly value: T} | {readonly error: string};
+type Answer<T> = {readonly value: T} | {readonly error: Text};
 type Ask = <T>(query: RedisQuery, parse: (reply: RedisReply) => T) => Promise<Answer<T>>;
 
 function answerOf<T>(answer: Answer<T>): T | null {
   return 'value' in answer ? answer.value : null;
 }
 
-function errorOf(answer: Answer<unknown>): string | null {
+function errorOf(answer: Answer<unknown>): Text | null {
   return 'error' in answer ? answer.error : null;
 }
 
@@ -350,7 +353,7 @@ function errorOf(answer: Answer<unknown>): string | null {
 function asker(reader: HostReader, port: number, signal: AbortSignal): Ask {
   return async (query, parse) => {
     const limit = new AbortController();
-    const what = `Redis on port ${port} did not answer within ${queryTimeoutMs / 1000} s`;
+    const what = t('Redis on port {port} did not answer within {seconds} s', {port, seconds: queryTimeoutMs / 1000});
     const timer = setTimeout(
       () => limit.abort(new HpchaError({code: 'timeout', where: reader.host, what})),
       queryTimeoutMs,

@@ -4,6 +4,7 @@ import {type Argv, script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
 import {isRunning} from '../../core/service.ts';
 import {expandHosts, pingConfPath} from '../../core/slurm-conf.ts';
+import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
@@ -24,7 +25,7 @@ function said(output: Output): string {
 /** A credential made here is accepted here; the same key on other machines is the digests' business. */
 async function mungeWorks(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['sh', '-c', 'munge -n | unmunge'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? 'munge accepts its own credential' : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('munge accepts its own credential') : said(output));
 }
 
 /** The key in use is the one that this program keeps: only then may it be written on another machine. */
@@ -34,12 +35,12 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
     inspector.readFile(textArg(args, 'file'), signal),
     inspector.readFile('/etc/hpcha/secrets/munge', signal),
   ]);
-  if (used === null) return unknown(`${textArg(args, 'file')} is not there`);
+  if (used === null) return unknown(t('{path} is not there', {path: textArg(args, 'file')}));
   const same = kept !== null && kept.content.trim() === used.content.trim();
   const advice = 'copy it to the new machine by hand: install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
   return holds(
     same,
-    same ? 'the key in use is the one kept here' : `the key in use was made by somebody else; ${advice}`,
+    same ? t('the key in use is the one kept here') : t('the key in use was made by somebody else; {advice}', {advice}),
   );
 }
 
@@ -48,14 +49,14 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
   const units = ['slurmdbd.service'] as const;
   const shown = await context.reader(context.host).look(unitShowCommand('slurmdbd-unit', units), signal);
   const unit = parseUnitShow(shown.stdout, units, context.host).get('slurmdbd.service');
-  if (!isRunning(unit)) return no(`slurmdbd is ${unit?.active ?? 'unknown'}`);
+  if (!isRunning(unit)) return no(t('slurmdbd is {state}', {state: unit?.active ?? 'unknown'}));
   const sacctmgr = `${textArg(args, 'bin')}sacctmgr`;
   const output = await inspect(
     context,
     [sacctmgr, '--noheader', '--parsable2', 'show', 'cluster', 'format=cluster'],
     signal,
   );
-  return holds(output.exitCode === 0, output.exitCode === 0 ? 'accounting answers' : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting answers') : said(output));
 }
 
 /** This controller answers a ping, whether it is in control or stands by. */
@@ -71,22 +72,22 @@ async function slurmctldAnswers(context: CheckContext, args: Args, signal: Abort
   );
   const output = await inspect(context, argv, signal);
   const ping = parsePing(output.stdout, context.host).find((each) => each.host === host);
-  if (ping === undefined) return no(`scontrol ping does not name ${host}`);
+  if (ping === undefined) return no(t('scontrol ping does not name {host}', {host}));
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);
 }
 
 /** Some controller is in control: it answers what a standby refuses to answer. */
 async function inControl(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%D'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? 'slurmctld answers for the cluster' : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('slurmctld answers for the cluster') : said(output));
 }
 
 /** path, index: the newest heartbeat was written by that controller (0 is the first SlurmctldHost). */
 async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', textArg(args, 'path')], signal);
   const index = output.stdout.trim();
-  if (output.exitCode !== 0 || index === '') return unknown(said(output) || 'no heartbeat can be read');
-  return holds(index === textArg(args, 'index'), `the heartbeat is written by controller ${index}`);
+  if (output.exitCode !== 0 || index === '') return unknown(said(output) || t('no heartbeat can be read'));
+  return holds(index === textArg(args, 'index'), t('the heartbeat is written by controller {index}', {index}));
 }
 
 /** None of the nodes is silent (`*`), down, unknown or invalid. Drained ones are somebody's intention. One question for all. */
@@ -106,7 +107,10 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
   const bad = wanted.filter((node) => /^$|^(down|unknown|inval|unk)|\*/.test(states.get(node) ?? ''));
   const named = bad.slice(0, 5).map((node) => `${node} ${states.get(node) ?? 'not known to slurmctld'}`);
   const rest = bad.length > named.length ? ` and ${bad.length - named.length} more` : '';
-  return holds(bad.length === 0, bad.length === 0 ? `${wanted.length} nodes take jobs` : `${named.join(', ')}${rest}`);
+  return holds(
+    bad.length === 0,
+    bad.length === 0 ? t('{count} nodes take jobs', {count: wanted.length}) : `${named.join(', ')}${rest}`,
+  );
 }
 
 /** bin, job (a name), hosts, present: every host's client sees (or none sees) a job of that name in the queue. */

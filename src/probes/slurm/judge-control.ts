@@ -13,6 +13,7 @@ import {
 import type {Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
@@ -75,7 +76,7 @@ function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] 
 /** Nobody could read one, or nobody has written one: who is in control is not known. */
 function judgeNoHeartbeat(view: SlurmView): readonly Finding[] {
   if (view.running.length === 0) return [];
-  const raw = view.hosts.map((host) => `${host.host}: ${host.facts?.heartbeatError ?? 'no such file'}`).join('\n');
+  const raw = view.hosts.map((host) => `${host.host}: ${host.facts?.heartbeatError ?? t('no such file')}`).join('\n');
   return [
     {
       code: 'SlurmControlUnknown',
@@ -171,7 +172,8 @@ export function heartbeatEvidence(view: SlurmView): NonNullable<Finding['evidenc
     .filter((host) => host.facts !== null)
     .map((host) => {
       const beat = host.facts?.heartbeat;
-      if (beat === null || beat === undefined) return `${host.host}: ${host.facts?.heartbeatError ?? 'no such file'}`;
+      if (beat === null || beat === undefined)
+        return `${host.host}: ${host.facts?.heartbeatError ?? t('no such file')}`;
       return `${host.host}: index ${beat.index} written ${beat.writtenAt} age ${beat.ageSeconds}s ${beat.digest}`;
     })
     .join('\n');
@@ -211,7 +213,7 @@ function judgePlace(view: SlurmView, host: SlurmHost): readonly Finding[] {
   if (heartbeatError !== null) {
     const level = view.inControl?.host === host.host ? 'critical' : 'warning';
     const params = {path: stateLocation.path, error: heartbeatError};
-    const evidence = {command: `od ${stateLocation.path}/heartbeat`, raw: heartbeatError};
+    const evidence = {command: `od ${stateLocation.path}/heartbeat`, raw: String(heartbeatError)};
     found.push({...base, code: 'SlurmStateDirUnreadable', level, params, evidence});
   }
   return found;

@@ -166,13 +166,13 @@ function judgeUnreadCluster(input: JudgeInput, view: SlurmView, control: readonl
   const reading = input.snapshot.shared.slurmCluster;
   if (reading.kind !== 'lost' || view.hosts.every((host) => host.facts === null)) return [];
   if (control.some((finding) => finding.level === 'critical')) return [];
-  const evidence = {command: 'sinfo; sdiag', raw: reading.error.what, at: reading.at};
+  const evidence = {command: 'sinfo; sdiag', raw: String(reading.error.what), at: reading.at};
   const params = {error: reading.error.what};
   return [{code: 'SlurmClusterUnread', level: 'unknown', where: 'cluster', service: 'slurm', params, evidence}];
 }
 
 function controllerLost(host: SlurmHost): Finding {
-  const raw = host.reading.kind === 'lost' ? host.reading.error.what : '';
+  const raw = host.reading.kind === 'lost' ? String(host.reading.error.what) : '';
   const evidence = {command: 'read slurm', raw};
   return {code: 'SlurmctldLost', level: 'warning', where: host.host, service: 'slurm', params: {}, evidence};
 }

@@ -11,6 +11,7 @@ import type {HostName} from '../../core/service.ts';
 import {parseGpus} from '../../core/slurm-conf.ts';
 import {usageOf} from '../../core/slurm-job.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {wholeText} from '../option-files.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
@@ -171,7 +172,11 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
     const parts = parsePartitions(textOf(partitions, looks[1], reader.host));
     // sinfo has no mark of its end; the partitions say how many nodes there are at least.
     if (summary.unreadLines === undefined && parts.some((part) => part.nodes > 0) && summary.nodesTotal === 0)
-      throw new HpchaError({code: 'parse', where: reader.host, what: `${looks[0].name} was cut off`});
+      throw new HpchaError({
+        code: 'parse',
+        where: reader.host,
+        what: t('{command} was cut off', {command: looks[0].name}),
+      });
     return {
       askedOf: reader.host,
       ...summary,
@@ -199,11 +204,12 @@ function isMissing(result: ReadResult | undefined): boolean {
 }
 
 function textOf(result: ReadResult | undefined, look: ReadCommand, where: string): string {
-  if (result === undefined) throw new HpchaError({code: 'bug', where, what: `${look.name} was not asked`});
+  if (result === undefined)
+    throw new HpchaError({code: 'bug', where, what: t('{command} was not asked', {command: look.name})});
   if (result.kind === 'error') throw result.error;
   const {stdout, truncated} = result.output;
   if (truncated || (stdout !== '' && !stdout.endsWith('\n')))
-    throw new HpchaError({code: 'parse', where, what: `${look.name} was cut off`});
+    throw new HpchaError({code: 'parse', where, what: t('{command} was cut off', {command: look.name})});
   return result.output.stdout;
 }
 

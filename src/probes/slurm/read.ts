@@ -6,7 +6,9 @@ import {can} from '../../core/capabilities.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/services.ts';
+import {concat, type Text} from '../../core/message.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
 import {wholeText} from '../option-files.ts';
@@ -178,16 +180,16 @@ type Answers = {
   part<T>(look: ReadCommand, parse: (output: Output) => T): T | null;
   /** The answer itself; what failed is thrown. */
   must(look: ReadCommand): Output;
-  readonly problems: readonly string[];
+  readonly problems: readonly Text[];
 };
 
 async function answersOf(reader: HostReader, looks: readonly ReadCommand[], signal: AbortSignal): Promise<Answers> {
   const results = await reader.readAll(looks, signal);
-  const problems: string[] = [];
+  const problems: Text[] = [];
   const resultOf = (look: ReadCommand): ReadResult => {
     const result = results[looks.findIndex((each) => each.name === look.name)];
     if (result === undefined)
-      throw new HpchaError({code: 'bug', where: reader.host, what: `${look.name} was not asked`});
+      throw new HpchaError({code: 'bug', where: reader.host, what: t('{command} was not asked', {command: look.name})});
     return result;
   };
   return {
@@ -200,14 +202,14 @@ async function answersOf(reader: HostReader, looks: readonly ReadCommand[], sign
     part(look, parse) {
       const result = resultOf(look);
       if (result.kind === 'error') {
-        problems.push(`${look.name}: ${result.error.what}`);
+        problems.push(concat`${look.name}: ${result.error.what}`);
         return null;
       }
       try {
         return parse(result.output);
       } catch (thrown) {
         if (!(thrown instanceof HpchaError)) throw thrown;
-        problems.push(`${look.name}: ${thrown.what}`);
+        problems.push(concat`${look.name}: ${thrown.what}`);
         return null;
       }
     },
@@ -331,7 +333,7 @@ async function lookForHeartbeat(
   if (file === undefined || clock === undefined) {
     throw new HpchaError({code: 'bug', where: reader.host, what: 'two looks gave fewer answers'});
   }
-  const failed = (error: string | null, again: boolean) => ({heartbeat: null, heartbeatError: error, again});
+  const failed = (error: Text | null, again: boolean) => ({heartbeat: null, heartbeatError: error, again});
   if (file.kind === 'error') return failed(file.error.what, false);
   if (clock.kind === 'error') return failed(clock.error.what, false);
   if (file.output.exitCode !== 0) {

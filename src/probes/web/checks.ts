@@ -1,5 +1,7 @@
 // Checks of the web services: they answer at their ports, nginx answers in front of them, and accepts its configuration.
 
+import {concat} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
 import {parseAnswers, parseHealthWords, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
 
@@ -19,7 +21,7 @@ export const webChecks: CheckGroup = {
     const silent = wanted.flatMap(({name, port}) => {
       const answer = answers.get(`http://127.0.0.1:${port}/healthz`);
       if (answer?.http === 200 && words.has(name)) return [];
-      return [`${name}: ${answer?.http ?? answer?.error ?? 'no answer'}`];
+      return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
     });
     return silent.length === 0 ? yes(`${wanted.length} answer`) : no(silent.join('; '));
   },
@@ -37,7 +39,7 @@ export const webChecks: CheckGroup = {
     const words = parseHealthWords(stdout);
     const silent = wanted.flatMap(({name, url}) => {
       const answer = answers.get(url);
-      if (answer?.http !== 200) return [`${name}: ${answer?.http ?? answer?.error ?? 'no answer'}`];
+      if (answer?.http !== 200) return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
       return words.has(name) ? [] : [`${name}: something else answers at its path`];
     });
     if (silent.length > 0) return no(silent.join('; '));
@@ -50,7 +52,7 @@ export const webChecks: CheckGroup = {
   'web-front-answers': async (context, _args, signal) => {
     const {stdout} = await context.inspector(context.host).inspect(webFrontArgv, {timeoutMs}, signal);
     const [answer] = parseAnswers(stdout).values();
-    return holds(answer?.http === 200, `nginx: ${answer?.http ?? answer?.error ?? 'no answer'}`);
+    return holds(answer?.http === 200, concat`nginx: ${answer?.http ?? answer?.error ?? t('no answer')}`);
   },
 
   /** program, user: the user has a one-time password that was not used yet, in the word of the program itself. */
@@ -60,12 +62,16 @@ export const webChecks: CheckGroup = {
     const {exitCode, stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs: 30_000}, signal);
     const saw = stdout.trim().slice(-200);
     // Another exit code is the program's failure, which says nothing about the user.
-    if (exitCode !== 0 && exitCode !== 1) return unknown(`it could not be asked (exit code ${exitCode})`);
+    if (exitCode !== 0 && exitCode !== 1)
+      return unknown(t('it could not be asked (exit code {code})', {code: exitCode}));
     return holds(exitCode === 0, saw);
   },
 
   'nginx-accepts': async (context, _args, signal) => {
     const output = await context.inspector(context.host).inspect(['nginx', '-t', '-q'], {timeoutMs}, signal);
-    return holds(output.exitCode === 0, output.exitCode === 0 ? 'nginx accepts it' : output.stderr.trim().slice(-600));
+    return holds(
+      output.exitCode === 0,
+      output.exitCode === 0 ? t('nginx accepts it') : output.stderr.trim().slice(-600),
+    );
   },
 };

@@ -10,6 +10,7 @@ import {notAsked, type Reading} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {word} from '../../text/cells.ts';
+import {t} from '../../text/phrases.ts';
 import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
 
 // How many more controllers may die abruptly before somebody's page stays away: web services fail over by nginx and by the address.
@@ -107,7 +108,7 @@ function judgeService(host: HostName, service: string, facts: WebServiceFacts): 
     return [finding('WebServiceDown', 'warning', host, {name: service, state: facts.unit.active}, 'start')];
   }
   if (facts.http === null) {
-    return [finding('WebServiceSilent', 'warning', host, {name: service, why: facts.error ?? 'it said nothing'})];
+    return [finding('WebServiceSilent', 'warning', host, {name: service, why: facts.error ?? t('it said nothing')})];
   }
   const failing = facts.failing.join(', ') || '?';
   if (facts.http !== 200 || facts.status === 'failed') {
@@ -120,7 +121,7 @@ function judgeService(host: HostName, service: string, facts: WebServiceFacts): 
 function judgeProxy(host: HostName, {proxy}: WebFacts): readonly Finding[] {
   if (!isRunning(proxy.unit)) return [finding('WebProxyDown', 'warning', host, {state: proxy.unit.active}, 'start')];
   if (proxy.http === 200) return [];
-  const why = proxy.error ?? `it answered ${proxy.http ?? 'nothing'}`;
+  const why = proxy.error ?? t('it answered {status}', {status: proxy.http ?? 'nothing'});
   return [finding('WebProxySilent', 'warning', host, {why})];
 }
 
@@ -170,7 +171,7 @@ function wordOf({services, proxy}: WebFacts): Message {
 
 function factsOf({snapshot}: JudgeInput, {services, proxy, certificate}: WebFacts): CellFacts {
   const each = Object.entries(services).flatMap(([name, facts]): readonly (readonly [string, CellFacts[string]])[] => [
-    [name, facts.http === null ? (facts.error ?? facts.unit.active) : (facts.status ?? String(facts.http))],
+    [name, facts.http === null ? String(facts.error ?? facts.unit.active) : (facts.status ?? String(facts.http))],
     [`${name}_ms`, facts.latencyMs],
   ]);
   const versions = new Set(Object.values(services).flatMap(({version}) => version ?? []));

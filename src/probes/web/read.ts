@@ -6,7 +6,9 @@ import type {Argv, ReadCommand} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {CertificateFacts, WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
+import type {Text} from '../../core/message.ts';
 import {type WebService, type WebServiceName, webServices} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
 import type {ReadResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {defineCommand} from '../read-kit.ts';
@@ -79,7 +81,7 @@ export type Answer = {
   readonly http: number | null;
   readonly latencyMs: number;
   /** curl's exit code where it is not 0, in words. */
-  readonly error: string | null;
+  readonly error: Text | null;
 };
 
 /** Answers by address, as `written` of the catalogue ends each of them. curl before 7.75 knows no `exitcode` and leaves its place empty. */
@@ -89,21 +91,21 @@ export function parseAnswers(text: string): ReadonlyMap<string, Answer> {
     /^hpcha (\S+) (\d{3}) ([\d.]+) (\d*)$/gm,
   )) {
     const http = Number(status) === 0 ? null : Number(status);
-    const error = code === '' ? (http === null ? 'no answer' : null) : curlError(Number(code));
+    const error = code === '' ? (http === null ? t('no answer') : null) : curlError(Number(code));
     found.set(address, {http, latencyMs: Math.round(Number(seconds) * 1000), error});
   }
   return found;
 }
 
-function curlError(code: number): string | null {
-  const known: Readonly<Record<number, string>> = {
+function curlError(code: number): Text | null {
+  const known: Readonly<Record<number, Text>> = {
     0: '',
-    7: 'nothing listens there',
-    28: 'no answer within 3 s',
-    52: 'it closed the connection without an answer',
-    56: 'it closed the connection',
+    7: t('nothing listens there'),
+    28: t('no answer within {seconds} s', {seconds: '3'}),
+    52: t('it closed the connection without an answer'),
+    56: t('it closed the connection'),
   };
-  const said = known[code] ?? `curl ended with ${code}`;
+  const said = known[code] ?? t('curl ended with {code}', {code});
   return said === '' ? null : said;
 }
 

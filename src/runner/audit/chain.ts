@@ -2,6 +2,8 @@
 
 import {createHash} from 'node:crypto';
 import * as z from 'zod';
+import type {Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 
 /** What every copy holds of an operation; the same words on the console and on every controller. */
 const bodySchema = z.object({
@@ -81,7 +83,7 @@ export type AuditProblem = {
   readonly copy: string;
   /** Line number from 1; 0: the copy as a whole. */
   readonly line: number;
-  readonly what: string;
+  readonly what: Text;
 };
 
 export function verifyAudit(copies: readonly AuditCopy[]): readonly AuditProblem[] {
@@ -102,12 +104,13 @@ function linesOf(text: string): readonly (AuditLine | null)[] {
 function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readonly AuditProblem[] {
   return lines.flatMap((line, index): readonly AuditProblem[] => {
     const at = {copy, line: index + 1};
-    if (line === null) return [{...at, what: 'it is not a line of an audit journal'}];
+    if (line === null) return [{...at, what: t('it is not a line of an audit journal')}];
     const {prev, hash, ...body} = line;
-    if (auditHash(prev, body) !== hash) return [{...at, what: `run ${line.opId} was changed after it was written`}];
+    if (auditHash(prev, body) !== hash)
+      return [{...at, what: t('run {run} was changed after it was written', {run: line.opId})}];
     const before = lines.slice(0, index).findLast((each) => each !== null);
     if (before === undefined || before.hash === prev) return [];
-    return [{...at, what: `a line before run ${line.opId} was removed or exchanged`}];
+    return [{...at, what: t('a line before run {run} was removed or exchanged', {run: line.opId})}];
   });
 }
 
@@ -130,7 +133,10 @@ function forgotten(
         missing.set(remembered, {
           copy,
           line: 0,
-          what: `${other.name} remembers a line of it from before run ${line.opId} that is gone or was rewritten`,
+          what: t('{other} remembers a line of it from before run {run} that is gone or was rewritten', {
+            other: other.name,
+            run: line.opId,
+          }),
         });
     }
   }

@@ -8,6 +8,7 @@ import {script, withConstants} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/operation.ts';
 import type {PastOperation} from '../../core/run-event.ts';
+import {recognized} from '../../text/stored.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {type AuditBody, type AuditCopy, type AuditLine, auditLine, mergeAudit} from './chain.ts';
 
@@ -177,10 +178,10 @@ export function asPast(line: AuditLine): PastOperation {
   return {
     runId: line.opId,
     action: line.action,
-    title: line.title,
+    title: recognized(line.title),
     at: Date.parse(line.at),
     result: line.result,
-    stop: line.stop,
+    stop: line.stop && recognized(line.stop),
     operator: line.operator,
     touched: changed + failed + unknown > 0,
     safe: line.danger === 'safe',

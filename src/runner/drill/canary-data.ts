@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {FinalReads} from '../../core/drill/measure.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {DrillDeps} from './drill-deps.ts';
 
 export const canaryDatabase = 'hpcha_drill';
@@ -93,7 +94,7 @@ export async function readEach(
       try {
         return [[host, await read(host)] as const];
       } catch (thrown) {
-        deps.progress(`the final read on ${host} failed: ${toHpchaError(thrown, host).message}`);
+        deps.progress(t('the final read on {host} failed: {why}', {host, why: toHpchaError(thrown, host).text}));
         return [];
       }
     }),

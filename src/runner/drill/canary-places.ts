@@ -6,6 +6,7 @@ import type {CanaryService, DrillSpec} from '../../core/drill/drill.ts';
 import type {Attempt, FinalReads} from '../../core/drill/measure.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {
   accountSql,
@@ -137,7 +138,7 @@ export async function clearPlaces(
       try {
         await act();
       } catch (thrown) {
-        deps.progress(`cleaning up on ${host}: ${toHpchaError(thrown, host).message}`);
+        deps.progress(t('cleaning up on {host}: {why}', {host, why: toHpchaError(thrown, host).text}));
       }
     }),
   );

@@ -5,8 +5,10 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
 import {withIncidents} from '../../core/incident.ts';
+import {concat, type Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {findingText} from '../../text/findings.ts';
+import {findingPhrase, findingText} from '../../text/findings.ts';
+import {t} from '../../text/phrases.ts';
 import type {DrillDeps, Judged} from './drill-deps.ts';
 import {lastDrillAge} from './fault.ts';
 import {pause} from './stream.ts';
@@ -29,9 +31,12 @@ export async function checkPreflight(spec: DrillSpec, deps: DrillDeps, signal: A
     if (greenSince !== null && performance.now() - greenSince >= spec.waits.preflightMs) return;
     const why = deps.stopRequested();
     if (why !== null) throw refused(spec, why);
-    if (!green) deps.progress(`waiting for green: ${whatIsWrong(judged, deps)}`);
+    if (!green) deps.progress(t('waiting for green: {why}', {why: whatIsWrong(judged, deps)}));
     if (performance.now() - begun > spec.waits.preflightMs + patienceMs) {
-      throw refused(spec, `not everything is green, so a drill would prove nothing: ${whatIsWrong(judged, deps)}`);
+      throw refused(
+        spec,
+        t('not everything is green, so a drill would prove nothing: {why}', {why: whatIsWrong(judged, deps)}),
+      );
     }
     await pause(Math.min(5_000, Math.max(500, spec.waits.preflightMs / 10)), signal);
   }
@@ -45,7 +50,11 @@ async function refuseTooSoon(spec: DrillSpec, deps: DrillDeps, signal: AbortSign
     if (age === null || age >= wait) continue;
     const left = wait - age;
     if (config.lab) await pause(left * 1000, signal);
-    else throw refused(spec, `the last drill was ${age} s ago (on ${hostname}); wait ${left} s more`);
+    else
+      throw refused(
+        spec,
+        t('the last drill was {age} s ago (on {host}); wait {left} s more', {age, host: hostname, left}),
+      );
   }
 }
 
@@ -70,16 +79,16 @@ export function leftToOperator(judged: Judged, deps: DrillDeps): readonly Findin
   return left.every((each) => together.includes(each) || follows(each)) ? together : [];
 }
 
-export function whatIsWrong(judged: Judged, deps: DrillDeps): string {
+export function whatIsWrong(judged: Judged, deps: DrillDeps): Text {
   const found = against(judged, deps);
   const [worst] = found;
-  if (worst === undefined) return `the verdict is ${judged.level}`;
-  const rest = found.length > 1 ? ` (and ${found.length - 1} more)` : '';
-  return `${worst.code}: ${findingText(worst)}${rest}`;
+  if (worst === undefined) return t('the verdict is {level}', {level: judged.level});
+  const first = concat`${worst.code}: ${findingPhrase(worst)}`;
+  return found.length > 1 ? t('{first} (and {count} more)', {first, count: found.length - 1}) : first;
 }
 
-function refused(spec: DrillSpec, what: string): HpchaError {
-  return new HpchaError({code: 'refused', where: spec.drill, what, hint: 'nothing was broken'});
+function refused(spec: DrillSpec, what: Text): HpchaError {
+  return new HpchaError({code: 'refused', where: spec.drill, what, hint: t('nothing was broken')});
 }
 
 // What is seen of the cluster while a drill lasts, and whether it is such that the drill has to end at once.
@@ -126,7 +135,7 @@ export class Impact {
       const worst = this.#take(await this.#deps.support.look(signal));
       this.#found ??= worst;
     } catch (thrown) {
-      this.#deps.progress(`a look failed: ${toHpchaError(thrown, 'drill').message}`);
+      this.#deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, 'drill').text}));
     }
   }
 
@@ -170,7 +179,7 @@ export async function checkRefusals(
   const found: Finding[] = [];
   for (const action of mustRefuse) {
     const answer = await deps.support.ask(action, signal);
-    deps.progress(`${action}: ${answerText(answer)}`);
+    deps.progress(concat`${action}: ${answerText(answer)}`);
     if (isHarmless(answer)) continue;
     found.push({code: 'DrillNotRefused', level: 'critical', where: target, params: {drill, action}});
   }
@@ -189,9 +198,11 @@ function isHarmless(answer: PlanResult): boolean {
   return answer.kind === 'refusal' || answer.plan.danger === 'safe';
 }
 
-function answerText(answer: PlanResult): string {
+function answerText(answer: PlanResult): Text {
   if (answer.kind === 'refusal') return `refused: ${answer.findings.map(({code}) => code).join(', ')}`;
-  return isHarmless(answer) ? `no more than ${answer.plan.title}` : `NOT refused: ${answer.plan.title}`;
+  return isHarmless(answer)
+    ? t('no more than {title}', {title: answer.plan.title})
+    : t('NOT refused: {title}', {title: answer.plan.title});
 }
 
 // Waits until the cluster is well again after a fault was taken back, and tells what is not.
@@ -216,7 +227,7 @@ export async function waitUntilHealed(
   const until = now() + spec.waits.healMs;
   let green = 0;
   let first: number | null = null;
-  let wrong = 'it was not looked at';
+  let wrong: Text = t('it was not looked at');
   while (now() < until) {
     const at = now();
     const judged = await lookOrNull(spec, deps, signal);
@@ -247,7 +258,7 @@ async function lookOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSign
     return await deps.support.look(signal);
   } catch (thrown) {
     if (signal.aborted) throw thrown;
-    deps.progress(`a look failed: ${toHpchaError(thrown, drill).message}`);
+    deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, drill).text}));
     return null;
   }
 }

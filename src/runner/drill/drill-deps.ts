@@ -3,6 +3,7 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding, Level} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
+import type {Text} from '../../core/message.ts';
 import type {Permit} from '../../core/operation.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {RunEventBody} from '../../core/run-event.ts';
@@ -34,7 +35,7 @@ export type DrillSupport = {
   /** null: this cluster's power cannot be controlled from here. */
   readonly power: Power | null;
   /** Path of the single executable; null where there is none, with the reason. */
-  program(): {readonly path: string} | {readonly path: null; readonly why: string};
+  program(): {readonly path: string} | {readonly path: null; readonly why: Text};
   /** Plans another action on fresh evidence, to be carried out under the same lock. */
   ask(action: string, signal: AbortSignal): Promise<PlanResult>;
 };
@@ -52,8 +53,8 @@ export type DrillDeps = {
   readonly secrets: SecretValues;
   connection(host: HostName): HostConnection;
   emit(event: RunEventBody): void;
-  progress(line: string): void;
-  stopRequested(): string | null;
+  progress(line: Text): void;
+  stopRequested(): Text | null;
   /** Carries out a plan's steps under this run's lock; rejects where one fails. */
   carryOut(answer: PlanResult, signal: AbortSignal): Promise<void>;
 };

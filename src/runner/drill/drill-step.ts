@@ -3,8 +3,10 @@
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {type DrillReport, worstRto} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
+import {concat, joinTexts, type Text} from '../../core/message.ts';
 import type {Plan, PlanResult, Step} from '../../core/plan.ts';
 import {findingText} from '../../text/findings.ts';
+import {t} from '../../text/phrases.ts';
 import {type ExecuteDeps, executePlan} from '../execute-plan.ts';
 import type {Applied} from '../operations/contract.ts';
 import {actorText, type RunRequest} from '../run-request.ts';
@@ -23,14 +25,21 @@ export async function runDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSi
   throw new HpchaError({code: 'command', where: spec.drill, what: saw, hint: `hpcha-tui drill report ${deps.runId}`});
 }
 
-function summary({drill, result, services, healMs}: DrillReport): string {
-  const figures = services.map((service) => {
-    const rto = worstRto(service);
-    const loss = service.loss === null ? '' : `, lost ${service.loss.lost} of ${service.loss.acked}`;
-    return `${service.service} ${rto === null ? 'did not come back' : `${(rto / 1000).toFixed(2)} s`}${loss}`;
+function summary({drill, result, services, healMs}: DrillReport): Text {
+  const each = services.map((report) => {
+    const {service, loss} = report;
+    const rto = worstRto(report);
+    const back = rto === null ? t('{service} did not come back', {service}) : `${service} ${(rto / 1000).toFixed(2)} s`;
+    return loss === null ? back : t('{back}, lost {lost} of {acked}', {back, lost: loss.lost, acked: loss.acked});
   });
-  const healed = healMs === null ? 'not green again' : `green ${(healMs / 1000).toFixed(1)} s after restore`;
-  return `${drill} ${result}: ${figures.join('; ')}; ${healed}`;
+  const figures = joinTexts(each, '; ');
+  return healMs === null
+    ? t(`{drill} ${result}: {figures}; not green again`, {drill, figures})
+    : t(`{drill} ${result}: {figures}; green {seconds} s after restore`, {
+        drill,
+        figures,
+        seconds: (healMs / 1000).toFixed(1),
+      });
 }
 
 type CarryOut = NonNullable<ExecuteDeps['drill']>;
@@ -42,7 +51,7 @@ type DrillStepDeps = ExecuteDeps & {
 
 /** For `ExecuteDeps.drill`. Plans that bring the cluster back run under this run's own lock, their steps as lines of progress. */
 export function drillStep(request: RunRequest, support: DrillSupport, deps: DrillStepDeps): CarryOut {
-  return (step: Step, spec: DrillSpec, progress: (line: string) => void, signal: AbortSignal): Promise<Applied> =>
+  return (step: Step, spec: DrillSpec, progress: (line: Text) => void, signal: AbortSignal): Promise<Applied> =>
     runDrill(
       spec,
       {
@@ -62,7 +71,7 @@ export function drillStep(request: RunRequest, support: DrillSupport, deps: Dril
 async function carryOut(
   answer: PlanResult,
   deps: DrillStepDeps,
-  progress: (line: string) => void,
+  progress: (line: Text) => void,
   signal: AbortSignal,
 ): Promise<void> {
   if (answer.kind === 'refusal') {
@@ -70,15 +79,22 @@ async function carryOut(
     throw new HpchaError({code: 'refused', where: 'drill', what});
   }
   const {plan} = answer;
-  const titles = new Map(plan.steps.map((step) => [step.id, `${step.on} ${step.title}`]));
+  const titles = new Map(plan.steps.map((step) => [step.id, concat`${step.on} ${step.title}`]));
   const emit: ExecuteDeps['emit'] = (event) => {
     if (event.type === 'step-finished' && event.result !== 'unchanged')
-      progress(`${titles.get(event.step) ?? event.step}: ${event.result}`);
+      progress(concat`${titles.get(event.step) ?? event.step}: ${event.result}`);
   };
   await deps.provide(plan, signal);
   // Who asks for the drill to end wants the cluster back: that part is not ended early.
   const {result, bad} = await executePlan(plan, {...deps, emit, stopRequested: () => null}, signal);
   if (result === 'done') return;
-  const saw = bad.map(({step, saw: text}) => `${step.on} ${step.title}: ${text}`).join('\n');
-  throw new HpchaError({code: 'command', where: 'drill', what: `${plan.title} ended ${result}: ${saw}`});
+  const saw = joinTexts(
+    bad.map(({step, saw: text}) => concat`${step.on} ${step.title}: ${text}`),
+    '\n',
+  );
+  throw new HpchaError({
+    code: 'command',
+    where: 'drill',
+    what: t('{title} ended {result}: {saw}', {title: plan.title, result, saw}),
+  });
 }

@@ -6,8 +6,12 @@ import * as z from 'zod';
 import {type DrillReport, type LastDrill, standingFindings} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
+import {storedJson} from '../../core/json.ts';
+import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import {reportMarkdown} from '../../text/drills.ts';
+import {t} from '../../text/phrases.ts';
+import {parseAnyStored} from '../../text/stored.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
 // The newest drill of each kind, a small file each, so that every look can read them: reports are long, and there are many.
@@ -27,7 +31,7 @@ const lastDrill = z.object({
       level: z.enum(['critical', 'unknown', 'warning', 'info', 'ok']),
       where: z.string(),
       service: z.enum(services).optional(),
-      params: z.record(z.string(), z.union([z.string(), z.number()])),
+      params: z.record(z.string(), z.union([z.custom<Text>(isText), z.number()])),
     }),
   ),
 });
@@ -43,7 +47,7 @@ export async function rememberDrill(state: string, report: DrillReport): Promise
     ...(service === undefined ? {} : {service}),
   }));
   const path = join(directory, `${encodeURIComponent(drill)}.json`);
-  const text = JSON.stringify({schema: 1, drill, runId, startedAt, target, findings});
+  const text = storedJson({schema: 1, drill, runId, startedAt, target, findings});
   await writeFile(`${path}.${runId}`, `${text}\n`, {mode: 0o600});
   await rename(`${path}.${runId}`, path);
 }
@@ -72,7 +76,7 @@ async function namesIn(directory: string): Promise<readonly string[]> {
 
 async function readOne(path: string): Promise<LastDrill | null> {
   try {
-    const {findings, ...rest} = lastDrill.parse(JSON.parse(await readFile(path, 'utf8')));
+    const {findings, ...rest} = lastDrill.parse(parseAnyStored(await readFile(path, 'utf8')));
     return {
       ...rest,
       findings: findings.map(({service, ...finding}) => ({...finding, ...(service === undefined ? {} : {service})})),
@@ -102,7 +106,7 @@ export function attemptsPath(directory: string): string {
 /** JSON for programs, Markdown for people. */
 export async function writeReport(state: string, report: DrillReport): Promise<string> {
   const directory = await makeDrillDirectory(state, report.runId);
-  await writeFile(join(directory, 'report.json'), `${JSON.stringify(report, null, 1)}\n`, {mode: 0o600});
+  await writeFile(join(directory, 'report.json'), `${storedJson(report, 1)}\n`, {mode: 0o600});
   await writeFile(join(directory, 'report.md'), reportMarkdown(report), {mode: 0o600});
   await rememberDrill(state, report);
   await prune(state);
@@ -120,10 +124,10 @@ export async function readReports(state: string): Promise<readonly DrillReport[]
 export async function readReport(state: string, runId: string): Promise<DrillReport | null> {
   const path = join(state, 'drills', runId, 'report.json');
   try {
-    return JSON.parse(await readFile(path, 'utf8'));
+    return parseAnyStored(await readFile(path, 'utf8')) as DrillReport;
   } catch (thrown) {
     if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
-    throw new HpchaError({code: 'bad-data', where: path, what: 'this report cannot be read', cause: thrown});
+    throw new HpchaError({code: 'bad-data', where: path, what: t('this report cannot be read'), cause: thrown});
   }
 }
 

@@ -7,6 +7,8 @@ import type {Attempt, FinalReads, Moments} from '../../core/drill/measure.ts';
 import {type DrillReport, isFailed, reportFindings, reportTimeline, serviceReports} from '../../core/drill/report.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {type Finding, sortFindings} from '../../core/finding.ts';
+import {concat, type Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
 import {clearPlaces, makePlaces, readPlaces} from './canary-places.ts';
 import {checkPreflight, checkRefusals, Impact, waitUntilHealed} from './cluster-checks.ts';
 import type {DrillDeps} from './drill-deps.ts';
@@ -42,7 +44,7 @@ class Drill {
   readonly #findings: Finding[] = [];
   readonly #stopWatching = new AbortController();
   #watching: Promise<void> = Promise.resolve();
-  #vantage: ControllerObserver = {why: 'not begun', stop: async () => undefined, offset: () => null};
+  #vantage: ControllerObserver = {why: t('not begun'), stop: async () => undefined, offset: () => null};
   #armed: Armed | null = null;
   #injectAt: number | null = null;
   #restoreAt: number | null = null;
@@ -80,7 +82,7 @@ class Drill {
     const elapsedMs = Math.round(this.#watch.now());
     this.#states.push({state, at: elapsedMs});
     this.#deps.emit({type: 'drill-state', step: this.#deps.step, state, elapsedMs});
-    this.#deps.progress(`${(elapsedMs / 1000).toFixed(1)} s: ${state}`);
+    this.#deps.progress(t(`{seconds} s: ${state}`, {seconds: (elapsedMs / 1000).toFixed(1)}));
   }
 
   /** Places, watchers, baseline, then the dead-man: whatever fails here fails before anything is broken. */
@@ -93,7 +95,7 @@ class Drill {
     if (vantage !== null) {
       const wish = {host: vantage, password, places, mostMs};
       this.#vantage = await watchFromController(wish, this.#watch, this.#deps, this.#signal);
-    } else this.#vantage = {...this.#vantage, why: 'no controller is left to watch from'};
+    } else this.#vantage = {...this.#vantage, why: t('no controller is left to watch from')};
     this.#watching = this.#watchAll(places);
     this.#state('baseline');
     if (this.#vantage.why === null) this.#steady.withController();
@@ -159,10 +161,11 @@ class Drill {
 
   #refuseToGoOn(): void {
     const why = this.#deps.stopRequested();
-    if (why !== null) throw new HpchaError({code: 'refused', where: this.#spec.drill, what: `ended early: ${why}`});
+    if (why !== null)
+      throw new HpchaError({code: 'refused', where: this.#spec.drill, what: t('ended early: {why}', {why})});
     const {found} = this.#harm;
     if (found === null) return;
-    const what = `aborted and restored: ${found.code} on ${found.where} was seen`;
+    const what = t('aborted and restored: {code} on {host} was seen', {code: found.code, host: found.where});
     throw new HpchaError({code: 'refused', where: this.#spec.drill, what});
   }
 
@@ -178,7 +181,7 @@ class Drill {
   async #recover(action: string): Promise<void> {
     for (let round = 1; round <= 4; round += 1) {
       const answer = await this.#deps.support.ask(action, this.#signal);
-      this.#deps.progress(`${action}: ${answer.kind === 'refusal' ? 'refused' : answer.plan.title}`);
+      this.#deps.progress(concat`${action}: ${answer.kind === 'refusal' ? 'refused' : answer.plan.title}`);
       await this.#deps.carryOut(answer, this.#signal);
       if (answer.kind === 'plan') return;
     }
@@ -277,7 +280,7 @@ export type ReportInput = {
   readonly startedAt: string;
   /** It was ended before its time, after something was broken. */
   readonly aborted: boolean;
-  readonly vantageWhy: string | null;
+  readonly vantageWhy: Text | null;
   readonly clockOffset: number | null;
   readonly dropped: number;
 };
@@ -321,10 +324,10 @@ export function composeReport(input: ReportInput): DrillReport {
       'load of this machine': input.machine.load.map((load) => load.toFixed(1)).join(' '),
       attempts: attempts.length,
       ...Object.fromEntries(
-        Object.entries(spec.unwatched ?? {}).map(([service, why]) => [service, `not watched: ${why}`]),
+        Object.entries(spec.unwatched ?? {}).map(([service, why]) => [service, t('not watched: {why}', {why})]),
       ),
       ...(input.dropped === 0 ? {} : {'attempts not kept': input.dropped}),
-      ...(input.clockOffset === null ? {} : {'clock of the second vantage': 'mapped by its shortest message'}),
+      ...(input.clockOffset === null ? {} : {'clock of the second vantage': t('mapped by its shortest message')}),
     },
   };
 }

@@ -5,6 +5,7 @@ import {script} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
 import type {DrillDeps, Power} from './drill-deps.ts';
 import {pause} from './stream.ts';
@@ -66,7 +67,7 @@ export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: Abor
   const look = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
   const output = await deps.connection(host).inspector.inspect(['sh', '-c', look], {timeoutMs: 10_000}, signal);
   if (output.exitCode !== 0)
-    throw new HpchaError({code: 'command', where: host, what: 'when the last drill was cannot be read'});
+    throw new HpchaError({code: 'command', where: host, what: t('when the last drill was cannot be read')});
   const text = output.stdout.trim();
   return text === '' ? null : Number(text);
 }
@@ -115,7 +116,10 @@ async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSi
     const {inspector} = deps.connection(on);
     const answer = inspector.inspect(['true'], {timeoutMs: 2_000}, signal);
     await answer.catch((thrown: unknown) => {
-      const what = `after the fault ${on} no longer answers us (${toHpchaError(thrown, on).what}); its dead-man restores it`;
+      const what = t('after the fault {host} no longer answers us ({why}); its dead-man restores it', {
+        host: on,
+        why: toHpchaError(thrown, on).what,
+      });
       throw new HpchaError({code: 'unreachable', where: on, what});
     });
   }
@@ -152,7 +156,7 @@ async function again(act: () => Promise<void>, deps: DrillDeps, until: number): 
       return await act();
     } catch (thrown) {
       if (performance.now() > until) throw thrown;
-      deps.progress(`restoring failed, trying again: ${toHpchaError(thrown, 'drill').message}`);
+      deps.progress(t('restoring failed, trying again: {why}', {why: toHpchaError(thrown, 'drill').text}));
       await pause(2_000, AbortSignal.timeout(60_000));
     }
   }
@@ -164,6 +168,6 @@ function powerOf(spec: DrillSpec, deps: DrillDeps): Power {
   throw new HpchaError({
     code: 'refused',
     where: spec.drill,
-    what: 'nobody here can take power from a controller and give it back: only a lab on this machine can',
+    what: t('nobody here can take power from a controller and give it back: only a lab on this machine can'),
   });
 }

@@ -9,6 +9,7 @@ import type {Duplex} from 'node:stream';
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import {bounded, messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
 import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 import {RedisClient} from '../../transport/redis.ts';
@@ -92,7 +93,7 @@ export class NetworkLink implements Link {
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
     const place = target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
     const name = target.kind === 'unix' ? target.path : `${this.address}:${target.port}`;
-    const onTimeout = (): HpchaError => timeoutError(this.host, `opening ${name}`, this.#openMs);
+    const onTimeout = (): HpchaError => timeoutError(this.host, t('opening {name}', {name}), this.#openMs);
     return bounded<Duplex>({signal, timeoutMs: this.#openMs, where: this.host, onTimeout}, (resolve, reject) => {
       const socket = connect(place);
       socket.once('connect', () => resolve(socket));
@@ -249,4 +250,18 @@ function runCommand([program, ...args]: readonly [string, ...string[]], signal: 
         reject(new HpchaError({code: 'command', where: program, what: `ended with exit code ${String(error.code)}`}));
     });
   });
+}
+
+// The process behind the hidden word `__vantage`: a drill's watcher on a controller.
+
+/** Ends by SIGTERM (`systemctl stop`), by its time, or when nobody reads it any more; its journal stays where the order says. */
+export async function runObserverProcess(signal: AbortSignal): Promise<number> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
+  // Nobody reads us any more: a watcher without a drill writes no more. What it saw is in its journal.
+  const unread = new AbortController();
+  process.stdout.on('error', () => unread.abort());
+  const stop = AbortSignal.any([signal, unread.signal]);
+  await runObserver(Buffer.concat(chunks).toString('utf8'), (line) => void process.stdout.write(line), stop);
+  return 0;
 }

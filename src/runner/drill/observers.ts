@@ -3,7 +3,9 @@
 import {script} from '../../core/argv.ts';
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
@@ -35,7 +37,7 @@ export async function bringProgram(
   if (there.exitCode === 0) return path;
   const same = await inspector.inspect(['sha256sum', deployed], {timeoutMs: 30_000}, signal);
   if (same.exitCode === 0 && same.stdout.startsWith(digest)) return deployed;
-  deps.progress(`copying the program to ${host}, once for this build`);
+  deps.progress(t('copying the program to {host}, once for this build', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);
   await writer.run(script('hpcha-drill-tidy', tidy, path), deps.permit, {timeoutMs: 30_000}, signal);
   return path;
@@ -43,7 +45,7 @@ export async function bringProgram(
 
 export type ControllerObserver = {
   /** null: it watches. Otherwise why it does not. */
-  readonly why: string | null;
+  readonly why: Text | null;
   /** Ends the watcher and waits for its last line. */
   stop(): Promise<void>;
   /** Clock of the watcher minus ours, from the line that was shortest on its way; null before the first. */
@@ -74,7 +76,7 @@ export async function watchFromController(
   }
 }
 
-function none(why: string): ControllerObserver {
+function none(why: Text): ControllerObserver {
   return {why, stop: async () => undefined, offset: () => null};
 }
 
@@ -102,7 +104,9 @@ function start(
   const stdin = JSON.stringify(orderOf(wish, watch, deps));
   const running = writer
     .run(argv, deps.permit, {stdin, timeoutMs: mostMs + 30_000, onLine: take}, signal)
-    .catch((thrown: unknown) => deps.progress(`the watcher on ${host}: ${toHpchaError(thrown, host).message}`));
+    .catch((thrown: unknown) =>
+      deps.progress(t('the watcher on {host}: {why}', {host, why: toHpchaError(thrown, host).text})),
+    );
   return {
     why: null,
     offset: () => clock.offset,
@@ -110,7 +114,9 @@ function start(
       const end = ['systemctl', 'stop', `${unit}.service`] as const;
       await writer
         .run(end, deps.permit, {timeoutMs: 15_000}, AbortSignal.timeout(20_000))
-        .catch((thrown: unknown) => deps.progress(`the watcher on ${host}: ${toHpchaError(thrown, host).message}`));
+        .catch((thrown: unknown) =>
+          deps.progress(t('the watcher on {host}: {why}', {host, why: toHpchaError(thrown, host).text})),
+        );
       await running;
     },
   };

@@ -55,7 +55,7 @@ export function redisCanary(ask: AskRedis, places: RedisPlaces, run: string, ind
 
 /** Where the key is served, when an instance of a cluster said so. */
 function movedTo(thrown: unknown, {hosts}: RedisPlaces): Place | null {
-  const moved = isHpchaError(thrown) ? /MOVED \d+ ([\d.]+):(\d+)/.exec(thrown.what) : null;
+  const moved = isHpchaError(thrown) ? /MOVED \d+ ([\d.]+):(\d+)/.exec(String(thrown.what)) : null;
   const host = hosts.find(({address}) => address === moved?.[1])?.name;
   return host === undefined ? null : {host, port: Number(moved?.[2])};
 }
@@ -132,7 +132,7 @@ async function mget(host: HostName, port: number, names: readonly string[], deps
     const reply = await deps.connection(host).writer.redis(port, ['MGET', ...names], deps.permit, signal);
     return Array.isArray(reply) ? reply : null;
   } catch (thrown) {
-    if (toHpchaError(thrown, host).what.includes('MOVED')) return null;
+    if (String(toHpchaError(thrown, host).what).includes('MOVED')) return null;
     throw thrown;
   }
 }
@@ -154,8 +154,8 @@ export async function clearRedis(
         await deps.connection(host).writer.redis(port, ['UNLINK', ...names], deps.permit, signal);
       } catch (thrown) {
         const {what} = toHpchaError(thrown, host);
-        if (what.includes('READONLY')) break;
-        if (!what.includes('MOVED')) throw thrown;
+        if (String(what).includes('READONLY')) break;
+        if (!String(what).includes('MOVED')) throw thrown;
       }
     }
   }

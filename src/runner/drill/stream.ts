@@ -56,7 +56,7 @@ async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: Abo
 function classify(thrown: unknown): Outcome {
   if (!isHpchaError(thrown)) return {result: 'fail', why: 'other'};
   if (thrown.code === 'missing') return {result: 'fail', why: 'refused'};
-  if (thrown.code === 'command') return {result: 'fail', why: answerWord(thrown.what)};
+  if (thrown.code === 'command') return {result: 'fail', why: answerWord(String(thrown.what))};
   return {result: 'info', why: thrown.code};
 }
 

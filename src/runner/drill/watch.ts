@@ -5,6 +5,7 @@ import type {DrillSpec, StreamSpec} from '../../core/drill/drill.ts';
 import {type Attempt, isStable} from '../../core/drill/measure.ts';
 import type {StreamTick} from '../../core/drill/timeline.ts';
 import {HpchaError} from '../../core/error.ts';
+import {t} from '../../text/phrases.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {pause, type Recorded} from './stream.ts';
 
@@ -136,7 +137,9 @@ export class Steady {
       if (since >= baselineMs + patienceMs.mute) this.#muteSilent(open);
       // All machines of a lab are one machine, which may have other work.
       if (since < baselineMs + (this.#deps.support.config.lab ? patienceMs.mostInLab : patienceMs.most)) continue;
-      const what = `nothing was broken: before the fault these canaries were not steady: ${open.join(', ')}`;
+      const what = t('nothing was broken: before the fault these canaries were not steady: {canaries}', {
+        canaries: open.join(', '),
+      });
       const hint = 'hpcha-tui status; hpcha-tui test --all';
       throw new HpchaError({code: 'refused', where: this.#spec.drill, what, hint});
     }
@@ -150,6 +153,8 @@ export class Steady {
     });
     if (silent.length === 0) return;
     this.#mute = new Set([...this.#mute, ...silent.map(({id}) => id)]);
-    this.#deps.progress(`nothing gets through from here, so it is not watched: ${[...this.#mute].join(', ')}`);
+    this.#deps.progress(
+      t('nothing gets through from here, so it is not watched: {canaries}', {canaries: [...this.#mute].join(', ')}),
+    );
   }
 }

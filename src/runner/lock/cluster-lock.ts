@@ -3,8 +3,11 @@
 import {createHash} from 'node:crypto';
 import {script} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {storedJson} from '../../core/json.ts';
+import {concat, joinTexts, type Text} from '../../core/message.ts';
 import type {Permit} from '../../core/operation.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {mergeAudit} from '../audit/chain.ts';
 import {readAuditEnds, writeAudit} from '../audit/copies.ts';
@@ -33,14 +36,12 @@ export type ClusterLock = {
   readonly hosts: readonly HostName[];
   readonly epoch: number;
   /** Gives a sign on every controller that holds it, and hears whether it is still ours. */
-  beat(doing: string, timeoutMs: number): Promise<LockAnswer>;
+  beat(doing: Text, timeoutMs: number): Promise<LockAnswer>;
   release(signal: AbortSignal): Promise<void>;
 };
 
 /** `held`: a majority said so just now. `silent`: nobody denied it, but too few answered to know. */
-export type LockAnswer =
-  | {readonly kind: 'held' | 'silent'}
-  | {readonly kind: 'taken' | 'released'; readonly why: string};
+export type LockAnswer = {readonly kind: 'held' | 'silent'} | {readonly kind: 'taken' | 'released'; readonly why: Text};
 
 export type LockRequest = {
   readonly record: Omit<OpRecord, 'epoch'>;
@@ -92,7 +93,7 @@ async function attemptOn(
   signal: AbortSignal,
 ): Promise<Attempt> {
   const argv = script('hpcha-lock', acquireScript, record.opId);
-  const stdin = `${JSON.stringify({...record, epoch: 0})}\n`;
+  const stdin = `${storedJson({...record, epoch: 0})}\n`;
   try {
     const output = await connection.writer.run(argv, permit, {stdin, timeoutMs}, signal);
     if (output.exitCode === 0) return {kind: 'held', connection, epoch: Number(output.stdout.trim()) || 0};
@@ -120,8 +121,8 @@ async function whoHolds(request: LockRequest, signal: AbortSignal): Promise<Hpch
   return new HpchaError({
     code: 'locked',
     where: 'lock',
-    what: 'another operation held the lock and has just ended',
-    hint: 'run the same again',
+    what: t('another operation held the lock and has just ended'),
+    hint: t('run the same again'),
   });
 }
 
@@ -130,12 +131,19 @@ function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly At
   const majority = majorityOf(controllers.length);
   const missing = lost.filter(({connection}) => targets.includes(connection.host));
   if (attempts.length - lost.length >= majority && missing.length === 0) return;
-  const what = lost.map(({connection, error}) => `${connection.host}: ${error.what}`).join('; ');
+  const what = joinTexts(
+    lost.map(({connection, error}) => concat`${connection.host}: ${error.what}`),
+    '; ',
+  );
   throw new HpchaError({
     code: 'unreachable',
     where: 'lock',
-    what: `the lock needs ${majority} of ${controllers.length} controllers and every one that will be changed; ${what}`,
-    hint: lost[0]?.error.hint ?? 'bring them back, then run the same again',
+    what: t('the lock needs {majority} of {count} controllers and every one that will be changed; {why}', {
+      majority,
+      count: controllers.length,
+      why: what,
+    }),
+    hint: lost[0]?.error.hint ?? t('bring them back, then run the same again'),
   });
 }
 
@@ -144,7 +152,7 @@ async function commit(attempt: Attempt, record: OpRecord, permit: Permit, signal
   if (attempt.kind !== 'held') return attempt;
   const {connection} = attempt;
   const argv = script('hpcha-lock-commit', commitScript, record.opId, String(record.epoch));
-  const stdin = `${JSON.stringify(record)}\n`;
+  const stdin = `${storedJson(record)}\n`;
   try {
     const output = await connection.writer.run(argv, permit, {stdin, timeoutMs}, signal);
     if (output.exitCode !== 0) throw commandFailed(connection.host, argv, output);
@@ -169,10 +177,10 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
       const signs = await Promise.all(connections.map((each) => beatOn(each, record.opId, doing, permit, timeoutMs)));
       const stolen = connections.filter((_each, index) => signs[index] === 'stolen').map(({host}) => host);
       if (stolen.length > 0)
-        return {kind: 'taken', why: `another operation has taken the lock on ${stolen.join(', ')}`};
+        return {kind: 'taken', why: t('another operation has taken the lock on {hosts}', {hosts: stolen.join(', ')})};
       // A controller that was powered off comes back without the lock; one that is silent may have it or not.
       if (signs.filter((sign) => sign !== 'gone').length < majority)
-        return {kind: 'released', why: 'the lock was released on a majority of the controllers'};
+        return {kind: 'released', why: t('the lock was released on a majority of the controllers')};
       return {kind: signs.filter((sign) => sign === 'held').length >= majority ? 'held' : 'silent'};
     },
     release: (signal) => releaseAll(asked, record.opId, permit, signal),
@@ -182,7 +190,7 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
 async function beatOn(
   connection: HostConnection,
   opId: string,
-  doing: string,
+  doing: Text,
   permit: Permit,
   timeoutMs: number,
 ): Promise<'held' | 'gone' | 'stolen' | 'silent'> {
@@ -228,7 +236,7 @@ const patience = {onward: 600, back: 15} as const;
 /** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
 export type LockHeartbeat = {
   /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
-  untilConfirmed(say: (line: string) => void): Promise<void>;
+  untilConfirmed(say: (line: Text) => void): Promise<void>;
   /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
   isTaken(): Promise<boolean>;
 };
@@ -237,7 +245,7 @@ export type LockHeartbeat = {
 export function keepHeartbeat(
   lock: ClusterLock,
   clock: Clock,
-  doing: () => string,
+  doing: () => Text,
   stops: Pick<StopReasons, 'lockLost' | 'reason'>,
 ): LockHeartbeat & {stop(): Promise<void>} {
   const ending = new AbortController();
@@ -268,10 +276,10 @@ export function keepHeartbeat(
   return {
     async untilConfirmed(say) {
       if (isSure()) return;
-      say('waiting until a majority of the controllers confirms the lock');
+      say(t('waiting until a majority of the controllers confirms the lock'));
       await wait(patience.onward, () => stops.reason() !== null);
       if (!isSure() && stops.reason() === null)
-        stops.lockLost('a majority of the controllers does not answer: whether the lock is still held is not known');
+        stops.lockLost(t('a majority of the controllers does not answer: whether the lock is still held is not known'));
     },
     async isTaken() {
       // Once a run: a service may stand still until its ways back are gone, and the others may be dead for good.
@@ -298,7 +306,7 @@ export async function releaseOrphan(
     throw new HpchaError({
       code: 'refused',
       where: 'lock',
-      what: `its Runner gave a sign ${span(holder.lock.beatSeconds)} ago: ${holderText(holder)}`,
+      what: t('its Runner gave a sign {ago} ago: {who}', {ago: span(holder.lock.beatSeconds), who: holderText(holder)}),
       hint: `ask it to stop where it runs: hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
     });
   }
@@ -342,7 +350,7 @@ export async function recordOrphan(
     operator: record.operator,
     reason: record.reason ?? null,
     action: record.action,
-    title: record.title,
+    title: String(record.title),
     // The lock does not say it; what is not known to be safe is not.
     danger: 'unknown',
     targets: [...hosts],

@@ -4,7 +4,10 @@ import * as z from 'zod';
 import {programText} from '../../assets.ts';
 import {script, withConstants} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {isText, type Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {parseAnyStored, recognized} from '../../text/stored.ts';
 import type {HostInspector} from '../../transport/host.ts';
 
 // What a held lock says about itself: /run/hpcha/op.json on every controller that holds it.
@@ -13,7 +16,7 @@ const opSchema = z.object({
   opId: z.string(),
   epoch: z.number(),
   action: z.string(),
-  title: z.string(),
+  title: z.custom<Text>(isText),
   operator: z.string(),
   consoleHost: z.string(),
   reason: z.string().optional(),
@@ -37,7 +40,7 @@ export type LockSeen =
       readonly beatSeconds: number;
       /** Whether the unit that holds it is running. */
       readonly unitActive: boolean;
-      readonly doing: string;
+      readonly doing: Text;
     };
 
 export type LockHeld = Extract<LockSeen, {kind: 'held'}>;
@@ -67,13 +70,13 @@ export function parseLock(text: string): LockSeen {
     ageSeconds: Number(values.get('age') ?? '0'),
     beatSeconds: Number(values.get('beat') ?? '0'),
     unitActive: values.get('unit') === 'active',
-    doing: values.get('doing') ?? '',
+    doing: recognized(values.get('doing') ?? ''),
   };
 }
 
 function parseRecord(text: string): OpRecord | null {
   try {
-    const parsed = opSchema.safeParse(JSON.parse(text));
+    const parsed = opSchema.safeParse(parseAnyStored(text));
     return parsed.success ? parsed.data : null;
   } catch {
     // Not JSON: a half-written or foreign file. The lock is held all the same, by whom is not known.
@@ -143,13 +146,19 @@ export function holders(sights: readonly LockSight[]): readonly Holder[] {
 }
 
 /** `alice@admin: setup, run 7f3a1c, for 2 min 13 s, on server1 server2 (reason: …); now: stage 3 of 14` */
-export function holderText({lock, hosts}: Holder): string {
-  const {record} = lock;
-  const where = `on ${hosts.join(', ')}`;
-  if (record === null) return `something that does not say what it is, ${where}`;
-  const reason = record.reason === undefined ? '' : `, reason: ${record.reason}`;
-  const doing = lock.doing === '' ? '' : `; last said ${span(lock.beatSeconds)} ago: ${lock.doing}`;
-  return `${record.operator}: ${record.action}, run ${record.opId}, since ${record.startedAt} (${span(lock.ageSeconds)})${reason}, ${where}${doing}`;
+export function holderText({lock, hosts: holding}: Holder): Text {
+  const {record, doing} = lock;
+  const hosts = holding.join(', ');
+  if (record === null) return t('something that does not say what it is, on {hosts}', {hosts});
+  const {operator: who, action, opId: run, startedAt: at, reason} = record;
+  const about = {who, action, run, at, age: span(lock.ageSeconds), hosts};
+  const holder =
+    reason === undefined
+      ? t('{who}: {action}, run {run}, since {at} ({age}), on {hosts}', about)
+      : t('{who}: {action}, run {run}, since {at} ({age}), reason: {reason}, on {hosts}', {...about, reason});
+  return String(doing) === ''
+    ? holder
+    : t('{holder}; last said {ago} ago: {doing}', {holder, ago: span(lock.beatSeconds), doing});
 }
 
 /** What a second run says when it finds the lock held. */
@@ -157,17 +166,27 @@ export function lockedError(found: readonly Holder[]): HpchaError {
   const orphaned = found.length > 0 && found.every((holder) => holder.orphaned);
   const first = found[0]?.lock.record;
   const id = first?.opId ?? '';
-  const what = `the cluster is locked by ${found.map(holderText).join('; and by ')}`;
-  if (orphaned) {
-    return new HpchaError({
-      code: 'locked',
-      where: 'lock',
-      what: `${what}. Its Runner has not given a sign for ${span(found[0]?.lock.beatSeconds ?? 0)}: the lock is orphaned`,
-      hint: `look how far it came (on ${first?.consoleHost ?? 'its console'}: hpcha-tui runs show ${id}), then: hpcha-tui runs release ${id}`.trim(),
-    });
-  }
-  const hint = `wait for it, or watch it on ${first?.consoleHost ?? 'its console'}: hpcha-tui runs attach ${id}`.trim();
-  return new HpchaError({code: 'locked', where: 'lock', what, hint});
+  const who = found.map(holderText).reduce((all, one) => (all === '' ? one : t('{all}; and by {one}', {all, one})), '');
+  const host = first?.consoleHost ?? t('its console');
+  const command = (verb: string): string => `hpcha-tui runs ${verb} ${id}`.trim();
+  const age = span(found[0]?.lock.beatSeconds ?? 0);
+  const said = orphaned
+    ? {
+        what: t('the cluster is locked by {who}. Its Runner has not given a sign for {age}: the lock is orphaned', {
+          who,
+          age,
+        }),
+        hint: t('look how far it came (on {host}: {show}), then: {release}', {
+          host,
+          show: command('show'),
+          release: command('release'),
+        }),
+      }
+    : {
+        what: t('the cluster is locked by {who}', {who}),
+        hint: t('wait for it, or watch it on {host}: {command}', {host, command: command('attach')}),
+      };
+  return new HpchaError({code: 'locked', where: 'lock', ...said});
 }
 
 export function span(seconds: number): string {

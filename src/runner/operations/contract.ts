@@ -3,8 +3,10 @@
 import type {Argv} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import type {MarkName, Operation, Permit} from '../../core/operation.ts';
 import type {SecretValues} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector, HostWriter, Output} from '../../transport/host.ts';
 import type {ProgramSource} from '../send-file.ts';
 
@@ -22,7 +24,7 @@ export type ApplyContext = InspectContext & {
   /** What is left of the step's time, in milliseconds. */
   readonly timeoutMs: number;
   /** A line for the journal and the screen while it runs. */
-  progress(line: string): void;
+  progress(line: Text): void;
   /** Carries out a drill; absent where the Runner was not given what that takes. */
   readonly drill?: (spec: DrillSpec, signal: AbortSignal) => Promise<Applied>;
 };
@@ -37,7 +39,7 @@ export type Inspection = {
 
 export type Applied = {
   /** What the commands said that is worth keeping. */
-  readonly saw?: string;
+  readonly saw?: Text;
   /** Restart marks that this change made unnecessary; removed once the step's checks held. */
   readonly clears?: readonly MarkName[];
 };
@@ -80,7 +82,11 @@ function optional(options: {readonly stdin?: string; readonly user?: string}) {
 export function commandFailed(host: string, argv: Argv, output: Output): HpchaError {
   const name = argv[0] === 'sh' && argv[1] === '-c' ? (argv[3] ?? 'sh') : argv.slice(0, 6).join(' ');
   const said = lastLines(`${output.stdout}\n${output.stderr}`, 12);
-  const what = `${name} ended with exit code ${output.exitCode}${said === '' ? '' : `: ${said}`}`;
+  const code = output.exitCode;
+  const what =
+    said === ''
+      ? t('{name} ended with exit code {code}', {name, code})
+      : t('{name} ended with exit code {code}: {said}', {name, code, said});
   return new HpchaError({code: 'command', where: host, what});
 }
 

@@ -2,22 +2,23 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {RedisOperation, RedisWord, SqlOperation} from '../../core/operation.ts';
-import {maskText, revealText} from '../../core/secret.ts';
+import {maskContent, revealContent} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import type {RedisReply, SqlRow} from '../../transport/host.ts';
 import {type ApplyContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
 
 export const sqlKind: OperationKind<SqlOperation> = {
   async inspect(operation, {inspector, secrets}, signal) {
-    const query = revealText(operation.look.query, secrets);
+    const query = revealContent(operation.look.query, secrets);
     const rows = await inspector.query(query, signal, {timeoutMs: inspectTimeoutMs});
-    if (asText(rows) === revealText(operation.look.expect, secrets).trim()) return {needed: false};
-    const diff = operation.statements.map((statement) => `sql: ${maskText(statement)}\n`).join('');
+    if (asText(rows) === revealContent(operation.look.expect, secrets).trim()) return {needed: false};
+    const diff = operation.statements.map((statement) => `sql: ${maskContent(statement)}\n`).join('');
     return {needed: true, diff};
   },
 
   async apply(operation, context, signal) {
     for (const statement of operation.statements) {
-      await context.writer.sql(revealText(statement, context.secrets), context.permit, signal, {
+      await context.writer.sql(revealContent(statement, context.secrets), context.permit, signal, {
         timeoutMs: context.timeoutMs,
       });
     }
@@ -68,11 +69,14 @@ export function replyText(reply: RedisReply): string {
 
 async function reveal(word: RedisWord, port: number, context: ApplyContext, signal: AbortSignal): Promise<string> {
   if (typeof word === 'string') return word;
-  if ('secret' in word) return revealText([word], context.secrets);
+  if ('secret' in word) return revealContent([word], context.secrets);
   const reply = replyText(await context.inspector.redis(port, ['CLUSTER', 'NODES'], signal));
   const id = nodeId(reply, word.nodeIdOf);
   if (id !== null) return id;
-  const what = `the Redis instance on port ${port} knows no cluster node at ${word.nodeIdOf}`;
+  const what = t('the Redis instance on port {port} knows no cluster node at {address}', {
+    port,
+    address: word.nodeIdOf,
+  });
   throw new HpchaError({code: 'missing', where: context.writer.host, what});
 }
 

@@ -5,6 +5,7 @@ import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {DirectoryOperation, MountOperation} from '../../core/operation.ts';
 import {quote, readFstabField} from '../../core/quoting.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 import {octal, plainDiff} from './files.ts';
@@ -63,7 +64,9 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
   const [mode, owner, group, immutable, ...rest] = text.split('|');
   if (output.exitCode !== 0 || mode === undefined || owner === undefined || group === undefined) {
     const what =
-      text === 'other' ? `${path} is there but no directory` : `cannot look at ${path}: ${lastLines(output.stderr, 3)}`;
+      text === 'other'
+        ? t('{path} is there but no directory', {path})
+        : t('cannot look at {path}: {why}', {path, why: lastLines(output.stderr, 3)});
     throw new HpchaError({code: 'command', where: inspector.host, what});
   }
   return {kind: 'directory', mode, owner, group, immutable: immutable === 'yes', holds: rest.join('|').trim()};
@@ -73,8 +76,8 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
 function refuseHiding(wanted: DirectoryOperation, seen: Extract<Seen, {kind: 'directory'}>, host: string): void {
   // One that is immutable already was taken as a mount point before, and nothing has been added since.
   if (wanted.immutableWhenUnmounted !== true || seen.immutable || seen.holds === '') return;
-  const what = `${wanted.path} holds ${seen.holds}, which a mount there would hide`;
-  const hint = `move it away on ${host}, or choose another mount point`;
+  const what = t('{path} holds {files}, which a mount there would hide', {path: wanted.path, files: seen.holds});
+  const hint = t('move it away on {host}, or choose another mount point', {host});
   throw new HpchaError({code: 'refused', where: host, what, hint});
 }
 
@@ -140,18 +143,25 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
   const real = output.stdout.replace(/\n$/, '');
   if (real === path) return;
-  const what = `${path} leads to ${real} by a symbolic link, and nothing can be mounted through one at boot`;
+  const what = t('{path} leads to {real} by a symbolic link, and nothing can be mounted through one at boot', {
+    path,
+    real,
+  });
   throw new HpchaError({
     code: 'refused',
     where: inspector.host,
     what,
-    hint: `set storage.gluster.mount_point: ${real}`,
+    hint: t('set storage.gluster.mount_point: {path}', {path: real}),
   });
 }
 
 function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
-  const what = `${mounted} is mounted on ${mount.path}, where ${mount.source} belongs`;
-  const hint = `unmount it on ${host} if it may go: umount ${mount.path}`;
+  const what = t('{found} is mounted on {path}, where {wanted} belongs', {
+    found: mounted,
+    path: mount.path,
+    wanted: mount.source,
+  });
+  const hint = t('unmount it on {host} if it may go: umount {path}', {host, path: mount.path});
   return new HpchaError({code: 'refused', where: host, what, hint});
 }
 

@@ -3,7 +3,7 @@
 import {quoteArgv} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {DrillOperation, ExecOperation, Expectation, VerifyOperation} from '../../core/operation.ts';
-import {revealText} from '../../core/secret.ts';
+import {revealContent} from '../../core/secret.ts';
 import type {Output} from '../../transport/host.ts';
 import {type ApplyContext, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 
@@ -18,7 +18,7 @@ export const execKind: OperationKind<ExecOperation> = {
 
   async apply(operation, context, signal) {
     const output = await mustRun(context, operation.argv, signal, {
-      ...(operation.stdin === undefined ? {} : {stdin: revealText(operation.stdin, context.secrets)}),
+      ...(operation.stdin === undefined ? {} : {stdin: revealContent(operation.stdin, context.secrets)}),
       ...(operation.user === undefined ? {} : {user: operation.user}),
     });
     return {saw: lastLines(`${output.stdout}\n${output.stderr}`, 8)};
@@ -70,9 +70,9 @@ async function verifyRedis(act: RedisAct, context: ApplyContext, signal: AbortSi
     try {
       await context.writer.redis(act.port, [first, ...rest], context.permit, signal);
     } catch (thrown) {
-      if (!isHpchaError(thrown) || thrown.code !== 'command' || !tolerated.test(thrown.what)) throw thrown;
+      if (!isHpchaError(thrown) || thrown.code !== 'command' || !tolerated.test(String(thrown.what))) throw thrown;
       // Expected of a replica. In Redis' own words, once for each command, it reads like a failure of the deployment.
-      saw.add(`left to the instance that takes it (${tolerated.exec(thrown.what)?.[0]})`);
+      saw.add(`left to the instance that takes it (${tolerated.exec(String(thrown.what))?.[0]})`);
     }
   }
   return {saw: [...saw].join('\n')};

@@ -3,7 +3,8 @@
 import {createTwoFilesPatch} from 'diff';
 import {HpchaError} from '../../core/error.ts';
 import type {BlockOperation, FileOperation, FilesOperation, LineOperation, ManagedFile} from '../../core/operation.ts';
-import {maskText, revealText, type SecretValues, secretsIn, type Text} from '../../core/secret.ts';
+import {type Content, maskContent, revealContent, type SecretValues, secretsIn} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import type {FileRead} from '../../transport/root-files.ts';
 import {type ApplyContext, type InspectContext, mustRun, type OperationKind} from './contract.ts';
@@ -22,8 +23,8 @@ const telltale =
  * Where the new text holds secrets, lines of the old file that are not in the new one are hidden altogether:
  * an old password is as secret as the new one, and nobody told us what it is.
  */
-export function maskedDiff(path: string, before: string | null, after: Text): string {
-  const next = maskText(after);
+export function maskedDiff(path: string, before: string | null, after: Content): string {
+  const next = maskContent(after);
   const previous = before === null ? '' : maskOld(before, after, next);
   if (before !== null && previous === next) return `${path}: only a secret in it changes (•••)\n`;
   const patch = createTwoFilesPatch(before === null ? '/dev/null' : path, path, previous, next, '', '', {context: 2});
@@ -35,7 +36,7 @@ export function plainDiff(path: string, before: string | null, after: string): s
   return maskedDiff(path, before, [after]);
 }
 
-function maskOld(before: string, after: Text, next: string): string {
+function maskOld(before: string, after: Content, next: string): string {
   const wanted = next.split('\n');
   const kept = new Set(wanted);
   const holes = wanted.filter((line) => line.includes('•••')).map(lineWithHoles);
@@ -75,7 +76,7 @@ export async function differingFiles<F extends ManagedFile>(
   const paths = files.map(({path}) => path);
   const there = await inspector.readFiles(paths, signal);
   return files.flatMap((file, index) => {
-    const diff = difference(file, there[index] ?? null, revealText(file.content, secrets));
+    const diff = difference(file, there[index] ?? null, revealContent(file.content, secrets));
     return diff === '' ? [] : [{file, diff}];
   });
 }
@@ -100,7 +101,7 @@ export async function writeFiles(
 ): Promise<void> {
   const revealed = files.map(({path, content, mode, owner, group}) => ({
     ...{path, mode, owner, group},
-    content: revealText(content, context.secrets),
+    content: revealContent(content, context.secrets),
   }));
   await context.writer.writeFiles(revealed, context.permit, signal);
   await announce(
@@ -195,7 +196,7 @@ export const lineKind: OperationKind<LineOperation> = {
 async function existing(operation: LineOperation, inspector: HostInspector, signal: AbortSignal) {
   const there = await inspector.readFile(operation.path, signal);
   if (there !== null) return there;
-  throw new HpchaError({code: 'missing', where: inspector.host, what: `there is no ${operation.path}`});
+  throw new HpchaError({code: 'missing', where: inspector.host, what: t('there is no {name}', {name: operation.path})});
 }
 
 function withLine(content: string, operation: LineOperation, host: string): string {
@@ -204,7 +205,7 @@ function withLine(content: string, operation: LineOperation, host: string): stri
   const at = lines.findIndex((line) => pattern.test(line));
   if (at !== -1) return lines.with(at, operation.line).join('\n');
   if (!operation.append) {
-    const what = `no line of ${operation.path} matches ${operation.match}`;
+    const what = t('no line of {path} matches {pattern}', {path: operation.path, pattern: operation.match});
     throw new HpchaError({code: 'missing', where: host, what});
   }
   const body = content === '' || content.endsWith('\n') ? content : `${content}\n`;
@@ -241,7 +242,7 @@ export const blockKind: OperationKind<BlockOperation> = {
 };
 
 function withBlock(before: string, block: BlockOperation, secrets: SecretValues) {
-  const inner = revealText(block.content, secrets).replace(/\n*$/, '\n');
+  const inner = revealContent(block.content, secrets).replace(/\n*$/, '\n');
   const text = `${begin(block.name)}\n${inner}${end(block.name)}\n`;
   const span = spanOf(before, block);
   if (span !== null) return before.slice(0, span.from) + text + before.slice(span.to);
@@ -264,8 +265,8 @@ function spanOf(text: string, {name, path}: BlockOperation): {readonly from: num
     throw new HpchaError({
       code: 'bad-data',
       where: path,
-      what: `the line "${end(name)}" is missing`,
-      hint: 'put it back after the last line of that block, or delete the block',
+      what: t('the line "{line}" is missing', {line: end(name)}),
+      hint: t('put it back after the last line of that block, or delete the block'),
     });
   const newline = text.indexOf('\n', last);
   return {from, to: newline === -1 ? text.length : newline + 1};

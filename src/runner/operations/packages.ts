@@ -4,12 +4,14 @@ import {randomBytes} from 'node:crypto';
 import {existsSync} from 'node:fs';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
+import {aptFailure} from '../../bundle/apt-failure.ts';
 import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
-import {aptFailure} from '../../core/apt-failure.ts';
 import {script} from '../../core/argv.ts';
 import {isPackageName} from '../../core/distribution.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {copyProgress, digestOf, sendFile, sendProgram} from '../send-file.ts';
 import {
@@ -41,7 +43,7 @@ async function bringPackages(
       throw new HpchaError({
         code: 'missing',
         where,
-        what: `missing or damaged in the bundle: ${bad.join(', ')}`,
+        what: t('missing or damaged in the bundle: {names}', {names: bad.join(', ')}),
         hint: `hpcha-tui bundle --release ${manifest.system} --output ${folder}`,
       });
     const tell = copyProgress(
@@ -137,7 +139,7 @@ const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
 /** How often a job's last line comes back while it runs. */
 const longestWaitSeconds = 3;
 
-export type JobResult = {readonly exitCode: number; readonly tail: string};
+export type JobResult = {readonly exitCode: number; readonly tail: Text};
 
 /**
  * Runs a POSIX shell script on the host as root and waits for its end, over as many connections as that takes.
@@ -155,22 +157,29 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
       return seen;
     }
     if (seen.kind === 'gone') {
-      const what = `the job on ${context.writer.host} was stopped from outside (a reboot, or systemctl stop): ${seen.tail}`;
+      const what = t('the job on {host} was stopped from outside (a reboot, or systemctl stop): {what}', {
+        host: context.writer.host,
+        what: seen.tail,
+      });
       throw new HpchaError({code: 'unreachable', where: context.writer.host, what});
     }
-    if (seen.tail !== '' && seen.tail !== shown) context.progress(seen.tail);
-    shown = seen.tail;
+    if (seen.tail !== '' && String(seen.tail) !== shown) context.progress(seen.tail);
+    shown = String(seen.tail);
   }
-  const what = `still running after ${Math.round(context.timeoutMs / 1000)} s as unit hpcha-job-${id}: ${shown}`;
+  const what = t('still running after {seconds} s as unit {unit}: {what}', {
+    seconds: Math.round(context.timeoutMs / 1000),
+    unit: `hpcha-job-${id}`,
+    what: shown,
+  });
   throw new HpchaError({
     code: 'timeout',
     where: context.writer.host,
     what,
-    hint: 'wait for it to end, then run the same again',
+    hint: t('wait for it to end, then run the same again'),
   });
 }
 
-type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: string};
+type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: Text};
 
 async function lookAtJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
   const turn = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
@@ -185,7 +194,7 @@ async function lookAtJob(id: string, context: ApplyContext, deadline: number, si
     const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
     if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
     await pause(1000, signal);
-    return {kind: 'running', tail: `connection lost, connecting again`};
+    return {kind: 'running', tail: t('connection lost, connecting again')};
   }
 }
 
@@ -227,7 +236,7 @@ export const packageKind: OperationKind<PackageOperation> = {
     if (bundle !== undefined) await bringPackages(bundle, missing, context, signal);
     const result = await runJob(installScript(missing, bundle !== undefined), context, signal);
     if (result.exitCode !== 0)
-      throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(result.tail)});
+      throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(String(result.tail))});
     if (bundle !== undefined) await mustRun(context, ['rm', '-rf', bundlePlace], signal);
     return {};
   },
@@ -255,7 +264,7 @@ async function missingOf(
 
 function refuseOddName(name: string, host: string): void {
   if (isPackageName(name)) return;
-  throw new HpchaError({code: 'bug', where: host, what: `"${name}" is not a package name`});
+  throw new HpchaError({code: 'bug', where: host, what: t('"{name}" is not a package name', {name})});
 }
 
 // The `program` operation: the single executable of this build at its place on a controller; compared by sha256, sent once.
@@ -272,7 +281,7 @@ export const programKind: OperationKind<ProgramOperation> = {
   async apply({path}, context, signal) {
     const {writer, permit} = context;
     const local = await localProgram(context);
-    context.progress('copying the program, once for this build');
+    context.progress(t('copying the program, once for this build'));
     await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
     return {saw: `sha256 ${(await digestOf(local)).slice(0, 12)}`};
   },
@@ -285,6 +294,6 @@ async function localProgram({program, inspector}: InspectContext): Promise<strin
     code: 'missing',
     where: inspector.host,
     what: source.why,
-    hint: 'npm run package, then the same again',
+    hint: t('npm run package, then the same again'),
   });
 }

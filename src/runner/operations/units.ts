@@ -4,6 +4,7 @@ import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {MarkName, RestartOperation, UnitOperation} from '../../core/operation.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {
   type ApplyContext,
@@ -44,7 +45,10 @@ export async function seeUnits(
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   const [first, ...others] = output.stdout.split('\n\n').flatMap((block) => readState(block) ?? []);
   if (output.exitCode === 0 && first !== undefined && others.length === units.length - 1) return [first, ...others];
-  const what = `systemctl cannot tell the state of ${units.join(', ')}: ${lastLines(output.stderr, 3)}`;
+  const what = t('systemctl cannot tell the state of {unit}: {why}', {
+    unit: units.join(', '),
+    why: lastLines(output.stderr, 3),
+  });
   throw new HpchaError({code: 'command', where: inspector.host, what});
 }
 

@@ -3,6 +3,7 @@
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UserOperation} from '../../core/operation.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import type {OperationKind} from './contract.ts';
 import {commandFailed, inspectTimeoutMs, mustRun} from './contract.ts';
@@ -51,7 +52,15 @@ function refuseOtherNumbers(user: UserOperation, seen: Seen, host: string): void
   const wrongUid = seen.uid !== null && user.uid !== undefined && seen.uid !== user.uid;
   const wrongGid = seen.gid !== null && user.gid !== undefined && seen.gid !== user.gid;
   if (!wrongUid && !wrongGid) return;
-  const what = `${user.name} has uid ${seen.uid} and its group gid ${seen.gid}; uid ${user.uid ?? 'any'} and gid ${user.gid ?? 'any'} are wanted`;
-  const hint = `give ${user.name} the same numbers on all machines (usermod -u, groupmod -g, then chown its files)`;
+  const what = t('{user} has uid {uid} and its group gid {gid}; uid {wantedUid} and gid {wantedGid} are wanted', {
+    user: user.name,
+    uid: String(seen.uid),
+    gid: String(seen.gid),
+    wantedUid: user.uid ?? 'any',
+    wantedGid: user.gid ?? 'any',
+  });
+  const hint = t('give {user} the same numbers on all machines (usermod -u, groupmod -g, then chown its files)', {
+    user: user.name,
+  });
   throw new HpchaError({code: 'refused', where: host, what, hint});
 }

@@ -5,10 +5,12 @@ import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
-import {jsonOrUndefined} from '../../core/json.ts';
+import {jsonOrUndefined, storedJson} from '../../core/json.ts';
+import {mapText} from '../../core/message.ts';
 import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
-import {revealText, type SecretValues} from '../../core/secret.ts';
+import {revealContent, type SecretValues} from '../../core/secret.ts';
+import {parseAnyStored} from '../../text/stored.ts';
 import type {Clock} from '../clock.ts';
 import {readMeta, runDirectory, runState} from './run-directory.ts';
 
@@ -39,7 +41,7 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
       events.push(event);
       try {
         // After a failure half a line may stand there, which must not swallow this one.
-        writeFileSync(file, `${failure === null ? '' : '\n'}${JSON.stringify(event)}\n`);
+        writeFileSync(file, `${failure === null ? '' : '\n'}${storedJson(event)}\n`);
         // Of very many steps a power failure may take the last; each looks again before it acts.
         const mayWait = isOfMany && 'step' in event && event.seq % 1000 !== 0;
         if (!unsynced.has(event.type) && !mayWait) fdatasyncSync(file);
@@ -59,17 +61,17 @@ function cleaned(body: RunEventBody, redact: Redact, isOfMany: boolean): RunEven
     case 'run-started':
       return {...body, plan: packPlan(body.plan)};
     case 'step-progress':
-      return {...body, line: short(redact(body.line))};
+      return {...body, line: mapText(body.line, (line) => short(redact(line)))};
     case 'step-finished':
       return {
         ...body,
         ...(body.diff === undefined ? {} : {diff: short(redact(body.diff), isOfMany)}),
-        ...(body.saw === undefined ? {} : {saw: short(redact(body.saw))}),
+        ...(body.saw === undefined ? {} : {saw: mapText(body.saw, (saw) => short(redact(saw)))}),
       };
     case 'run-finished':
       return {
         ...body,
-        ...(body.account === undefined ? {} : {account: redact(body.account)}),
+        ...(body.account === undefined ? {} : {account: mapText(body.account, redact)}),
         ...stopped(body, redact),
       };
     default:
@@ -79,7 +81,7 @@ function cleaned(body: RunEventBody, redact: Redact, isOfMany: boolean): RunEven
 
 function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: Redact) {
   if (body.stop === undefined) return {};
-  return {stop: {...body.stop, what: redact(body.stop.what)}};
+  return {stop: {...body.stop, what: mapText(body.stop.what, redact)}};
 }
 
 /** A copy, because a slice would keep the whole text alive. */
@@ -152,7 +154,7 @@ const eventSchema = z.custom<RunEvent>((value) => eventHead.safeParse(value).suc
 
 /** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
 export function eventOf(line: string, number: number, before: RunEvent | undefined): RunEvent {
-  const event = eventSchema.safeParse(jsonOrUndefined(line));
+  const event = eventSchema.safeParse(jsonOrUndefined(line, parseAnyStored));
   if (event.success)
     return event.data.type === 'run-started' ? {...event.data, plan: unpackPlan({...event.data.plan})} : event.data;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
@@ -171,7 +173,7 @@ export function redactor(values: SecretValues): Redact {
   const needles = new Set<string>();
   for (const name of values.keys()) {
     for (const form of ['plain', 'mysql-native', 'sha256'] as const) {
-      const needle = revealText([{secret: name, form}], values).trim();
+      const needle = revealContent([{secret: name, form}], values).trim();
       if (needle.length >= shortestValue) needles.add(needle);
     }
   }

@@ -5,7 +5,10 @@ import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/pr
 import {join} from 'node:path';
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
-import {jsonOrUndefined} from '../../core/json.ts';
+import {jsonOrUndefined, storedJson} from '../../core/json.ts';
+import {isText, type Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
+import {parseAnyStored} from '../../text/stored.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -21,7 +24,7 @@ export function stateDirectory(env: Environment): string {
   throw new HpchaError({
     code: 'config',
     where: 'hpcha-tui',
-    what: 'there is no place for journals: neither XDG_STATE_HOME nor HOME is set',
+    what: t('there is no place for journals: neither XDG_STATE_HOME nor HOME is set'),
     hint: 'export HOME=/root',
   });
 }
@@ -59,7 +62,7 @@ const metaSchema = z.object({
   runId: z.string(),
   cluster: z.string(),
   action: z.string(),
-  title: z.string(),
+  title: z.custom<Text>(isText),
   user: z.string(),
   console: z.string(),
   reason: z.string().optional(),
@@ -79,7 +82,7 @@ export type RunState = 'running' | 'ended' | 'gone';
 
 export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
   const path = join(runDirectory(state, meta.runId), 'meta.json');
-  await writeFile(`${path}.new`, `${JSON.stringify(meta)}\n`, {mode: 0o600, flush: true});
+  await writeFile(`${path}.new`, `${storedJson(meta)}\n`, {mode: 0o600, flush: true});
   await rename(`${path}.new`, path);
 }
 
@@ -104,7 +107,7 @@ async function metaOf(state: string, runId: string): Promise<RunMeta | 'damaged'
     if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
     throw thrown;
   }
-  return metaSchema.safeParse(jsonOrUndefined(text)).data ?? 'damaged';
+  return metaSchema.safeParse(jsonOrUndefined(text, parseAnyStored)).data ?? 'damaged';
 }
 
 export async function runState(meta: RunMeta): Promise<RunState> {
@@ -144,11 +147,11 @@ export async function findRun(state: string, given: string | undefined): Promise
     where: 'runs',
     what:
       only === undefined
-        ? `there is no run ${given ?? 'yet'}`
-        : `${given} could be ${matching.map((m) => m.runId).join(' or ')}`,
+        ? t('there is no run {run}', {run: given ?? 'yet'})
+        : t('{given} could be {runs}', {given: String(given), runs: matching.map((m) => m.runId).join(' or ')}),
     hint:
       known.length === 0
-        ? 'runs are kept on the machine that started them'
+        ? t('runs are kept on the machine that started them')
         : `hpcha-tui runs list (newest: ${known.join(', ')})`,
   });
 }

@@ -1,7 +1,6 @@
 // What a field takes, in one sentence with an example: said where a value is refused, never the pattern that it was tried against.
 
-import type {FindingParams} from '../../core/finding.ts';
-import {fillTemplate, type Language, type Message} from '../../core/message.ts';
+import {fill, type Language, type Message, type Params} from '../../core/message.ts';
 
 export const fieldRules = {
   memory: {
@@ -81,9 +80,9 @@ export function ruleIn(message: string): FieldRule | undefined {
 }
 
 /** The sentence for `params.rule`, in that language; undefined where there is none. */
-export function ruleText(params: FindingParams, language: Language): string | undefined {
+export function ruleText(params: Params, language: Language): string | undefined {
   const rule = String(params['rule'] ?? '');
-  return isRule(rule) ? fillTemplate(fieldRules[rule][language], params) : undefined;
+  return isRule(rule) ? fill(fieldRules[rule], language, params) : undefined;
 }
 
 function isRule(name: string): name is FieldRule {

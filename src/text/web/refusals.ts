@@ -1,7 +1,6 @@
 // All refusals of the web services by code: status and words. A service adds a table of its own here.
 
-import type {FindingParams} from '../../core/finding.ts';
-import {fillTemplate, type Language} from '../../core/message.ts';
+import {fill, type Language, type Params} from '../../core/message.ts';
 import {ruleText} from './field-rules.ts';
 import {appRefusals, fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
 import {authRefusals, type RefusalStatus, type RefusalText, sessionRefusals} from './session-refusals.ts';
@@ -41,7 +40,7 @@ export type RefusalCode = keyof typeof refusals;
 /** What the client is told: the status, and the sentences in its language. */
 export function refusalSentence(
   code: RefusalCode,
-  params: FindingParams,
+  params: Params,
   language: Language,
 ): {readonly status: RefusalStatus; readonly what: string; readonly hint?: string} {
   const text: RefusalText = refusals[code];
@@ -51,7 +50,7 @@ export function refusalSentence(
   const filled = language === 'ko' && typeof why === 'string' ? {...params, why: reasonInKorean(why)} : params;
   return {
     status: text.status,
-    what: fillTemplate(text.what[language], filled),
-    ...(text.hint === undefined ? {} : {hint: fillTemplate(text.hint[language], params)}),
+    what: fill(text.what, language, filled),
+    ...(text.hint === undefined ? {} : {hint: fill(text.hint, language, params)}),
   };
 }

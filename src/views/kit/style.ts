@@ -2,10 +2,9 @@
 
 import type {ThemeName} from '../../core/command.ts';
 import type {CellLevel, Finding, FindingLevel} from '../../core/finding.ts';
-import type {Language, Message, ParamsOf} from '../../core/message.ts';
+import {type Language, type Message, type ParamsOf, type Text, translate} from '../../core/message.ts';
 import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
-import {translateStored} from '../../text/plans.ts';
 import {type Theme, themes} from './theme.ts';
 
 // The signs on the screen, in Unicode and in ASCII for locales that have nothing else. All are one cell wide.
@@ -98,10 +97,7 @@ export type Style = {
   /** A text of the console's own catalogue. */
   say<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
   /** A text that came with the data in both languages: a judge's word or line. */
-  read(text: Message): string;
-  /** A text of a plan, a run or a drill, which is English where it is kept. */
-  words(text: string): string;
-  /** A finding as a sentence. */
+  read(text: Text | Message): string;
   tell(finding: Finding): string;
 };
 
@@ -121,8 +117,7 @@ export function makeStyle(options: StyleOptions): Style {
     glyphs: glyphSets[options.glyphs],
     language,
     say: (id, ...[params]) => written(uiText(language, id, params)),
-    read: (text) => written(text[language]),
-    words: (text) => written(translateStored(text, language)),
+    read: (text) => written(translate(text, language)),
     tell: (finding) => written(findingText(finding, language)),
   };
 }

@@ -151,7 +151,7 @@ function mountRows({style}: SectionContext): readonly HostRow<'glusterfs'>[] {
   return [
     row('answers', style.say('gluster.answers'), ({mount, mountAnswers, mountError}) => {
       if (mount === null) return text(style.say('gluster.no-mount'), 'warning');
-      if (mountAnswers === false) return text(mountError ?? style.say('gluster.hangs'), 'critical');
+      if (mountAnswers === false) return text(style.read(mountError ?? style.say('gluster.hangs')), 'critical');
       return yesNo(mountAnswers, style, false);
     }),
     row('write-check', title('write_check_age_seconds'), ({writeCheckAgeSeconds: age}) =>

@@ -72,7 +72,7 @@ function flowRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
     ),
     row('connections', title('connections'), ({status}) => orDash(status?.['Threads_connected'], style)),
     row('unit', title('unit'), (facts) => unit(facts.unit, style)),
-    row('sql', title('sql_error'), ({sqlError}) => (sqlError === null ? null : text(sqlError, 'warning'))),
+    row('sql', title('sql_error'), ({sqlError}) => (sqlError === null ? null : text(style.read(sqlError), 'warning'))),
     row('version', title('version'), ({variables}) => orDash(variables?.['version']?.split('-')[0], style)),
   ];
 }

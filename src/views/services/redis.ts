@@ -64,7 +64,7 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
   if (sentinel === null) return [dash];
   const {master, tilt, quorumCheck, unit: facts, error} = sentinel;
   if (master === null) {
-    const word = isRunning(facts) ? (error ?? style.say('redis.unknown-master')) : facts.active;
+    const word = isRunning(facts) ? style.read(error ?? style.say('redis.unknown-master')) : facts.active;
     return [{text: word, tone: 'warning'}];
   }
   const flags = (master['flags'] ?? '').split(',').filter((flag) => flag !== 'master' && flag !== '');
@@ -133,7 +133,7 @@ export function viewLines(context: SectionContext, heard: readonly Heard[]): rea
       const cells: readonly TableCell[] = [
         {text: `${host}:${instance.port}`, tone: 'strong'},
         info === null
-          ? {text: instance.error ?? style.glyphs.level.unknown, tone: 'unknown'}
+          ? {text: style.read(instance.error ?? style.glyphs.level.unknown), tone: 'unknown'}
           : orDash(state, style, state === 'ok' ? 'plain' : 'critical'),
         orDash(info?.['cluster_slots_ok'], style),
         orDash(info?.['cluster_known_nodes'], style),
@@ -201,7 +201,9 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
   const title = (key: string): string => factTitle('redis', key, style);
   return [
     row('role', title('role'), ({info, error}, said) =>
-      info === null ? text(error ?? style.glyphs.level.unknown, 'unknown') : orDash(roleText(said, style), style),
+      info === null
+        ? text(style.read(error ?? style.glyphs.level.unknown), 'unknown')
+        : orDash(roleText(said, style), style),
     ),
     row('link', style.say('redis.link'), (_instance, info) => linkText(info, style)),
     row('offset', title('offset'), (_instance, info) => numberText(info['master_repl_offset'], style)),

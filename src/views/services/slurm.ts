@@ -203,7 +203,8 @@ function controllerRows(context: SectionContext): readonly HostRow<'slurm'>[] {
     row('slurmdbd', title('slurmdbd'), (facts) => unit(facts.slurmdbd, style)),
     row('munge', title('munge'), (facts) => unit(facts.munge, style)),
     row('beat', style.say('slurm.beat'), ({heartbeat, heartbeatError, conf}) => {
-      if (heartbeat === null) return heartbeatError === null ? orDash(null, style) : text(heartbeatError, 'warning');
+      if (heartbeat === null)
+        return heartbeatError === null ? orDash(null, style) : text(style.read(heartbeatError), 'warning');
       const by = conf?.controllers[heartbeat.index] ?? `#${heartbeat.index}`;
       return text(style.say('slurm.beat-by', {host: by, age: formatAge(heartbeat.ageSeconds * 1000)}));
     }),

@@ -7,6 +7,7 @@ import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import swagger from '@fastify/swagger';
 import {type FastifyInstance, fastify} from 'fastify';
+import {storedJson} from '../../core/json.ts';
 import type {WebService} from '../../core/web/services.ts';
 import {version} from '../../version.ts';
 import {isSafeMethod} from '../session/cookies.ts';
@@ -103,7 +104,9 @@ export async function buildApp(
   const context = makeContext(app, service, settings, deps, log);
   app.setValidatorCompiler(compileZod);
   // Answers are ours and typed; checking them again would cost more than it finds.
-  app.setSerializerCompiler(() => (data) => JSON.stringify(data));
+  // Plans and runs are the only ones with phrases in them; long lists of jobs and files are spared the search for those.
+  const toJson = service.name === 'metrics' ? storedJson : JSON.stringify;
+  app.setSerializerCompiler(() => (data) => toJson(data));
   app.setErrorHandler(makeErrorHandler({service: service.name, node: settings.node, log}));
   app.setNotFoundHandler(() => {
     throw new WebRefusal('not-found');

@@ -2,7 +2,7 @@
 
 import type {FastifyError, FastifyReply, FastifyRequest} from 'fastify';
 import {type ErrorCode, isHpchaError} from '../../core/error.ts';
-import type {Language} from '../../core/message.ts';
+import {type Language, translate} from '../../core/message.ts';
 import {ruleText} from '../../text/web/field-rules.ts';
 import {refusalSentence} from '../../text/web/refusals.ts';
 import {errorFields, type WebLog} from './web-log.ts';
@@ -60,7 +60,15 @@ export function makeErrorHandler(about: {readonly service: string; readonly node
       const status = statusOfCore[thrown.code];
       if (status >= 500) about.log('warning', 'failed', {id: request.id, ...errorFields(thrown)});
       const {code, where, what, hint} = thrown;
-      void reply.status(status).send({error: {code, where, what, ...(hint === undefined ? {} : {hint})}});
+      const language = languageOf(request);
+      void reply.status(status).send({
+        error: {
+          code,
+          where,
+          what: translate(what, language),
+          ...(hint === undefined ? {} : {hint: translate(hint, language)}),
+        },
+      });
       return;
     }
     if (refusal === undefined) about.log('error', 'bug', {id: request.id, ...errorFields(thrown)});

@@ -2,7 +2,7 @@
 
 import type * as z from 'zod';
 import {type ErrorCode, HpchaError} from '../../core/error.ts';
-import type {FindingParams} from '../../core/finding.ts';
+import type {Params} from '../../core/message.ts';
 import {type FieldRule, ruleIn} from '../../text/web/field-rules.ts';
 import {type RefusalCode, refusalSentence} from '../../text/web/refusals.ts';
 import type {RefusalStatus} from '../../text/web/session-refusals.ts';
@@ -34,10 +34,10 @@ const kinds: Readonly<Record<RefusalStatus, ErrorCode>> = {
 export class WebRefusal extends HpchaError {
   readonly refusal: RefusalCode;
   readonly status: RefusalStatus;
-  readonly params: FindingParams;
+  readonly params: Params;
   readonly retryAfterSeconds: number | undefined;
 
-  constructor(refusal: RefusalCode, params: FindingParams = {}, options: RefusalOptions = {}) {
+  constructor(refusal: RefusalCode, params: Params = {}, options: RefusalOptions = {}) {
     const {status, what, hint} = refusalSentence(refusal, params, 'en');
     super({
       code: kinds[status],
@@ -65,7 +65,7 @@ export function inputFault({issues}: {readonly issues: readonly Issue[]}, below 
   return new WebRefusal('input-invalid', {field, ...(first === undefined ? {rule: 'form'} : ruleOf(first))});
 }
 
-function ruleOf(issue: Issue): FindingParams & {readonly rule: FieldRule} {
+function ruleOf(issue: Issue): Params & {readonly rule: FieldRule} {
   const said = ruleIn(issue.message);
   if (said !== undefined) return {rule: said};
   switch (issue.code) {

@@ -165,7 +165,9 @@ async function takeConnection(pool: Pool): Promise<PoolConnection> {
 }
 
 function tooLate(): Error {
-  return Object.assign(new Error(`no answer within ${transactionMs / 1000} s`), {code: 'ETIMEDOUT'});
+  return Object.assign(new Error(`no answer within ${transactionMs / 1000} s`), {
+    code: 'ETIMEDOUT',
+  });
 }
 
 function isAway(error: unknown): boolean {

@@ -3,6 +3,8 @@
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../../core/error.ts';
+import {parseStored, storedJson} from '../../core/json.ts';
+import type {Text} from '../../core/message.ts';
 
 /** What is not taken by the other side beyond this ends the conversation: it has stopped listening. */
 const unsentBytes = 32 * 1024 * 1024;
@@ -42,19 +44,19 @@ export class JsonLines {
 /** Writes one value; destroys the stream when the other side no longer takes anything. */
 export function writeLine(stream: Duplex, value: object): void {
   if (stream.destroyed || stream.writableEnded) return;
-  stream.write(`${JSON.stringify(value)}\n`);
+  stream.write(`${storedJson(value)}\n`);
   if (stream.writableLength > unsentBytes) stream.destroy(broken('the other side does not take its answers'));
 }
 
 function parse(line: string): unknown {
   try {
-    return JSON.parse(line);
+    return parseStored(line);
   } catch {
     throw broken('a line is no JSON');
   }
 }
 
-function broken(what: string): HpchaError {
+function broken(what: Text): HpchaError {
   return new HpchaError({code: 'parse', where: 'look helper', what});
 }
 

@@ -5,6 +5,7 @@ import {publicConfigPath, readPublicConfig} from '../../config/public-config.ts'
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
 import {isLocalAddress} from '../../transport/local-link.ts';
 
 /** Rejects with HpchaError `config` where there is none or it cannot be read. */
@@ -14,7 +15,7 @@ export async function publicConfig(path = publicConfigPath): Promise<ClusterConf
   } catch (thrown) {
     if (thrown instanceof HpchaError) throw thrown;
     const hint = 'hpcha-tui start --phase 6 writes it';
-    throw new HpchaError({code: 'config', where: path, what: 'it cannot be read', hint, cause: thrown});
+    throw new HpchaError({code: 'config', where: path, what: t('it cannot be read'), hint, cause: thrown});
   }
 }
 
@@ -39,7 +40,7 @@ export async function readPeerKey(path = peerKeyPath): Promise<Secret> {
     text = (await readFile(path, 'utf8')).trim();
   } catch (cause) {
     const hint = 'hpcha-tui start --phase 6 makes it';
-    throw new HpchaError({code: 'config', where: path, what: 'it cannot be read', hint, cause});
+    throw new HpchaError({code: 'config', where: path, what: t('it cannot be read'), hint, cause});
   }
   if (Buffer.from(text, 'base64url').length < 32)
     throw new HpchaError({code: 'config', where: path, what: 'it is no key of 32 bytes'});

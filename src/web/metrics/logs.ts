@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import {publicConfigText, secretValues} from '../../config/public-config.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/message.ts';
 import {logCommand, parseLogLine} from '../../probes/streams.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import type {HostReader} from '../../transport/host.ts';
@@ -47,7 +48,7 @@ export type Journal = z.output<typeof journalSchema>;
 /** One controller's part. `why`: it could not be read; its lines are then missing, which is said and never shown as a quiet journal. */
 export type JournalOf = {readonly host: string} & (
   | ({readonly kind: 'seen'} & Journal)
-  | {readonly kind: 'lost'; readonly why: string}
+  | {readonly kind: 'lost'; readonly why: Text}
 );
 
 export type AskPeerJournal = (
@@ -103,7 +104,7 @@ export async function journalOf(host: string, ask: () => Promise<Journal>): Prom
 export function mergeJournals(parts: readonly JournalOf[]): {
   readonly lines: readonly JournalLine[];
   readonly cut: boolean;
-  readonly hosts: readonly {readonly host: string; readonly why: string | null}[];
+  readonly hosts: readonly {readonly host: string; readonly why: Text | null}[];
 } {
   const seen = parts.flatMap((part) => (part.kind === 'seen' ? [part] : []));
   const lines = seen.flatMap((part) => part.lines).sort((a, b) => b.at - a.at);

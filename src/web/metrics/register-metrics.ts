@@ -4,6 +4,7 @@ import type {FastifyReply} from 'fastify';
 import * as z from 'zod';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
+import {storedJson} from '../../core/json.ts';
 import type {Language} from '../../core/message.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {webServices} from '../../core/web/services.ts';
@@ -135,7 +136,7 @@ function serveHistory(app: WebApp, {gate, settings, now}: Pick<WebContext, 'gate
 }
 
 function jsonBytes(value: unknown): Buffer {
-  return Buffer.from(JSON.stringify(value));
+  return Buffer.from(storedJson(value));
 }
 
 function sendJson(reply: FastifyReply, bytes: Buffer): FastifyReply {

@@ -3,11 +3,12 @@
 import * as z from 'zod';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Language} from '../../core/message.ts';
+import type {Language, Text} from '../../core/message.ts';
 import {auditTailCommand} from '../../probes/host/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
 import {findingText} from '../../text/findings.ts';
 import {offerOf, offers} from '../../text/offers.ts';
+import {recognized} from '../../text/stored.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
@@ -114,7 +115,22 @@ function auditEntries(text: string): readonly object[] {
     const entry = parseAuditLine(line);
     if (entry === null) return [];
     const {at, opId, operator, reason, action, title, danger, targets, result, counts, tookMs, stop} = entry;
-    return [{at, runId: opId, operator, reason, action, title, danger, targets, result, counts, tookMs, stop}];
+    return [
+      {
+        at,
+        runId: opId,
+        operator,
+        reason,
+        action,
+        title: recognized(title),
+        danger,
+        targets,
+        result,
+        counts,
+        tookMs,
+        stop,
+      },
+    ];
   });
   return entries.reverse();
 }
@@ -175,6 +191,6 @@ function known(id: string): string {
 }
 
 /** A page shows them as they are; the codes stay beside the words. */
-function worded(findings: readonly Finding[], language: Language): readonly (Finding & {readonly what: string})[] {
+function worded(findings: readonly Finding[], language: Language): readonly (Finding & {readonly what: Text})[] {
   return findings.map((finding) => ({...finding, what: findingText(finding, language)}));
 }

@@ -3,8 +3,10 @@
 import {createHash, createHmac, randomBytes, timingSafeEqual} from 'node:crypto';
 import {Agent, request} from 'node:http';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {decodeUpdate, type Heard} from './offered-readings.ts';
 
 // Proof that a question between controllers, and its answer, come from who knows the cluster's key: HMAC, a time and a nonce.
@@ -71,7 +73,7 @@ export class QuestionCheck {
       throw refused('readings', 'the question is not signed');
     const expected = hmac(this.#key, ['question', node, time, nonce, path]);
     if (!same(expected, signature)) throw refused('readings', 'the question is not signed by this cluster');
-    if (!this.#nodes.has(node)) throw refused('readings', `${node} is no controller of this cluster`);
+    if (!this.#nodes.has(node)) throw refused('readings', t('{host} is no controller of this cluster', {host: node}));
     const now = this.#now();
     if (!(Math.abs(now - Number(time)) <= windowMs))
       throw refused(
@@ -104,7 +106,7 @@ function same(expected: string, given: unknown): boolean {
   return left.length === right.length && timingSafeEqual(left, right);
 }
 
-function refused(where: string, what: string): HpchaError {
+function refused(where: string, what: Text): HpchaError {
   return new HpchaError({code: 'auth', where, what});
 }
 
@@ -178,8 +180,11 @@ export class AskPeer {
     const fail = (error: Error): void =>
       reject(
         late.aborted
-          ? this.#error('timeout', `its web service realtime did not answer within ${timeoutMs / 1000} s`)
-          : this.#error('unreachable', `its web service realtime cannot be reached: ${error.message}`),
+          ? this.#error(
+              'timeout',
+              t('its web service realtime did not answer within {seconds} s', {seconds: timeoutMs / 1000}),
+            )
+          : this.#error('unreachable', t('its web service realtime cannot be reached: {why}', {why: error.message})),
       );
     asked.on('error', fail);
     asked.on('response', (response) => {
@@ -203,7 +208,7 @@ export class AskPeer {
     return promise;
   }
 
-  #error(code: HpchaError['code'], what: string): HpchaError {
+  #error(code: HpchaError['code'], what: Text): HpchaError {
     return new HpchaError({code, where: this.peer.hostname, what});
   }
 }

@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {isAlarming} from '../../core/incident.ts';
+import type {Params, Text} from '../../core/message.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {auditTailCommand, operationLockCommand} from '../../probes/host/commands.ts';
@@ -268,7 +269,7 @@ export type AlertEvent = {
   readonly level: FindingLevel | null;
   readonly was: FindingLevel | null;
   readonly what: string;
-  readonly params: Readonly<Record<string, string | number>>;
+  readonly params: Params;
   readonly at: number;
 };
 
@@ -277,7 +278,7 @@ export type RunLiveEvent = {
   readonly kind: 'run';
   readonly runId: string;
   readonly action: string;
-  readonly title: string;
+  readonly title: Text;
   readonly operator: string;
   /** `running`, or how it ended: done, failed, unknown, cancelled. */
   readonly state: string;

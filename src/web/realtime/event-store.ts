@@ -3,6 +3,7 @@
 import {programText} from '../../assets.ts';
 import {withConstants} from '../../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
+import {storedJson} from '../../core/json.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Known, LiveEvent, Told} from './derive-events.ts';
 
@@ -67,7 +68,7 @@ export function redisEventStore(redis: WebRedis): EventStore {
       for (let from = 0; from === 0 || from < told.length; from += mostAtOnce) {
         const words = told
           .slice(from, from + mostAtOnce)
-          .flatMap(({subject, known, event}) => [subject, known ?? '', event === null ? '' : JSON.stringify(event)]);
+          .flatMap(({subject, known, event}) => [subject, known ?? '', event === null ? '' : storedJson(event)]);
         const keys = [leaseKey, streamKey, knownKey];
         const head = [holder, String(leaseMs), String(streamLength)];
         if ((await redis.eval(tellScript, 3, ...keys, ...head, ...words)) !== 1) return false;

@@ -15,6 +15,7 @@ import {
   withHostReading,
 } from '../../core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../state/recording.ts';
+import {t} from '../../text/phrases.ts';
 import type {Notice} from '../alerts/notifier.ts';
 
 export type OwnReadings = {readonly [P in PerHostProbe]?: Reading<PerHostFacts[P]>};
@@ -208,7 +209,7 @@ function isStale(reading: Reading<unknown>, now: Instant): boolean {
 
 function outdated<T>(reading: Reading<T>, now: Instant): Reading<T> {
   const age = reading.kind === 'seen' ? Math.round((now - reading.at) / 1000) : 0;
-  const error: ReadError = {code: 'timeout', what: `it was last answered ${age} s ago`};
+  const error: ReadError = {code: 'timeout', what: t('it was last answered {age} s ago', {age})};
   return withLast({kind: 'lost', error, at: now}, reading);
 }
 

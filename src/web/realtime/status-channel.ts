@@ -1,7 +1,7 @@
 // The judged status as frames: a whole snapshot for whoever comes, and for everybody else only what changed, made once for all.
 
 import type {Judgement} from '../../core/verdict.ts';
-import {statusJson} from '../../monitor/status-json.ts';
+import {bilingualStatusJson} from '../../monitor/status-json.ts';
 
 // JSON Patch (RFC 6902) between two plain values: what a client with the old one needs to have the new one.
 
@@ -165,5 +165,5 @@ export class StatusChannel {
 export function statusOf(judgement: Judgement, view: StatusView): unknown {
   const {findings} = judgement;
   const shown = view === 'full' ? findings : findings.map(({evidence: _evidence, ...finding}) => finding);
-  return JSON.parse(statusJson({...judgement, findings: shown}));
+  return JSON.parse(bilingualStatusJson({...judgement, findings: shown}));
 }

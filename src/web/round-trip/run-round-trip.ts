@@ -4,6 +4,7 @@ import {randomBytes} from 'node:crypto';
 import {readFile} from 'node:fs/promises';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {testAccount, testJobName, testWorkPrefix} from '../../core/web/accounts.ts';
+import {t} from '../../text/phrases.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {type AdministratorIo, secretsFolder, withDatabase} from '../auth/administrator.ts';
 import {redisSessionStore} from '../auth/session-store.ts';
@@ -152,6 +153,6 @@ async function authority(): Promise<string> {
     return await readFile(authorityFile, 'utf8');
   } catch (cause) {
     if (cause instanceof Error && Reflect.get(cause, 'code') === 'ENOENT') return '';
-    throw new HpchaError({code: 'config', where: authorityFile, what: 'it cannot be read', cause});
+    throw new HpchaError({code: 'config', where: authorityFile, what: t('it cannot be read'), cause});
   }
 }

@@ -4,6 +4,7 @@ import {importJWK, errors as joseErrors, jwtVerify} from 'jose';
 import * as z from 'zod';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
+import {t} from '../../text/phrases.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebRedis} from '../redis.ts';
@@ -116,8 +117,8 @@ export async function verifyOperator(token: string, settingsFile = settingsPath)
   throw new HpchaError({
     code: 'refused',
     where: 'helper',
-    what: `this needs the role operator; ${claims.name} has ${claims.role}`,
-    hint: 'ask an administrator for the role',
+    what: t('this needs the role operator; {user} has {role}', {user: claims.name, role: claims.role}),
+    hint: t('ask an administrator for the role'),
   });
 }
 

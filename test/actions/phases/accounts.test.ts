@@ -91,7 +91,7 @@ describe('the accounts of Slurm', () => {
 it('a time zone is set where the configuration names one, and the kernel is never told of it', () => {
   const zone = (result: ReturnType<typeof planned>) =>
     planOf(result).steps.flatMap(({on, title, operation}) =>
-      title === 'set the time zone' && operation.kind === 'exec' ? [`${on} ${operation.argv.at(-1)}`] : [],
+      String(title) === 'set the time zone' && operation.kind === 'exec' ? [`${on} ${operation.argv.at(-1)}`] : [],
     );
   expect(zone(planned(configOf()))).toEqual([]);
   const named = planned(configOf(1, {cluster: {name: 'test', timezone: 'Asia/Seoul'}}), {}, {from: 0, to: 0});

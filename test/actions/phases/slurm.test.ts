@@ -182,7 +182,9 @@ test('an installation under slurm.prefix gets units of its own and no packages b
   );
   // A mask in /run hides no unit under /etc: neither ours nor one of before may lie there.
   expect(() => fileOn(steps, 'server1', '/etc/systemd/system/slurmctld.service')).toThrow('no step writes');
-  const aside = steps.filter(({on, title}) => on === 'server1' && title.endsWith(' aside')).map(({title}) => title);
+  const aside = steps
+    .filter(({on, title}) => on === 'server1' && title.toString().endsWith(' aside'))
+    .map(({title}) => title);
   expect(aside).toEqual([
     'put /etc/systemd/system/slurmctld.service aside',
     'put /etc/systemd/system/slurmdbd.service aside',

@@ -47,8 +47,8 @@ test('what is switched off is not proven', () => {
     {redis: false, mariadb: false},
   ]);
   const titles = stepsOf(config).map(({title}) => title);
-  expect(titles.some((title) => title.includes('redis') || title.includes('row'))).toBe(false);
-  expect(titles).toContain('write a file and read it on every controller');
+  expect(titles.some((title) => title.toString().includes('redis') || title.toString().includes('row'))).toBe(false);
+  expect(titles.map(String)).toContain('write a file and read it on every controller');
 });
 
 test('key slots are those of the Redis cluster specification', () => {

@@ -8,7 +8,7 @@ import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
 import type {GrafanaStanding} from '../../../src/core/facts/host.ts';
-import {revealText, Secret} from '../../../src/core/secret.ts';
+import {revealContent, Secret} from '../../../src/core/secret.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
@@ -56,7 +56,7 @@ describe('Grafana', () => {
     const file = steps.flatMap(filesOf).find((each) => each.path === path);
     expect(file?.mode).toBe('0600');
     const values = new Map([['web.grafana_password', new Secret('hidden-grafana')]]);
-    expect(revealText(file?.content ?? [], values)).toBe('hidden-grafana');
+    expect(revealContent(file?.content ?? [], values)).toBe('hidden-grafana');
     const unit = fileOn(steps, 'server1', '/etc/systemd/system/grafana-server.service.d/hpcha.conf');
     expect(unit).toContain(`LoadCredential=grafana_password:${path}`);
     expect(unit).toContain(

@@ -5,7 +5,7 @@ import {stopAction} from '../../../src/actions/stop.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
 import type {Step} from '../../../src/core/plan.ts';
-import {maskText, revealText, Secret, secretsIn, tokenKey} from '../../../src/core/secret.ts';
+import {maskContent, revealContent, Secret, secretsIn, tokenKey} from '../../../src/core/secret.ts';
 import {webServices} from '../../../src/core/web/services.ts';
 import {limitsOf} from '../../../src/web/app/listen.ts';
 import {webSettingsSchema} from '../../../src/web/settings.ts';
@@ -30,7 +30,7 @@ describe('phase 6', () => {
   test('writes settings that the services accept, with the public key that belongs to the secret', () => {
     const config = configOf(3, {web: {domain: 'hpc.example.org', jwt_secret: 'a-secret'}});
     const {content, mode} = contentOf(stepsOf(config), '/etc/hpcha/web/web.json');
-    const text = revealText(content, new Map([['web.jwt_secret', new Secret('a-secret')]]));
+    const text = revealContent(content, new Map([['web.jwt_secret', new Secret('a-secret')]]));
     const settings = webSettingsSchema.parse(JSON.parse(text));
     expect(settings).toMatchObject({
       ...{cluster: 'test', node: 'server1', listen: ['127.0.0.1', '10.0.0.101'], vip: '10.0.0.100'},
@@ -65,7 +65,7 @@ describe('phase 6', () => {
     for (const {name} of webServices) {
       const path = `/etc/systemd/system/hpcha-web@${name}.service.d/credentials.conf`;
       const written = steps.flatMap(filesOf).filter((file) => file.path === path);
-      const text = written.map(({content}) => maskText(content)).join('');
+      const text = written.map(({content}) => maskContent(content)).join('');
       expect(/jwt_seed|db_auth/.test(text)).toBe(name === 'auth');
       expect(text).not.toContain('peer_key');
     }

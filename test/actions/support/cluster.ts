@@ -189,5 +189,5 @@ export function codesOf(result: PlanResult): readonly string[] {
 }
 
 export function stepTitles(steps: readonly Step[], on?: string): readonly string[] {
-  return steps.filter((step) => on === undefined || step.on === on).map(({title}) => title);
+  return steps.filter((step) => on === undefined || step.on === on).map(({title}) => String(title));
 }

@@ -4,7 +4,7 @@ import type {PhasePart} from '../../../src/actions/action.ts';
 import type {RedisFacts, RedisInstanceFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {ManagedFile} from '../../../src/core/operation.ts';
 import type {Step} from '../../../src/core/plan.ts';
-import {maskText} from '../../../src/core/secret.ts';
+import {maskContent} from '../../../src/core/secret.ts';
 import {unit} from './cluster.ts';
 
 export type Part = Extract<PhasePart, {kind: 'part'}>;
@@ -29,7 +29,7 @@ export function fileOn(steps: readonly Step[], on: string, path: string): string
   const found = steps
     .filter((step) => step.on === on)
     .flatMap((step) => filesOf(step).filter((file) => file.path === path));
-  if (found[0] !== undefined) return maskText(found[0].content);
+  if (found[0] !== undefined) return maskContent(found[0].content);
   throw new Error(`no step writes ${path} on ${on}`);
 }
 

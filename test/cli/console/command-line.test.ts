@@ -55,7 +55,7 @@ describe('a command after :', () => {
   ])('says what is wrong with %s, in the words of the command line', (line, pattern) => {
     const meaning = read(line);
     expect(meaning).toMatchObject({kind: 'wrong'});
-    expect(meaning.kind === 'wrong' && meaning.what).toMatch(pattern);
+    expect(String(meaning.kind === 'wrong' && meaning.what)).toMatch(pattern);
   });
 
   it('asks for what an action wants to know where the line does not say it, as the menu does', () => {

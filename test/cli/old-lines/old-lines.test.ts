@@ -6,7 +6,7 @@ import {nextWords} from '../../../src/cli/completion.ts';
 import {type Meaning, oldScripts, oldWords} from '../../../src/cli/old-lines/aliases.ts';
 import {translateLine} from '../../../src/cli/old-lines/translate.ts';
 import {buildProgram, runProgram} from '../../../src/cli/program.ts';
-import {translateStored} from '../../../src/text/plans.ts';
+import {type Text, translate} from '../../../src/core/message.ts';
 import {fakeIo} from '../fake-io.ts';
 import {rows} from './rows.ts';
 
@@ -79,16 +79,16 @@ describe('a flag without an effect', () => {
 });
 
 describe('the table of old words', () => {
-  const sentences = ({means}: {readonly means: Meaning}): readonly string[] => {
-    if ('answer' in means) return [means.answer.replace('=', '8'), means.type];
+  const sentences = ({means}: {readonly means: Meaning}): readonly Text[] => {
+    if ('answer' in means) return [means.answer, means.type];
     return 'accepted' in means && means.accepted !== null ? [means.accepted] : [];
   };
   const command = /^(sudo |scp IMAGE|redis-cli |until |hpcha-tui [\w.; -]+$)/;
 
-  it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(text)))(
+  it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(String(text))))(
     'says in Korean: %s',
     (text) => {
-      expect(translateStored(text, 'ko')).toMatch(/[가-힣]/);
+      expect(translate(text, 'ko')).toMatch(/[가-힣]/);
     },
   );
 

@@ -33,7 +33,7 @@ it('a file with other values in some places is judged, and named by its own keys
       if (config === undefined) expect(messages.some(({level}) => level === 'error')).toBe(true);
       for (const {line, what} of messages) {
         expect(line).toBeGreaterThan(0);
-        expect(what).not.toMatch(/undefined|\[object/);
+        expect(String(what)).not.toMatch(/undefined|\[object/);
       }
     }),
     {seed: 23, numRuns: 200},

@@ -116,7 +116,9 @@ describe('an old file', () => {
   it('warns of nodes without a number of CPUs, which get one', () => {
     const {config, messages} = review(replaced(/hardware: \{cpus: 64, /, 'hardware: {'));
     expect(config?.nodes.compute_nodes.map(({cpus}) => cpus)).toEqual([1, 64, 64]);
-    expect(messages.map(({what}) => what)).toContain('Slurm uses 1 CPU of cn01, because the file names no cpus');
+    expect(messages.map(({what}) => what).map(String)).toContain(
+      'Slurm uses 1 CPU of cn01, because the file names no cpus',
+    );
   });
 
   it('says that a key is unknown, with the one that was meant, and goes on', () => {

@@ -3,11 +3,12 @@
 import {describe, expect, it} from 'vitest';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
 import {reportMarkdown} from '../../../src/text/drills.ts';
-import {translateStored} from '../../../src/text/plans.ts';
+import {t} from '../../../src/text/phrases.ts';
+import {recognized} from '../../../src/text/stored.ts';
 
 const moments = {injectAt: 5_000, restoreAt: 12_000, greenAt: 15_000, endAt: 20_000};
 const report: DrillReport = {
-  ...{schema: 1, runId: '0123456789ab', drill: 'D08', class: 'W', title: 'Redis master killed', cluster: 'lab'},
+  ...{schema: 1, runId: '0123456789ab', drill: 'D08', class: 'W', title: t('Redis master killed'), cluster: 'lab'},
   ...{target: 'server1', vantage: 'server3', vantageWhy: null, startedAt: '2026-01-01T00:00:00.000Z'},
   ...{by: 'root@console', reason: 'monthly', result: 'passed', moments, streams: [], seen: [], healMs: 3_000},
   ...{outageMs: 10_000, conditions: {'load of this machine': '0.1 0.2 0.3', attempts: 40}},
@@ -66,14 +67,11 @@ describe('the report of a drill', () => {
 });
 
 describe('the one line of a drill that ended', () => {
-  it('is read in Korean, service by service', () => {
+  it('is read in Korean from an old journal, service by service', () => {
     expect(
-      translateStored(
-        'D08 passed: redis 2.40 s, lost 1 of 30; mariadb 0.00 s, lost 0 of 40; green 3.0 s after restore',
-        'ko',
-      ),
+      recognized('D08 passed: redis 2.40 s, lost 1 of 30; mariadb 0.00 s, lost 0 of 40; green 3.0 s after restore').ko,
     ).toBe('D08 통과: redis 2.40 s, 유실 1/30; mariadb 0.00 s, 유실 0/40; 복원 3.0초 후 정상');
-    expect(translateStored('D14 failed: keepalived did not come back; not green again', 'ko')).toBe(
+    expect(recognized('D14 failed: keepalived did not come back; not green again').ko).toBe(
       'D14 실패: keepalived 돌아오지 않음; 다시 정상이 되지 않음',
     );
   });

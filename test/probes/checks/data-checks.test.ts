@@ -82,7 +82,7 @@ describe('a check that cannot be asked', () => {
     ] as const) {
       const answer = await ask(name, silent, args);
       expect([name, answer.holds]).toEqual([name, 'unknown']);
-      expect(answer.saw).toMatch(/server1: /);
+      expect(String(answer.saw)).toMatch(/server1: /);
     }
   });
 });
@@ -183,7 +183,7 @@ describe('checks of Gluster', () => {
     expect(await holds(asked(''))).toBe('unknown');
     const {holds: blank, saw} = await asked('blank\n');
     expect(blank).toBe('no');
-    expect(saw).toMatch(/Mount its disk.*replace-brick --host server1.*stop glusterd on server1/);
+    expect(String(saw)).toMatch(/Mount its disk.*replace-brick --host server1.*stop glusterd on server1/);
   });
 
   it('gluster-brick-disk: a disk that is not mounted is not an empty one', async () => {

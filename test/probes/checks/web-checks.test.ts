@@ -67,7 +67,7 @@ describe('web-site-answers', () => {
   ])('does not hold with %s', async (_name, first, says) => {
     const {result} = await ask(first + answer(urls[1], '200', word('dashboard')));
     expect(result.holds).toBe('no');
-    expect(result.saw).toContain(says);
+    expect(String(result.saw)).toContain(says);
   });
 
   it('does not hold where curl said nothing at all', async () => {

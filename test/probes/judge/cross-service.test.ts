@@ -95,7 +95,7 @@ describe('the VIP', () => {
       held(members({server1: {facts: {status: nonPrimary(config, 'server1')}}})),
     );
     expect(found).toEqual(critical);
-    expect(faults).toBe('Galera not Primary');
+    expect(faults?.toString()).toBe('Galera not Primary');
     expect(judgement.level).toBe('critical');
     expect(judgement.findings.find((each) => each.code === 'VipOnUnhealthyNode')?.remedy).toBe('failover-vip');
   });
@@ -103,7 +103,7 @@ describe('the VIP', () => {
   it('on a joining server is critical, on a donor it is not: that one serves', () => {
     const state = (number: string, said: string) =>
       members({server1: {status: {wsrep_local_state: number, wsrep_local_state_comment: said}}});
-    expect(faultOf(held(state('1', 'Joining'))).faults).toBe('Galera Joining');
+    expect(faultOf(held(state('1', 'Joining'))).faults?.toString()).toBe('Galera Joining');
     expect(faultOf(held(state('2', 'Donor/Desynced'))).found).toEqual([]);
   });
 
@@ -125,7 +125,7 @@ describe('the VIP', () => {
       held(withHost(members(), 'glusterfs', {server1: seen(gluster(config, 'server1', over))})),
     );
     expect(found).toEqual(critical);
-    expect(faults).toBe(fault);
+    expect(faults?.toString()).toBe(fault);
   });
 
   it('on a controller whose write check is only late is not yet critical', () => {

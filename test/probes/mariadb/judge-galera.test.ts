@@ -96,7 +96,7 @@ describe('Galera', () => {
       withGalera({server1: galera(config, alone), server2: galera(config, pair), server3: galera(config, pair)}),
     );
     expect(codes).toContain('critical GaleraSplitBrain cluster');
-    expect(judgement.findings.find((finding) => finding.code === 'GaleraSplitBrain')?.params['kind']).toBe(
+    expect(judgement.findings.find((finding) => finding.code === 'GaleraSplitBrain')?.params['kind']?.toString()).toBe(
       'DifferentHistories',
     );
   });
@@ -225,7 +225,7 @@ describe('Galera', () => {
     });
     const {codes, judgement} = verdict(lacking);
     expect(codes).toEqual(['warning GaleraAddressIncomplete server1']);
-    expect(judgement.findings[0]?.params['names']).toBe('server3');
+    expect(judgement.findings[0]?.params['names']?.toString()).toBe('server3');
   });
 
   it('a leftover of a bootstrap is critical once it is seen twice', () => {

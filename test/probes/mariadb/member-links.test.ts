@@ -43,7 +43,7 @@ describe('a peer that is heard late', () => {
     expect(verdict(look).judgement.level).toBe('ok');
     const {codes, params, mariadb} = verdict(look, [look]);
     expect(codes).toEqual(['warning GaleraPeerDelayed server1']);
-    expect(params('GaleraPeerDelayed')?.['delayed']).toContain(uuidB);
+    expect(params('GaleraPeerDelayed')?.['delayed']?.toString()).toContain(uuidB);
     expect(mariadb.level).toBe('warning');
   });
 

@@ -94,7 +94,7 @@ describe('the audit journal', () => {
     const forged = rewritten(lines['server1'] ?? [], 1, (line) => ({...line, operator: 'nobody'}));
     const problems = verifyAudit(asCopies({...lines, server1: forged}));
     expect(problems.map(({copy}) => copy)).toEqual(['server1', 'server1']);
-    expect(problems[0]?.what).toMatch(/remembers a line/);
+    expect(problems[0]?.what?.toString()).toMatch(/remembers a line/);
   });
 
   it('shows a copy whose end was cut off', () => {

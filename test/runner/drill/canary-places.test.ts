@@ -48,7 +48,7 @@ function deps(mode: 'sentinel' | 'cluster', mute: readonly string[], told: strin
       return {...plain, writer: {...plain.writer, redis}};
     },
     ...{emit: never, stopRequested: () => null, carryOut: async () => never()},
-    progress: (line) => told.push(line),
+    progress: (line) => told.push(String(line)),
   };
 }
 

@@ -90,7 +90,7 @@ async function carryOut(world: World) {
     emit: (event) => {
       if (event.type === 'drill-state') now = event.state;
     },
-    progress: (line) => told.push(line),
+    progress: (line) => told.push(String(line)),
     stopRequested: () => world.stopRequested?.(now) ?? null,
     carryOut: async () => undefined,
   };

@@ -9,7 +9,7 @@ const finding = (code: string, level: Finding['level']): Finding => ({code, leve
 function harmOf(look: () => Promise<readonly Finding[]>) {
   const told: string[] = [];
   const support = {look: async () => ({level: 'critical' as const, findings: await look()})};
-  return {harm: new Impact({support, progress: (line) => told.push(line)}, () => 1_234), told};
+  return {harm: new Impact({support, progress: (line) => told.push(String(line))}, () => 1_234), told};
 }
 
 it('ends a drill for two in control at once, not for the node that the drill itself has stopped', async () => {

@@ -18,7 +18,7 @@ const spec: DrillSpec = {
 async function findingsAfter(answer: PlanResult, seen: readonly string[] = ['GaleraNodeDown']) {
   const told: string[] = [];
   const deps: Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'ask'>} = {
-    progress: (line) => told.push(line),
+    progress: (line) => told.push(String(line)),
     support: {ask: async () => answer},
   };
   const codes = seen.map((code) => ({code}));

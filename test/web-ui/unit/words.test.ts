@@ -1,10 +1,13 @@
 // The words of the pages: both languages complete, none in the way of the console's, and the cluster's English said in Korean.
 
 import {describe, expect, it} from 'vitest';
-import {wordTexts} from '../../../src/text/cells.ts';
+import {translate} from '../../../src/core/message.ts';
+import {bilingualStatusJson} from '../../../src/monitor/status-json.ts';
 import {uiTexts} from '../../../src/text/console.ts';
+import {status} from '../../../web/shared/api/status.ts';
 import {pageTexts} from '../../../web/shared/words/catalogue.ts';
-import {spokenFinding, spokenWord} from '../../../web/shared/words/spoken.ts';
+import {spokenFinding} from '../../../web/shared/words/spoken.ts';
+import {recordedCluster} from '../../support/recorded-cluster.ts';
 
 const holesOf = (text: string): readonly string[] =>
   [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name ?? '').sort();
@@ -30,21 +33,14 @@ describe('the words of the pages', () => {
 });
 
 describe('what the cluster says in English', () => {
-  it('is said in Korean for every word of the catalogue', () => {
-    const unsaid = Object.values(wordTexts)
-      .map(({en, ko}) => ({en: en.replace(/\{\w+\}/g, '7'), ko: ko.replace(/\{\w+\}/g, '7')}))
-      .filter(({en, ko}) => spokenWord('ko', en) !== ko)
-      // `down` and `stopped` are one word in Korean; what has a twin in English has the same meaning.
-      .filter(({en, ko}) => !Object.values(wordTexts).some((other) => other.en === en && other.ko !== ko));
-    expect(unsaid).toEqual([]);
-  });
-
-  it('is said clause by clause, and states of programs stay as they are', () => {
-    expect(spokenWord('ko', 'master server2, 1 of 2 replicas, 2 of 3 sentinels')).toBe(
-      '마스터 server2, 복제본 1/2, 센티널 2/3',
-    );
-    expect(spokenWord('ko', 'no Primary component, 1 of 3 answer')).toBe('Primary 컴포넌트 없음, 1/3 응답');
-    expect(spokenWord('ko', 'MASTER 80')).toBe('MASTER 80');
+  it('comes with its Korean, cell by cell', async () => {
+    const {judgement} = await recordedCluster({look: 'galera-one-stopped', redis: 'sentinel-healthy'});
+    const {services} = status(JSON.parse(bilingualStatusJson(judgement)), 'status');
+    for (const [id, {line, controllers}] of Object.entries(judgement.services)) {
+      expect(translate(services[id].line, 'ko')).toBe(line.ko);
+      for (const [host, {word}] of Object.entries(controllers))
+        expect(translate(services[id].controllers[host].word, 'ko')).toBe(word.ko);
+    }
   });
 
   it('stays as the cluster said it where the page does not know the finding', () => {

@@ -1,13 +1,13 @@
 // Controllers and compute nodes, and the ways to take one out of service and back: each leads to its plan.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {ActionButton} from './action-button.tsx';
 import {ComputePanel} from './compute-panel.tsx';
@@ -87,7 +87,7 @@ function HostServices({host, status}: {readonly host: string; readonly status: S
   if (bad.length === 0) return <LevelMark level="ok" word={`${cells.length} ${say('level.ok')}`} />;
   return bad.map(({name, cell}) => (
     <div key={name}>
-      <LevelMark level={cell.verdict} word={`${name}: ${spokenWord(language, cell.word)}`} />
+      <LevelMark level={cell.verdict} word={`${name}: ${translate(cell.word, language)}`} />
     </div>
   ));
 }

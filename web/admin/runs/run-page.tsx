@@ -58,17 +58,18 @@ function RunParts({run}: {readonly run: ShownRun}): ReactNode {
   const say = useSay();
   const {changed, unchanged, failed, unknown, skipped} = run.counts;
   const done = run.steps.filter(({result}) => result !== 'waiting' && result !== 'running').length;
+  const read = usePlanWords();
   return (
     <div className="stack">
       {run.stop !== null && (
         <Note level="critical">
-          {run.stop.what}
+          {read(run.stop.what)}
           {run.stop.hint !== null && <p>{say('frame.hint', {hint: run.stop.hint})}</p>}
         </Note>
       )}
       {run.account !== null && (
         <Note level={run.result === 'done' ? 'ok' : 'warning'}>
-          <b>{say('run.account')}:</b> {run.account}
+          <b>{say('run.account')}:</b> {read(run.account)}
         </Note>
       )}
       <Panel
@@ -106,7 +107,7 @@ function OneStep({step}: {readonly step: RunStep}): ReactNode {
       </summary>
       <div className={style['detail']}>
         <p className="mono quiet">{operationLine(step.operation)}</p>
-        {step.saw !== null && <RawText title={say('run.saw')} text={step.saw} />}
+        {step.saw !== null && <RawText title={say('run.saw')} text={read(step.saw)} />}
         {step.diff !== null && <RawText title={say('run.diff')} text={step.diff} />}
       </div>
     </details>

@@ -1,11 +1,11 @@
 // A line a service: its level, what it says of itself, and how many more controllers it can lose.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import {services} from '../../../src/core/service.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 
 export function ServiceLines({status}: {readonly status: Status}): ReactNode {
@@ -33,7 +33,7 @@ export function ServiceLines({status}: {readonly status: Status}): ReactNode {
               </td>
               <td>
                 <a href={`/monitoring/services/${name}`}>{name}</a>
-                <div className="quiet">{spokenWord(language, service.line)}</div>
+                <div className="quiet">{translate(service.line, language)}</div>
               </td>
               <td className="nowrap">
                 {left === undefined ? null : <Pips left={left} best={bestTolerance(name, members)} />}

@@ -1,13 +1,13 @@
 // The matrix: a row a service, a column a controller, what each may still lose, and its own line.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import {formatAge} from '../../../src/core/quantity.ts';
 import {type ServiceId, services} from '../../../src/core/service.ts';
 import type {CellStatus, Status} from '../../shared/api/status.ts';
 import {LevelMark, LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
 import {Link} from '../../shared/route/router.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './matrix.module.css';
 
@@ -83,7 +83,7 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
         )}
       </td>
       <td className={style['line']} data-label="">
-        {spokenWord(language, verdict.line)}
+        {translate(verdict.line, language)}
       </td>
     </tr>
   );
@@ -94,7 +94,7 @@ function HostCell({cell, now}: {readonly cell: CellStatus | undefined; readonly 
   const say = useSay();
   const {language} = useWords();
   if (cell === undefined) return <span className="quiet">{say('cell.nothing')}</span>;
-  const word = spokenWord(language, cell.word);
+  const word = translate(cell.word, language);
   if (cell.reading !== 'lost')
     return <LevelMark level={cell.verdict} word={word === '' ? say(`level.${cell.verdict}`) : word} />;
   const lost =

@@ -1,11 +1,11 @@
 // Everything that was read of a service: a row a fact, a column a controller; what is lost is shown as old.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import {formatAge} from '../../../src/core/quantity.ts';
 import type {CellStatus, ServiceStatus} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './fact-table.module.css';
 
@@ -33,7 +33,7 @@ export function FactTable({name, service, now}: FactTableProps): ReactNode {
           <th scope="row">{say('service.state')}</th>
           {cells.map(([host, cell]) => (
             <td key={host}>
-              <LevelMark level={cell.verdict} word={spokenWord(language, cell.word)} />
+              <LevelMark level={cell.verdict} word={translate(cell.word, language)} />
             </td>
           ))}
         </tr>

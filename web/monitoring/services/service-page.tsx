@@ -1,6 +1,7 @@
 // One service: its verdict, its findings, and everything that was read of it.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import type {ServiceStatus, Status} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
@@ -10,7 +11,6 @@ import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Nothing, Panel} from '../../shared/kit/panel.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {FactTable} from './fact-table.tsx';
 import style from './service-page.module.css';
@@ -44,7 +44,7 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
     <div className="stack">
       <div className={style['verdict']}>
         <LevelMark level={service.verdict} large />
-        <span>{spokenWord(language, service.line)}</span>
+        <span>{translate(service.line, language)}</span>
         {left !== undefined && (
           <span className={style['lose']}>
             {say('matrix.may-lose')} <Pips left={left} best={bestTolerance(name, members)} />

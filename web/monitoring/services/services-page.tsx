@@ -1,12 +1,12 @@
 // All services, each a door to its own page.
 
 import type {ReactNode} from 'react';
+import {translate} from '../../../src/core/message.ts';
 import {services} from '../../../src/core/service.ts';
 import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Link} from '../../shared/route/router.tsx';
-import {spokenWord} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './services-page.module.css';
 
@@ -26,7 +26,7 @@ export function ServicesPage(): ReactNode {
                 <li key={name} data-level={service.verdict}>
                   <Link to={`services/${name}`}>{name}</Link>
                   <LevelMark level={service.verdict} />
-                  <p>{spokenWord(language, service.line)}</p>
+                  <p>{translate(service.line, language)}</p>
                 </li>
               );
             })}

@@ -8,7 +8,6 @@ import type {Of, Shape} from './shape.ts';
 import {
   anything,
   boolean,
-  fact,
   isRecord,
   list,
   maybe,
@@ -16,8 +15,10 @@ import {
   object,
   oneOf,
   orElse,
+  param,
   record,
   string,
+  text,
 } from './shape.ts';
 
 const message = object({en: string, ko: string});
@@ -50,7 +51,7 @@ const bareFinding = object({
   level: oneOf<FindingLevel>('ok', 'warning', 'critical', 'unknown', 'info'),
   where: string,
   service: maybe(string),
-  params: orElse(record(fact), {}),
+  params: orElse(record(param), {}),
   evidence: maybe(object({command: string, raw: string})),
   remedy: maybe(string),
 });
@@ -63,22 +64,22 @@ const step = object({
   id: string,
   stage: string,
   on: string,
-  title: string,
+  title: text,
   operation: anything,
   before: orElse(list(check), [] as readonly Of<typeof check>[]),
   after: orElse(list(check), [] as readonly Of<typeof check>[]),
 });
 
-const evidence = object({head: list(string), rows: list(list(string))});
+const evidence = object({head: list(text), rows: list(list(text))});
 
 const plan = object({
   action: string,
-  title: string,
+  title: text,
   danger,
   target: string,
-  stages: list(object({id: string, title: string, mode: string})),
+  stages: list(object({id: string, title: text, mode: string})),
   steps: list(step),
-  mayLose: string,
+  mayLose: text,
   notes: orElse(list(bareFinding), [] as readonly BareFinding[]),
   evidence: maybe(evidence),
 });
@@ -93,8 +94,8 @@ const planned = object({
   planHash: string,
   /** `target`: its name is typed, and a reason; `terminal`: not from a page at all. */
   confirmation: oneOf('none', 'target', 'terminal'),
-  why: nullable(string),
-  lockedBy: orElse(list(object({hosts: list(string), operator: string, title: string})), []),
+  why: nullable(text),
+  lockedBy: orElse(list(object({hosts: list(string), operator: string, title: text})), []),
 });
 
 const refused = object({kind: oneOf('refusal'), findings: list(bareFinding), evidence: maybe(evidence)});

@@ -17,6 +17,7 @@ import {
   orElse,
   record,
   string,
+  text,
 } from './shape.ts';
 
 const level = oneOf('ok', 'warning', 'critical', 'unknown', 'info');
@@ -45,7 +46,7 @@ const runEvent = object({
   kind: oneOf('run'),
   runId: string,
   action: string,
-  title: string,
+  title: text,
   operator: string,
   state: string,
   at: moment,

@@ -2,7 +2,7 @@
 
 import type {Question} from './ask.ts';
 import type {Of} from './shape.ts';
-import {anything, list, maybe, moment, number, object, oneOf, orElse, string} from './shape.ts';
+import {anything, list, maybe, moment, number, object, oneOf, orElse, string, text} from './shape.ts';
 
 const noNames: readonly string[] = [];
 const noEntries: readonly never[] = [];
@@ -10,7 +10,7 @@ const noEntries: readonly never[] = [];
 const listed = object({
   runId: string,
   action: string,
-  title: string,
+  title: text,
   user: orElse(string, ''),
   console: orElse(string, ''),
   reason: maybe(string),
@@ -24,19 +24,19 @@ const listed = object({
 const runStep = object({
   id: string,
   on: string,
-  title: string,
+  title: text,
   stage: string,
   operation: anything,
   result: string,
   tookMs: maybe(number),
   diff: maybe(string),
-  saw: maybe(string),
+  saw: maybe(text),
 });
 
 const shown = object({
   runId: string,
   action: maybe(string),
-  title: maybe(string),
+  title: maybe(text),
   result: maybe(string),
   counts: object({
     changed: number,
@@ -46,8 +46,8 @@ const shown = object({
     skipped: orElse(number, 0),
   }),
   steps: list(runStep),
-  account: maybe(string),
-  stop: maybe(object({what: string, hint: maybe(string)})),
+  account: maybe(text),
+  stop: maybe(object({what: text, hint: maybe(text)})),
   state: oneOf('running', 'ended', 'gone'),
   meta: object({
     user: orElse(string, ''),
@@ -67,7 +67,7 @@ const audited = object({
   runId: string,
   operator: string,
   reason: maybe(string),
-  title: string,
+  title: text,
   danger: maybe(string),
   targets: orElse(list(string), noNames),
   result: string,

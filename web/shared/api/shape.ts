@@ -1,5 +1,10 @@
 // Guards for what services answer: small, without a library, and never trusting. What does not fit is a failure that says where.
 
+import {isRecord, phrasedMembers} from '../../../src/core/json.ts';
+import {isText, type Text} from '../../../src/core/message.ts';
+
+export {isRecord};
+
 /** Reads an unknown value as T, or throws a Misfit that names the place. */
 export type Shape<T> = (value: unknown, where: string) => T;
 
@@ -16,9 +21,12 @@ export class Misfit extends Error {
 }
 
 export const string: Shape<string> = (value, where) => {
-  if (typeof value === 'string') return value;
+  if (isText(value)) return String(value);
   throw new Misfit(where, 'a text');
 };
+
+/** Our own words, with their Korean where the service sent it. */
+export const text: Shape<Text> = (value, where) => (isText(value) ? value : string(value, where));
 
 export const number: Shape<number> = (value, where) => {
   if (typeof value === 'number' && Number.isFinite(value)) return value;
@@ -44,6 +52,10 @@ export const fact: Shape<string | number | boolean | null> = (value, where) => {
   }
   throw new Misfit(where, 'a text, a number, yes or no, or nothing');
 };
+
+/** What fills a hole of a finding. */
+export const param: Shape<Text | number> = (value, where) =>
+  isText(value) || typeof value === 'number' ? value : String(fact(value, where) ?? '');
 
 export function nullable<T>(shape: Shape<T>): Shape<T | null> {
   return (value, where) => (value === null ? null : shape(value, where));
@@ -77,7 +89,9 @@ export function list<T>(shape: Shape<T>): Shape<readonly T[]> {
 export function record<T>(shape: Shape<T>): Shape<Readonly<Record<string, T>>> {
   return (value, where) => {
     if (!isRecord(value)) throw new Misfit(where, 'an object');
-    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, shape(one, `${where}.${key}`)]));
+    return Object.fromEntries(
+      Object.entries(phrasedMembers(value)).map(([key, one]) => [key, shape(one, `${where}.${key}`)]),
+    );
   };
 }
 
@@ -87,11 +101,8 @@ export function object<F extends Readonly<Record<string, Shape<unknown>>>>(
 ): Shape<{readonly [K in keyof F]: Of<F[K]>}> {
   return (value, where) => {
     if (!isRecord(value)) throw new Misfit(where, 'an object');
-    const read = Object.entries(fields).map(([key, shape]) => [key, shape(value[key], `${where}.${key}`)]);
+    const members = phrasedMembers(value);
+    const read = Object.entries(fields).map(([key, shape]) => [key, shape(members[key], `${where}.${key}`)]);
     return Object.fromEntries(read) as {readonly [K in keyof F]: Of<F[K]>};
   };
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

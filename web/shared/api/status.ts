@@ -2,7 +2,22 @@
 
 import type {CellLevel, FindingLevel, Level} from '../../../src/core/finding.ts';
 import type {Of, Shape} from './shape.ts';
-import {boolean, fact, list, maybe, moment, nullable, number, object, oneOf, orElse, record, string} from './shape.ts';
+import {
+  boolean,
+  fact,
+  list,
+  maybe,
+  moment,
+  nullable,
+  number,
+  object,
+  oneOf,
+  orElse,
+  param,
+  record,
+  string,
+  text,
+} from './shape.ts';
 
 const level = oneOf<Level>('ok', 'warning', 'critical', 'unknown');
 const cellLevel = oneOf<CellLevel>('ok', 'warning', 'critical', 'unknown', 'none');
@@ -17,14 +32,14 @@ const facts: Shape<Facts> = orElse(record(fact), noFacts);
 const cell = object({
   reading: readingKind,
   verdict: cellLevel,
-  word: string,
+  word: text,
   at: nullable(moment),
   facts: record(fact),
 });
 
 const service = object({
   verdict: cellLevel,
-  line: string,
+  line: text,
   facts: facts,
   controllers: record(cell),
 });
@@ -37,7 +52,7 @@ export const finding = object({
   what: string,
   evidence: orElse(string, ''),
   remedy: maybe(string),
-  params: facts,
+  params: orElse(record(param), {}),
   heads: maybe(string),
   follows: maybe(string),
   story: maybe(object({en: string, ko: string})),

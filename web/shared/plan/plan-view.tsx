@@ -97,7 +97,7 @@ export function Evidence({evidence}: {readonly evidence: ShownEvidence}): ReactN
         <thead>
           <tr>
             {evidence.head.map((title) => (
-              <th scope="col" key={title}>
+              <th scope="col" key={String(title)}>
                 {read(title)}
               </th>
             ))}

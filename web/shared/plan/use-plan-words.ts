@@ -1,10 +1,10 @@
-// Says titles and other texts of plans and runs in the reader's language: they are English in the plan, whoever made it.
+// Says titles and other texts of plans and runs in the reader's language.
 
 import {useCallback} from 'react';
-import {translateStored} from '../../../src/text/plans.ts';
+import {type Text, translate} from '../../../src/core/message.ts';
 import {useWords} from '../words/use-words.tsx';
 
-export function usePlanWords(): (text: string) => string {
+export function usePlanWords(): (text: Text) => string {
   const {language} = useWords();
-  return useCallback((text) => translateStored(text, language), [language]);
+  return useCallback((text) => translate(text, language), [language]);
 }

@@ -1,7 +1,6 @@
 // The one catalogue of the pages: their own words over those of the console, so that the same thing has the same name everywhere.
 
-import type {FindingParams} from '../../../src/core/finding.ts';
-import {fillTemplate, type Language, type Messages} from '../../../src/core/message.ts';
+import {fill, type Language, type Messages, type Params} from '../../../src/core/message.ts';
 import {uiTexts} from '../../../src/text/console.ts';
 import {adminTexts} from './admin.ts';
 import {appTexts} from './apps.ts';
@@ -31,8 +30,8 @@ const texts = {...uiTexts, ...pageTexts};
 
 export type TextId = keyof typeof texts;
 
-export function textOf(language: Language, id: TextId, params: FindingParams = {}): string {
-  return fillTemplate(texts[id][language], params);
+export function textOf(language: Language, id: TextId, params: Params = {}): string {
+  return fill(texts[id], language, params);
 }
 
 /** The text of an id that may not exist (a state or a fact nobody named yet); undefined where there is none. */

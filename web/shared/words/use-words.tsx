@@ -2,8 +2,7 @@
 
 import type {ReactNode} from 'react';
 import {createContext, useCallback, useContext, useEffect, useMemo, useState} from 'react';
-import type {FindingParams} from '../../../src/core/finding.ts';
-import type {Language} from '../../../src/core/message.ts';
+import type {Language, Params} from '../../../src/core/message.ts';
 import type {TextId} from './catalogue.ts';
 import {textOf} from './catalogue.ts';
 import {chosenLanguage, keepLanguage} from './languages.ts';
@@ -34,7 +33,7 @@ export function useWords(): Words {
   return useContext(WordsContext);
 }
 
-export type Say = (id: TextId, params?: FindingParams) => string;
+export type Say = (id: TextId, params?: Params) => string;
 
 export function useSay(): Say {
   const {language} = useWords();

@@ -4,6 +4,7 @@ import {connect} from 'node:net';
 import * as z from 'zod';
 import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Finding} from '../../../core/finding.ts';
+import type {Text} from '../../../core/message.ts';
 import type {EvidenceTable, Plan} from '../../../core/plan.ts';
 import type {RunMeta} from '../../../runner/record/run-directory.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
@@ -47,11 +48,11 @@ export type PlanAnswer =
       readonly planHash: string;
       readonly confirmation: Confirmation;
       /** Why it cannot be run from here, or what an evidence plan is for. */
-      readonly why: string | null;
+      readonly why: Text | null;
       readonly lockedBy: readonly {
         readonly hosts: readonly string[];
         readonly operator: string;
-        readonly title: string;
+        readonly title: Text;
       }[];
     }
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]; readonly evidence?: EvidenceTable};
@@ -61,8 +62,8 @@ export type ListedRun = RunMeta & {readonly state: 'running' | 'ended' | 'gone'}
 export type ActFailure = {
   readonly code: ErrorCode;
   readonly where: string;
-  readonly what: string;
-  readonly hint?: string;
+  readonly what: Text;
+  readonly hint?: Text;
 };
 
 export type ActAnswer =
@@ -86,7 +87,7 @@ export async function askAct(
   const {promise, resolve, reject} = Promise.withResolvers<ActAnswer>();
   const socket = connect({path});
   const lines = new JsonLines(longestActAnswer);
-  const lost = (what: string): void =>
+  const lost = (what: Text): void =>
     reject(new HpchaError({code: 'unreachable', where: 'act helper', what, hint: 'systemctl status hpcha-act.socket'}));
   const timer = setTimeout(
     () => reject(new HpchaError({code: 'timeout', where: 'act helper', what: 'it did not answer in time'})),

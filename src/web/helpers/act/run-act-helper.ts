@@ -3,6 +3,7 @@
 import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {Text} from '../../../core/message.ts';
 import {type PlanResult, planHash} from '../../../core/plan.ts';
 import {type Actor, foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core/run-event.ts';
 import {Secret, type SecretValues} from '../../../core/secret.ts';
@@ -13,6 +14,7 @@ import {holders, seeLocks} from '../../../runner/lock/see-locks.ts';
 import {followJournal} from '../../../runner/record/journal.ts';
 import {findRun, listMetas, requestCancel, runState, stateDirectory} from '../../../runner/record/run-directory.ts';
 import {actorText} from '../../../runner/run-request.ts';
+import {t} from '../../../text/phrases.ts';
 import {openTransport} from '../../../transport/open-transport.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';
@@ -85,17 +87,17 @@ async function run(question: Asked<'run'>, claims: Claims, deps: ActDeps): Promi
   const {result, lockedBy} = await ask(question, deps);
   if (result.kind === 'refusal') {
     const what = `it is refused: ${result.findings.map(({code, where}) => `${code} (${where})`).join(', ')}`;
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: 'ask for the plan again'});
+    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('ask for the plan again')});
   }
   if (planHash(result.plan) !== question.planHash) {
     const what = 'the cluster has changed since the plan was shown; nothing was begun';
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: 'look at the new plan'});
+    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('look at the new plan')});
   }
   checkConfirmation(result.plan, new Set(deps.secrets.keys()), question);
   const [holder] = lockedBy;
   if (holder !== undefined) {
-    const what = `${holder.operator} is at work: ${holder.title}`;
-    throw new HpchaError({code: 'locked', where: holder.hosts.join(', '), what, hint: 'wait until it has ended'});
+    const what = t('{who} is at work: {title}', {who: holder.operator, title: holder.title});
+    throw new HpchaError({code: 'locked', where: holder.hosts.join(', '), what, hint: t('wait until it has ended')});
   }
   // Whoever is signed in has no use for a first administrator's password: that account is there.
   const {runId} = await startRun({
@@ -160,7 +162,7 @@ async function cancel(runId: string, claims: Claims, deps: ActDeps): Promise<voi
   const state = stateDirectory(deps.env);
   const meta = await findRun(state, runId);
   if ((await runState(meta)) !== 'running') {
-    throw new HpchaError({code: 'refused', where: 'runs', what: `run ${runId} does not run any more`});
+    throw new HpchaError({code: 'refused', where: 'runs', what: t('run {run} does not run any more', {run: runId})});
   }
   await requestCancel(state, runId, actorText(actorOf(claims, deps)));
 }
@@ -208,7 +210,7 @@ async function answered(stream: Duplex): Promise<ActAnswer> {
 function readQuestion(stream: Duplex): Promise<ActQuestion> {
   const lines = new JsonLines(longestActQuestion);
   const {promise, resolve, reject} = Promise.withResolvers<ActQuestion>();
-  const wrong = (what: string): void => reject(new HpchaError({code: 'parse', where: 'act', what}));
+  const wrong = (what: Text): void => reject(new HpchaError({code: 'parse', where: 'act', what}));
   const timer = setTimeout(() => wrong('nothing was asked'), questionMs);
   stream.on('data', (chunk: Buffer) => {
     try {

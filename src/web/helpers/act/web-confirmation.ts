@@ -1,7 +1,9 @@
 // What a web page may start, and how it has to confirm: the terminal's rule by danger, without the destructive ones. Pure.
 
 import {HpchaError} from '../../../core/error.ts';
+import type {Text} from '../../../core/message.ts';
 import type {Plan} from '../../../core/plan.ts';
+import {t} from '../../../text/phrases.ts';
 import type {Confirmation} from './act-protocol.ts';
 
 /** Drills are watched from outside of what they break: a controller cannot be its own witness. */
@@ -31,7 +33,7 @@ export function checkConfirmation(
   given: {readonly confirm?: string | undefined; readonly reason?: string | undefined},
 ): void {
   const why = whyNotFromWeb(plan, secrets);
-  if (why !== null) throw refused(why, 'run it with hpcha-tui at a terminal');
+  if (why !== null) throw refused(why, t('run it with hpcha-tui at a terminal'));
   if (plan.danger === 'safe') return;
   if (given.confirm !== plan.target) throw refused(`this is ${plan.danger}: it is confirmed by typing ${plan.target}`);
   if (given.reason === undefined || given.reason.trim() === '')
@@ -51,6 +53,6 @@ function secretsOf(plan: Plan): ReadonlySet<string> {
   return found;
 }
 
-function refused(what: string, hint?: string): HpchaError {
+function refused(what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'refused', where: 'act', what, ...(hint === undefined ? {} : {hint})});
 }

@@ -1,6 +1,7 @@
 // One connection of the helper: the first request's token decides the account, rights are dropped once, then requests are answered in turn.
 
 import {isHpchaError} from '../../../core/error.ts';
+import type {Params} from '../../../core/message.ts';
 import type {Role} from '../../../core/web/accounts.ts';
 import {inputFault, WebRefusal} from '../../app/web-refusal.ts';
 import {type Claims, requireSettled, type VerifyToken} from '../../session/verify-token.ts';
@@ -243,7 +244,7 @@ async function refuse(wire: Wire, failure: Error, ends: boolean): Promise<void> 
 }
 
 /** A failure as it travels: its code and parameters, from which the web service makes the words in the client's language. */
-function refusalFields(failure: Error): {refusal: string; params: Readonly<Record<string, string | number>>} {
+function refusalFields(failure: Error): {refusal: string; params: Params} {
   if (failure instanceof WebRefusal) return {refusal: failure.refusal, params: failure.params};
   const why = isHpchaError(failure) ? failure.what : 'a fault of the helper, see journalctl -t hpcha-tui';
   return {refusal: 'helper-failed', params: {why}};

@@ -4,7 +4,9 @@ import {connect, type Socket} from 'node:net';
 import * as z from 'zod';
 import type {ReadCommand} from '../../../core/argv.ts';
 import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {Text} from '../../../core/message.ts';
 import type {HostName} from '../../../core/service.ts';
+import {t} from '../../../text/phrases.ts';
 import type {
   HostConnection,
   HostReader,
@@ -41,8 +43,8 @@ export type LookQuestion = z.output<typeof lookQuestionSchema>;
 export type LookFailure = {
   readonly code: ErrorCode;
   readonly where: string;
-  readonly what: string;
-  readonly hint?: string;
+  readonly what: Text;
+  readonly hint?: Text;
 };
 
 export type LookAnswer =
@@ -268,21 +270,25 @@ function errorOf({code, where, what, hint}: Extract<LookAnswer, {kind: 'error'}>
   return new HpchaError({code, where, what, ...(hint === undefined ? {} : {hint})});
 }
 
-function lost(where: string, why: string): HpchaError {
+function lost(where: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'unreachable',
     where,
-    what: `the look helper cannot be asked: ${why}`,
+    what: t('the look helper cannot be asked: {why}', {why}),
     hint: 'systemctl status hpcha-look.socket',
   });
 }
 
 function late(where: string, timeoutMs: number): HpchaError {
-  return new HpchaError({code: 'timeout', where, what: `the look helper did not answer within ${timeoutMs / 1000} s`});
+  return new HpchaError({
+    code: 'timeout',
+    where,
+    what: t('the look helper did not answer within {seconds} s', {seconds: timeoutMs / 1000}),
+  });
 }
 
 function cancelled(where: string): HpchaError {
-  return new HpchaError({code: 'cancelled', where, what: 'the question was given up'});
+  return new HpchaError({code: 'cancelled', where, what: t('the question was given up')});
 }
 
 function unexpected(where: string): HpchaError {

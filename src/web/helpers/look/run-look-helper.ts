@@ -21,6 +21,7 @@ import {
   sentinelQuery,
 } from '../../../probes/redis/read.ts';
 import {unitShowCommand, unitsOf} from '../../../probes/units.ts';
+import {t} from '../../../text/phrases.ts';
 import type {HostConnection} from '../../../transport/host.ts';
 import {openFaces} from '../../../transport/host-connection.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
@@ -250,7 +251,7 @@ export async function runLookHelper(): Promise<number> {
 /** Redis knows one password, and only commands of the catalogue are sent with it. */
 async function redisSecret(config: ClusterConfig): Promise<ReadonlyMap<string, Secret>> {
   const cannotRead = (cause?: unknown): HpchaError =>
-    new HpchaError({code: 'config', where: redisSecretPath, what: 'it cannot be read', cause});
+    new HpchaError({code: 'config', where: redisSecretPath, what: t('it cannot be read'), cause});
   const password = await readRedisSecret().catch((thrown: unknown) => {
     throw cannotRead(thrown);
   });

@@ -1,8 +1,8 @@
 // Korean for takeovers, adding and removing machines, upgrades and snapshots.
 
-import type {PlanTexts} from '../../core/message.ts';
+import {definePhrases} from '../../core/message.ts';
 
-export const lifecycleTexts: PlanTexts = {
+export const lifecycleTexts = definePhrases({
   'note that it is finished': '완료 기록',
   'note how far it has come': '진행 상황 기록',
   'move the bricks': '브릭 이동',
@@ -85,18 +85,17 @@ export const lifecycleTexts: PlanTexts = {
     'slurm.options에 AccountingStorageEnforce: limits,qos를 적으십시오',
   'these alone again: hpcha-tui setup --nodes {nodes}': '이 노드만 다시 실행: hpcha-tui setup --nodes {nodes}',
   'gluster peer detach {host}': '풀에서 {host} 제외',
-  'gluster {verb} {*any}': 'gluster {verb} {any} 실행',
+  'gluster {verb} {any}': 'gluster {verb} {any} 실행',
   'give the databases time to agree': '데이터베이스 멤버 합의 대기 시간 늘리기',
   'let its sentinel forget sentinels that are gone': '센티널 목록에서 없어진 센티널 삭제',
   'let its sentinel forget replicas that are gone': '센티널 목록에서 없어진 복제본 삭제',
-  'let its sentinel forget {what} that are gone': '센티널 목록에서 없어진 {what} 삭제',
   'let glusterd find its brick': 'glusterd가 브릭 경로를 다시 읽도록 재시작',
-};
+});
 
 // The plan of a takeover in Korean.
 
-export const adoptTexts: PlanTexts = {
-  'take over {*cluster}': '{cluster} 인수',
+export const adoptTexts = definePhrases({
+  'take over {cluster}': '{cluster} 인수',
   'keep the settings as they are': '현재 설정 보관',
   'archive the settings': '설정 파일 보관',
   'switch off package lists whose folder is gone': '폴더가 사라진 패키지 목록 비활성화',
@@ -121,4 +120,4 @@ export const adoptTexts: PlanTexts = {
   'Web: put the old site aside': 'Web: 기존 사이트 중지',
   'No data and no job. Connections to each database node end once, and Slurm takes no commands for some seconds.':
     '데이터와 작업은 잃지 않습니다. 각 데이터베이스 노드의 연결이 한 번 끊기고, Slurm은 몇 초 동안 명령을 받지 않습니다.',
-};
+});

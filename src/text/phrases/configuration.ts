@@ -1,9 +1,9 @@
 // Korean for what is said of the configuration: the file as YAML, what a key holds and should hold, what to do about it.
 
-import type {PlanTexts} from '../../core/message.ts';
+import {definePhrases} from '../../core/message.ts';
 
 /** What a key may hold, as the schema names it. */
-const kinds: PlanTexts = {
+const kinds = definePhrases({
   'a whole number': '정수',
   'a number': '숫자',
   text: '문자열',
@@ -35,58 +35,49 @@ const kinds: PlanTexts = {
   'the name of a unit': '유닛 이름',
   'a setting of slurm.conf that does not follow from other keys': '다른 키로 정해지지 않는 slurm.conf 설정',
   'one line without " and \\': '"와 \\ 없는 한 줄',
-};
+  'a time such as 02:30': '02:30 같은 시각',
+});
 
-/** The whole sentence is the key: the kinds by themselves are words that stand elsewhere too. */
-const shapes: PlanTexts = Object.fromEntries(
-  Object.entries(kinds).flatMap(([english, korean]) => [
-    [`missing; expected ${english}`, `빠졌음. 필요한 값: ${korean}`],
-    [`expected ${english}`, `필요한 값: ${korean}`],
-    [`expected ${english}, got {*given}`, `필요한 값: ${korean}, 적힌 값: {given}`],
-  ]),
-);
-
-const values: PlanTexts = {
-  'expected one of {*values}': '다음 중 하나여야 함: {values}',
-  'expected one of {*values}, got {*given}': '다음 중 하나여야 함: {values}, 적힌 값: {given}',
+const values = definePhrases({
+  'missing; expected {kind}': '빠졌음. 필요한 값: {kind}',
+  'expected {kind}': '필요한 값: {kind}',
+  '{expected}, got {given}': '{expected}, 적힌 값: {given}',
+  'expected one of {values}': '다음 중 하나여야 함: {values}',
   'expected at least {least}': '{least} 이상이어야 함',
-  'expected at least {least}, got {*given}': '{least} 이상이어야 함, 적힌 값: {given}',
   'expected at most {most}': '{most} 이하여야 함',
-  'expected at most {most}, got {*given}': '{most} 이하여야 함, 적힌 값: {given}',
-  'expected must match pattern {*pattern}': '{pattern} 형식이어야 함',
-  'expected must match pattern {*pattern}, got {*given}': '{pattern} 형식이어야 함, 적힌 값: {given}',
   'expected a section of keys; the file is empty or a list': '키 묶음이 필요합니다. 파일이 비었거나 목록입니다',
-  'unknown key {*key}': '알 수 없는 키 {key}',
-  '{*name} is not a variable name': '{name}은(는) 변수 이름이 아님',
-  'known here: {*keys}': '여기서 쓸 수 있는 키: {keys}',
-  'known: {*names}': '있는 이름: {names}',
-  'did you mean {*word}?': '혹시 {word}입니까?',
-};
+  'unknown key {key}': '알 수 없는 키 {key}',
+  '{name} is not a variable name': '{name}은(는) 변수 이름이 아님',
+  'known here: {keys}': '여기서 쓸 수 있는 키: {keys}',
+  'known: {names}': '있는 이름: {names}',
+  'did you mean {word}?': '혹시 {word}입니까?',
+  'this is not JSON': 'JSON이 아닙니다',
+});
 
-const variables: PlanTexts = {
+const variables = definePhrases({
   'nothing defines the variable {name}': '변수 {name}이(가) 정의되지 않음',
   'nothing defines the variable {name}; {service} is not enabled, so it is not needed now':
     '변수 {name}이(가) 정의되지 않음. {service}을(를) 사용하지 않으므로 지금은 필요하지 않음',
   'define {name} under environment:': 'environment: 아래에 {name}을(를) 정의하십시오',
   'define {name} under environment: (the file has no environment: section)':
     'environment: 아래에 {name}을(를) 정의하십시오(파일에 environment: 항목이 없음)',
-  'define {name} under environment: (defined are: {*names})':
+  'define {name} under environment: (defined are: {names})':
     'environment: 아래에 {name}을(를) 정의하십시오(정의된 변수: {names})',
   'define {name} under environment:, or write {near}, which is defined':
     'environment: 아래에 {name}을(를) 정의하거나, 정의되어 있는 {near}을(를) 쓰십시오',
   'only variables of the real environment count here: export {name}, or write {default}':
     '여기서는 실제 환경 변수만 쓸 수 있습니다. {name}을(를) export하거나 {default}(으)로 쓰십시오',
   'this is neither a variable nor plain text': '변수도 아니고 일반 문자열도 아님',
-  'write ${NAME} or ${NAME:-default}; a dollar sign that is meant as such is $$':
-    '${NAME} 또는 ${NAME:-default}로 쓰십시오. 달러 기호 자체는 $$로 씁니다',
+  'write {plain} or {withDefault}; a dollar sign that is meant as such is $$':
+    '{plain} 또는 {withDefault}(으)로 쓰십시오. 달러 기호 자체는 $$로 씁니다',
   'set {key}: {variable} and define {name} under environment:':
     '{key}: {variable}(으)로 쓰고 environment: 아래에 {name}을(를) 정의하십시오',
-};
+});
 
-const hosts: PlanTexts = {
-  '{*name} is the name of two hosts': '{name}은(는) 두 호스트의 이름임',
+const hosts = definePhrases({
+  '{name} is the name of two hosts': '{name}은(는) 두 호스트의 이름임',
   'give every host a name of its own': '호스트마다 다른 이름을 쓰십시오',
-  '{*name} and {*other} are one name to the machines: only capitals or the domain differ':
+  '{name} and {other} are one name to the machines: only capitals or the domain differ':
     '{name}과(와) {other}은(는) 대소문자나 도메인만 달라 서버에는 같은 이름임',
   '{address} is also the address of {host}': '{address}은(는) {host}의 주소이기도 함',
   'give every host an address of its own': '호스트마다 다른 주소를 쓰십시오',
@@ -103,9 +94,9 @@ const hosts: PlanTexts = {
   'give them different ones, for example {priorities}': '서로 다른 값을 주십시오. 예: {priorities}',
   '{count} controllers cannot lose one and keep a quorum': '컨트롤러 {count}대로는 하나를 잃으면 쿼럼을 지킬 수 없음',
   'three or five controllers tolerate one or two failures': '컨트롤러 3대는 장애 1대, 5대는 장애 2대를 견딥니다',
-};
+});
 
-const services: PlanTexts = {
+const services = definePhrases({
   'the database needs an administrator password': '데이터베이스 관리자 비밀번호가 필요함',
   'slurmdbd needs a database password': 'slurmdbd의 데이터베이스 비밀번호가 필요함',
   'redis needs a password': 'redis 비밀번호가 필요함',
@@ -117,9 +108,9 @@ const services: PlanTexts = {
     'slurmdbd.conf에 쓸 수 없는 공백, 따옴표, # 또는 역슬래시가 있음',
   'choose another password; every other character may be in it':
     '다른 비밀번호를 쓰십시오. 그 밖의 문자는 모두 쓸 수 있습니다',
-  '{*name} is an account that the system makes for itself': '{name}은(는) 시스템이 직접 만드는 계정임',
+  '{name} is an account that the system makes for itself': '{name}은(는) 시스템이 직접 만드는 계정임',
   'choose another name, such as admin': 'admin처럼 다른 이름을 쓰십시오',
-  'still as in the example, which everybody can read: {*names}': '누구나 읽을 수 있는 예제의 값 그대로임: {names}',
+  'still as in the example, which everybody can read: {names}': '누구나 읽을 수 있는 예제의 값 그대로임: {names}',
   'write secrets of your own: whoever knows these can be an administrator':
     '직접 정한 값으로 바꾸십시오. 이 값을 아는 사람은 관리자가 될 수 있습니다',
   '{bricks} bricks need {bricks2} controllers with glusterfs, but there are {members}':
@@ -150,9 +141,9 @@ const services: PlanTexts = {
   'set it to {count}': '{count}(으)로 쓰십시오',
   '{count} sentinels cannot fail over when one of them dies': '센티널 {count}개로는 하나가 죽으면 페일오버를 못 함',
   'three sentinels are the least that can': '최소 3개가 필요합니다',
-};
+});
 
-const slurmAndWeb: PlanTexts = {
+const slurmAndWeb = definePhrases({
   '{host} has slurm but not glusterfs, where slurmctld keeps its state':
     '{host}에 slurm은 있고 slurmctld 상태를 두는 glusterfs가 없음',
   'enable glusterfs on {host}, or set slurm: false there': '{host}에서 glusterfs를 켜거나 slurm: false로 쓰십시오',
@@ -164,12 +155,12 @@ const slurmAndWeb: PlanTexts = {
     '계산 노드가 없으면 slurmctld가 시작하지 않으며 4단계가 거부함',
   'name at least one under nodes.compute_nodes, or set slurm: false on every controller':
     'nodes.compute_nodes에 하나 이상 적거나 모든 컨트롤러에서 slurm: false로 쓰십시오',
-  'no compute node is called {*name}': '{name}(이)라는 계산 노드가 없음',
-  'Slurm takes {*name} for a word of its own': 'Slurm이 {name}을(를) 예약된 말로 읽음',
+  'no compute node is called {name}': '{name}(이)라는 계산 노드가 없음',
+  'Slurm takes {name} for a word of its own': 'Slurm이 {name}을(를) 예약된 말로 읽음',
   'slurm and munge both have the {key} {number}': 'slurm과 munge의 {key}이(가) {number}(으)로 같음',
   'give each account a number of its own': '계정마다 다른 번호를 쓰십시오',
   'give the node another name': '노드에 다른 이름을 쓰십시오',
-  '{*name} is the name of two partitions': '{name}은(는) 두 파티션의 이름임',
+  '{name} is the name of two partitions': '{name}은(는) 두 파티션의 이름임',
   'give every partition a name of its own': '파티션마다 다른 이름을 쓰십시오',
   'more than one partition is the default': '기본 파티션이 둘 이상임',
   'leave default: true on one': 'default: true는 하나에만 두십시오',
@@ -187,17 +178,14 @@ const slurmAndWeb: PlanTexts = {
   'tls mode acme needs web.domain, a name that the authority can look up':
     'tls mode acme에는 인증 기관이 조회할 수 있는 이름인 web.domain이 필요함',
   'write web.domain, or use mode self-signed or files': 'web.domain을 적거나 mode self-signed 또는 files를 쓰십시오',
-};
+});
 
-const file: PlanTexts = {
+const file = definePhrases({
   '1 error in the configuration': '설정 오류 1건',
   '{count} errors in the configuration': '설정 오류 {count}건',
-  'correct the file, then: {*command}': '파일을 고친 뒤 실행하십시오: {command}',
+  'correct the file, then: {command}': '파일을 고친 뒤 실행하십시오: {command}',
   // A path may have a space in it, which no name has.
-  '{*path}:{line}:{column}: {=what}': '{path}:{line}:{column}: {what}',
-  '    do: {*hint}': '    조치: {hint}',
-  'warning: {=what}': '경고: {what}',
-  'not YAML': 'YAML이 아님',
+  'warning: {what}': '경고: {what}',
   'there is no such file': '그런 파일이 없음',
   'hpcha-tui config init writes an example; --config FILE names another':
     'hpcha-tui config init으로 예제를 만들거나 --config FILE로 다른 파일을 지정하십시오',
@@ -206,14 +194,14 @@ const file: PlanTexts = {
     '비밀번호가 든 파일을 다른 사용자가 읽을 수 있음(모드 {mode})',
   'it is larger than 8 MiB': '8 MiB보다 큼',
   'it cannot be read': '읽을 수 없음',
-  '{*path}: good. {*cluster}: {controllers} controllers, 1 compute node, VIP {vip}':
+  '{path}: good. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}':
     '{path}: 올바름. {cluster}: 컨트롤러 {controllers}대, 계산 노드 1대, VIP {vip}',
-  '{*path}: good. {*cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}':
+  '{path}: good. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}':
     '{path}: 올바름. {cluster}: 컨트롤러 {controllers}대, 계산 노드 {nodes}대, VIP {vip}',
-};
+});
 
-export const configurationTexts: PlanTexts = {
-  ...shapes,
+export const configurationTexts = {
+  ...kinds,
   ...values,
   ...variables,
   ...hosts,
@@ -224,7 +212,7 @@ export const configurationTexts: PlanTexts = {
 
 // Korean for what is said of the configuration as a file: its YAML, its letters, and what an old one is translated to.
 
-const yaml: PlanTexts = {
+const yaml = definePhrases({
   'the value has a character that means something else to YAML': '값에 YAML이 다른 뜻으로 읽는 문자가 있음',
   "put the value in single quotation marks, with '' for each ' in it":
     "값을 작은따옴표로 묶고, 값 안의 '는 ''로 쓰십시오",
@@ -248,29 +236,28 @@ const yaml: PlanTexts = {
   'nothing is written here': '값이 없음',
   'write a value, or remove the key; a value that begins with # has to stand in quotation marks':
     '값을 쓰거나 키를 지우십시오. #로 시작하는 값은 따옴표로 묶어야 합니다',
-  'this is a template: its {{ NAME }} were never filled in': '템플릿 파일임: {{ NAME }} 자리가 채워지지 않았음',
+  'this is a template: its {holes} were never filled in': '템플릿 파일임: {holes} 자리가 채워지지 않았음',
   'write a value for each of them': '각 자리에 값을 쓰십시오',
   'its letters are neither UTF-8 nor Korean Windows text (CP949)': '문자 인코딩이 UTF-8도 CP949도 아님',
   'the file is not in UTF-8; its values were read as Korean Windows text (CP949)':
     'UTF-8 파일이 아니어서 값을 CP949로 읽음',
   'save it as UTF-8': 'UTF-8로 저장하십시오',
-  '{=what} (and {count} more like it: lines {*lines})': '{what} (같은 내용 {count}건 더 있음: {lines}행)',
+  '{what} (and {count} more like it: lines {lines})': '{what} (같은 내용 {count}건 더 있음: {lines}행)',
   'the variable {name} is empty': '변수 {name}의 값이 비어 있음',
   'write a value for {name}, or set it in the real environment': '{name}의 값을 쓰거나 실제 환경 변수로 지정하십시오',
   'the address has the prefix {prefix}, and vip_prefix says {other}':
     '주소의 프리픽스는 {prefix}인데 vip_prefix는 {other}임',
   'write the prefix once': '프리픽스는 한 곳에만 쓰십시오',
-};
+});
 
-const old: PlanTexts = {
-  '    line {line}, {*key}: {=what}': '    {line}행 {key}: {what}',
-  '      do: {*hint}': '      조치: {hint}',
+const old = definePhrases({
+  'line {line}, {key}: {what}': '{line}행 {key}: {what}',
   'the file of the old scripts is translated; keys that need a decision: {count}':
     '이전 스크립트의 설정 파일을 변환해 사용함. 결정이 필요한 키: {count}개',
   'the real environment has another value for {name}, which holds':
     '실제 환경 변수 {name}의 값이 다르며, 그 값을 사용함',
   'unset {name}, or write the same value here': 'unset {name}을(를) 실행하거나 여기에 같은 값을 쓰십시오',
-  'see them: {*command}': '확인: {command}',
+  'see them: {command}': '확인: {command}',
   'neither the old scripts nor this program know this key': '이전 스크립트와 이 프로그램 모두 모르는 키임',
   'remove it, or correct its name': '키를 지우거나 이름을 고치십시오',
   '{key} says something else, and holds': '{key}의 값이 다르며, 그 값을 사용함',
@@ -301,9 +288,9 @@ const old: PlanTexts = {
   '{nodes} names no compute node, so this partition is left out':
     '{nodes}에 해당하는 계산 노드가 없어 이 파티션을 제외함',
   'name its nodes here': '여기에 파티션의 노드를 쓰십시오',
-  '{nodes} names no compute node; taken: {*names}': '{nodes}에 해당하는 계산 노드가 없음. 대신 사용: {names}',
-  '{nodes} has nodes that are not in the file; taken: {*names}': '{nodes} 중 일부는 파일에 없음. 사용: {names}',
+  '{nodes} names no compute node; taken: {names}': '{nodes}에 해당하는 계산 노드가 없음. 대신 사용: {names}',
+  '{nodes} has nodes that are not in the file; taken: {names}': '{nodes} 중 일부는 파일에 없음. 사용: {names}',
   'name the nodes here, or write ALL': '여기에 노드를 쓰거나 ALL로 쓰십시오',
-};
+});
 
-export const configurationFileTexts: PlanTexts = {...yaml, ...old};
+export const configurationFileTexts = {...yaml, ...old};

@@ -1,8 +1,8 @@
 // Korean for what differs between sites: their own settings, their packages and platforms.
 
-import type {PlanTexts} from '../../core/message.ts';
+import {definePhrases} from '../../core/message.ts';
 
-export const siteTexts: PlanTexts = {
+export const siteTexts = definePhrases({
   'keep a copy of {path}': '{path} 사본 보관',
   'Slurm: try the settings': 'Slurm: 설정 사전 검사',
   'let Slurm read the new slurm.conf': '새 slurm.conf를 Slurm으로 검사',
@@ -13,7 +13,7 @@ export const siteTexts: PlanTexts = {
   'resume nodes that have their GPUs now': 'GPU가 확인된 노드 resume',
   'make the users': '사용자 생성',
   'make the homes of the users': '사용자 홈 생성',
-  'copy files to {*path}': '{path}에 파일 복사',
+  'copy files to {path}': '{path}에 파일 복사',
   'correct the source under files: in the configuration': '설정의 files: 아래 source를 고치십시오',
   'it holds too many files to compare': '비교하기에는 파일이 너무 많습니다',
   'put them on the shared volume': '공유 볼륨에 두십시오',
@@ -44,10 +44,10 @@ export const siteTexts: PlanTexts = {
   'the name of a package': '패키지 이름',
   'a path, sftp:USER@HOST:/PATH or s3:HOST/BUCKET': '경로, sftp:USER@HOST:/PATH 또는 s3:HOST/BUCKET',
   'requeue job {job}': '작업 {job} 재대기',
-  'give job {job} the limits {*limits}': '작업 {job}의 제한 변경: {limits}',
+  'give job {job} the limits {limits}': '작업 {job}의 제한 변경: {limits}',
   'A job that has run for longer than its new limit is ended.': '새 제한보다 오래 실행된 작업은 종료됩니다.',
   'reboot {nodes} when their jobs have ended': '작업이 끝나는 대로 {nodes} 재부팅',
-  'reserve {name}: {*settings}': '예약 {name}: {settings}',
+  'reserve {name}: {settings}': '예약 {name}: {settings}',
   'end the reservation {name}': '예약 {name} 종료',
   'send a test alert': '테스트 알림 보내기',
   'no alerts about {about} for {hours} h': '{hours}시간 동안 {about} 알림 중지',
@@ -66,13 +66,13 @@ export const siteTexts: PlanTexts = {
   'list programs and images': '프로그램과 이미지 목록 작성',
   'keep that list current': '목록 자동 갱신 설정',
   'at most 500 characters': '500자 이하여야 합니다',
-  'kept: every controller answered just now; the oldest reading is {*age} old':
+  'kept: every controller answered just now; the oldest reading is {age} old':
     '유지 중인 연결: 모든 컨트롤러가 방금 응답했습니다. 가장 오래된 측정값은 {age} 전입니다',
-};
+});
 
 // Korean for installations, bundles and what differs between platforms.
 
-export const packageTexts: PlanTexts = {
+export const packageTexts = definePhrases({
   'let the cluster pass {tool}': '{tool}에서 클러스터 통신 허용',
   'keep the list of allowed clients': '허용 클라이언트 목록 유지',
   'let the commands of Redis mean Valkey': 'Redis 명령을 Valkey에 연결',
@@ -97,4 +97,4 @@ export const packageTexts: PlanTexts = {
     '설치된 패키지와 저장소가 맞지 않습니다. apt-mark showhold를 확인하거나 번들을 새로 만드십시오',
   'see /var/log/apt/term.log on the machine': '그 서버의 /var/log/apt/term.log를 확인하십시오',
   'not announced: install iputils-arping': '주소를 알리지 못했습니다. iputils-arping을 설치하십시오',
-};
+});

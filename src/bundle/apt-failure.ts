@@ -1,38 +1,43 @@
 // The one cause in what apt and dpkg print when they fail, and what to do about it.
 
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
+
 /** The first that fits: a source that cannot be read is why a package is unknown. */
-const causes: readonly (readonly [RegExp, string])[] = [
-  [/No space left|enough free space/i, 'make room (df -h /, apt-get clean), then run the same again'],
+const causes: readonly (readonly [RegExp, Text])[] = [
+  [/No space left|enough free space/i, t('make room (df -h /, apt-get clean), then run the same again')],
   [
     /^E: (Could not get lock|Unable to acquire the dpkg)/,
-    'another package manager is at work; wait for it, then run the same again',
+    t('another package manager is at work; wait for it, then run the same again'),
   ],
-  [/^[EW]: .*is not valid yet/, 'set the clock of the machine, then run the same again'],
+  [/^[EW]: .*is not valid yet/, t('set the clock of the machine, then run the same again')],
   [
     /NO_PUBKEY|EXPKEYSIG|Missing key|is not signed/,
-    "install the current key of that source, such as the distribution's archive keyring",
+    t("install the current key of that source, such as the distribution's archive keyring"),
   ],
   [
     /(Could not resolve|Temporary failure resolving) '|^[EW]: Failed to fetch|does not have a Release file/,
-    'check the package sources (/etc/apt/sources.list.d) and the network; without the Internet: hpcha-tui bundle',
+    t('check the package sources (/etc/apt/sources.list.d) and the network; without the Internet: hpcha-tui bundle'),
   ],
   [
     /^E: (Unable to locate package|Package .* has no installation candidate)/,
-    'add a package source that has it (on Ubuntu: add-apt-repository universe); without the Internet: hpcha-tui bundle',
+    t(
+      'add a package source that has it (on Ubuntu: add-apt-repository universe); without the Internet: hpcha-tui bundle',
+    ),
   ],
   [
     / (Depends|PreDepends|Breaks|Conflicts): |^E: it would remove/,
-    'installed packages and the source do not go together: look at apt-mark showhold, or make the bundle anew',
+    t('installed packages and the source do not go together: look at apt-mark showhold, or make the bundle anew'),
   ],
-  [/^dpkg: error|subprocess returned error/, 'see /var/log/apt/term.log on the machine'],
+  [/^dpkg: error|subprocess returned error/, t('see /var/log/apt/term.log on the machine')],
 ];
 
 /** `what` is at most three lines, and the same on machines that fail for the same reason. */
-export function aptFailure(output: string): {readonly what: string; readonly hint: string} {
+export function aptFailure(output: string): {readonly what: Text; readonly hint: Text} {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const [pattern, hint] = causes.find(([each]) => lines.some((line) => each.test(line))) ?? [
     /^E: /,
-    'see /var/log/apt/term.log on the machine',
+    t('see /var/log/apt/term.log on the machine'),
   ];
   const telling = [
     ...new Set(
@@ -44,6 +49,6 @@ export function aptFailure(output: string): {readonly what: string; readonly hin
   const unknown = telling.flatMap(
     (line) => /^E: (?:Unable to locate package |Package ')([^\s']+)/.exec(line)?.[1] ?? [],
   );
-  if (unknown.length > 0) return {what: `the package sources lack ${unknown.join(', ')}`, hint};
+  if (unknown.length > 0) return {what: t('the package sources lack {names}', {names: unknown.join(', ')}), hint};
   return {what: (telling.length > 0 ? telling.slice(0, 3) : lines.slice(-3)).join('\n'), hint};
 }

@@ -1,8 +1,8 @@
 // Korean for the titles of operations and their steps, for copies of databases, and for what a plan may lose.
 
-import type {PlanTexts} from '../../core/message.ts';
+import {definePhrases} from '../../core/message.ts';
 
-const galera: PlanTexts = {
+const galera = definePhrases({
   'recover the positions of {hosts}': '{hosts}의 위치 복구',
   'stop the databases of {hosts}, which serve nobody': '아무에게도 서비스하지 않는 {hosts}의 데이터베이스 중지',
   'stop the databases that serve nobody': '아무에게도 서비스하지 않는 데이터베이스 중지',
@@ -11,7 +11,7 @@ const galera: PlanTexts = {
   'start {hosts} into the running cluster': '실행 중인 클러스터에 {hosts} 시작',
   'start {hosts} together, so that their component re-forms': '컴포넌트가 다시 구성되도록 {hosts} 함께 시작',
   'make the component of {hosts} Primary again': '{hosts}의 컴포넌트를 다시 Primary로 만들기',
-  'bootstrap {*cluster} from {host} at {seqno} ({row}: {=because})':
+  'bootstrap {cluster} from {host} at {seqno} ({row}: {because})':
     '{host}(seqno {seqno})에서 {cluster} 부트스트랩 ({row}: {because})',
   'it left last, by its own record, and nobody is ahead of it': '자체 기록상 마지막에 나갔고 더 앞선 노드가 없음',
   'it is the furthest of all that were seen': '확인된 노드 중 가장 앞섬',
@@ -61,9 +61,9 @@ const galera: PlanTexts = {
   '{hosts} may be ahead, so the others begin a new history, which takes a start':
     '{hosts}이(가) 앞서 있을 수 있어 나머지 노드는 새 이력으로 시작해야 하며, 그러려면 재시작이 필요합니다',
   'delete the file {path}': '파일 {path} 삭제',
-};
+});
 
-const address: PlanTexts = {
+const address = definePhrases({
   'move {vip} from {from} to {to}': '{vip}을(를) {from}에서 {to}(으)로 이동',
   'watch the address from the neighbours, 50 times a second': '이웃에서 초당 50회 주소 관찰',
   'hold back who would win it instead': '대신 가져갈 컨트롤러를 물러서게 하기',
@@ -79,7 +79,7 @@ const address: PlanTexts = {
   'see the address on {host} alone, three times': '주소가 {host}에만 있는지 세 번 확인',
   'put keepalived into maintenance': 'keepalived를 유지보수로 전환',
   'take keepalived out of maintenance': 'keepalived 유지보수 해제',
-  'repair {vip}: {=keeps}': '{vip} 복구: {keeps}',
+  'repair {vip}: {keeps}': '{vip} 복구: {keeps}',
   'the election decides': '선출에 맡김',
   '{host} keeps it': '{host}이(가) 유지',
   'the address moves to {host}': '주소가 {host}(으)로 이동',
@@ -88,17 +88,18 @@ const address: PlanTexts = {
   'take the address off where no daemon holds it': '데몬 없이 남은 주소 떼어 내기',
   'tell the neighbours who holds it': '이웃에 소유자 알리기',
   'see one owner, three times, from every controller': '소유자가 하나인지 모든 컨트롤러에서 세 번 확인',
-  'take {vip} off its interface': '{vip}을(를) 인터페이스에서 떼어 내기',
   'take {vip} off {interface}': '{vip}을(를) {interface}에서 떼어 내기',
   'start keepalived': 'keepalived 시작',
   'announce the address': '주소 알리기',
   'see one owner': '소유자가 하나인지 확인',
   'bring the virtual address and the control of Slurm to {host}': 'VIP와 Slurm 제어를 {host}(으)로 모으기',
-};
+  'its interface': '인터페이스',
+  nobody: '(보유한 서버 없음)',
+});
 
-const redis: PlanTexts = {
+const redis = definePhrases({
   'move the Redis master from {from} to {to}': 'Redis 마스터를 {from}에서 {to}(으)로 이동',
-  'move slots {*slots} from {from} to {to}': '슬롯 {slots}을(를) {from}에서 {to}(으)로 이동',
+  'move slots {slots} from {from} to {to}': '슬롯 {slots}을(를) {from}에서 {to}(으)로 이동',
   'promote replicas, one after another': '복제본을 차례로 승격',
   'promote the replica of {master} on port {port}': '포트 {port}에 있는 {master}의 복제본 승격',
   'prefer the target in the sentinels’ choice': '센티널이 대상을 먼저 고르게 하기',
@@ -114,18 +115,10 @@ const redis: PlanTexts = {
   'follow the new master': '새 마스터 따르기',
   'be a replica like the others again': '다른 복제본과 같은 우선순위로 되돌리기',
   'see all replicas and sentinels settled': '모든 복제본과 센티널이 안정됐는지 확인',
-};
+});
 
-const slurm: PlanTexts = {
+const slurm = definePhrases({
   'give control of Slurm from {from} to {to}': 'Slurm 제어를 {from}에서 {to}(으)로 넘기기',
-  'give control of Slurm from {from}, which answers nobody, to {to}':
-    '응답 없는 {from}에서 Slurm 제어를 {to}(으)로 넘기기',
-  'end the slurmctld of {hosts}, which answers nobody, and give control of Slurm from {from}, which answers nobody, to {to}':
-    '응답 없는 {hosts}의 slurmctld를 끝내고, 응답 없는 {from}에서 Slurm 제어를 {to}(으)로 넘기기',
-  'end the slurmctld of {hosts}, which answers nobody, and keep control of Slurm on {to}':
-    '응답 없는 {hosts}의 slurmctld를 끝내고 Slurm 제어를 {to}에 유지',
-  'end the slurmctld of {hosts}, which answers nobody, and give control of Slurm from {from} to {to}':
-    '응답 없는 {hosts}의 slurmctld를 끝내고 Slurm 제어를 {from}에서 {to}(으)로 넘기기',
   'count the jobs': '작업 수 세기',
   'end what hangs': '멈춰 있는 것 끝내기',
   'keep the first controller from taking control back': '첫 컨트롤러가 제어를 되찾지 않게 하기',
@@ -141,14 +134,19 @@ const slurm: PlanTexts = {
   'end slurmctld if it hangs in giving control away': '제어를 넘기다 멈추면 slurmctld 끝내기',
   'take control': '제어 넘겨받기',
   'start slurmctld, which takes control back': 'slurmctld를 시작해 제어 되찾기',
-  'drain {nodes}: {*why}': '{nodes} drain: {why}',
+  'drain {nodes}: {why}': '{nodes} drain: {why}',
   'let {nodes} take jobs again': '{nodes}이(가) 다시 작업을 받게 하기',
   'hold job {job}': '작업 {job} 보류',
   'release job {job}': '작업 {job} 보류 해제',
   'cancel job {job}': '작업 {job} 취소',
-};
+  '{hosts}, which answers nobody': '응답 없는 {hosts}',
+  'end the slurmctld of {ended}, and keep control of Slurm on {to}':
+    '{ended}의 slurmctld를 종료하고 Slurm 제어권은 {to}에 유지',
+  'give control of Slurm from {from}, to {to}': 'Slurm 제어권을 {from}에서 {to}(으)로 넘기기',
+  'end the slurmctld of {ended}, and {given}': '{ended}의 slurmctld를 종료하고 {given}',
+});
 
-const storage: PlanTexts = {
+const storage = definePhrases({
   'heal {volume}': '{volume} 복구',
   heal: '복구',
   'start bricks that lack a process': '프로세스가 없는 브릭 시작',
@@ -163,11 +161,11 @@ const storage: PlanTexts = {
   'take {brick} in again': '{brick} 다시 넣기',
   'heal everything onto it': '모든 데이터 복구',
   'settle the entry': '항목 정리',
-  'keep the copy of {*path} on {host}': '{host}의 {path} 사본 남기기',
-  'take {source} as the source of {*path}': '{path}의 원본으로 {source} 선택',
-};
+  'keep the copy of {path} on {host}': '{host}의 {path} 사본 남기기',
+  'take {source} as the source of {path}': '{path}의 원본으로 {source} 선택',
+});
 
-const maintenance: PlanTexts = {
+const maintenance = definePhrases({
   'take {host} out of service for {hours} h': '{host}을(를) {hours}시간 동안 서비스에서 빼기',
   'bring {host} back into service': '{host}을(를) 서비스로 되돌리기',
   'let it hold Redis slots again': '다시 Redis 슬롯을 갖게 하기',
@@ -194,18 +192,18 @@ const maintenance: PlanTexts = {
   'unmask {unit} and start it': '{unit} mask 해제 후 시작',
   'end the brick and the self-heal daemon': '브릭과 자가 복구 데몬 끝내기',
   'wait until everything is healed': '모두 복구될 때까지 기다리기',
-  'undo of run {run}: {=title}': '실행 {run} 되돌리기: {title}',
-  'undo: {=title}': '되돌리기: {title}',
-  'say that run {run} was looked at: {=title} ({result})': '실행 {run} 확인 처리: {title} ({result})',
-};
+  'undo of run {run}: {title}': '실행 {run} 되돌리기: {title}',
+  'undo: {title}': '되돌리기: {title}',
+  'say that run {run} was looked at: {title} ({result})': '실행 {run} 확인 처리: {title} ({result})',
+});
 
-const web: PlanTexts = {
+const web = definePhrases({
   'give {user} of the web services a new password for one use': '웹 서비스 사용자 {user}에게 일회용 비밀번호 재발급',
   'a password for one use for {user}': '{user}의 일회용 비밀번호',
   'write the one-time password of {user}': '{user}의 일회용 비밀번호 기록',
-};
+});
 
-export const operationTexts: PlanTexts = {
+export const operationTexts = {
   ...galera,
   ...address,
   ...redis,
@@ -217,7 +215,7 @@ export const operationTexts: PlanTexts = {
 
 // Korean for the titles and losses of copying databases and of bringing them back.
 
-export const backupTexts: PlanTexts = {
+export const backupTexts = definePhrases({
   'write the program that copies the databases': '데이터베이스 백업 프로그램 쓰기',
   'copy them every night': '매일 밤 백업',
   'copy them only when asked to': '요청할 때만 백업',
@@ -248,16 +246,16 @@ export const backupTexts: PlanTexts = {
     '예: 20261218T023000Z. restore --dry-run으로 목록을 볼 수 있습니다',
   'copies, the newest first': '백업 (최신순)',
 
-  'backup: {=what}': '백업: {what}',
+  'backup: {what}': '백업: {what}',
   'copied, and brought back beside the cluster': '백업하고 클러스터 밖에서 복원',
   'the row of the proof is taken away': '확인용 행 제거',
   'copy every database and bring it back in a server of its own': '모든 데이터베이스를 백업하고 별도 서버에서 복원',
   'drop the database of the proof': '확인용 데이터베이스 삭제',
-};
+});
 
 // Korean for what a plan may lose and for why evidence is collected first: the sentences that somebody confirms.
 
-export const lossTexts: PlanTexts = {
+export const lossTexts = definePhrases({
   'Nothing.': '없음.',
   'Nothing: each stopped server recovers its own data, as its next start would do anyway.':
     '없음: 멈춘 서버가 저마다 자기 데이터를 복구합니다. 다음 시작 때 어차피 하는 일입니다.',
@@ -303,8 +301,6 @@ export const lossTexts: PlanTexts = {
     '저장된 데이터는 잃지 않음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
   'Nothing stored: connections through {vip} break once, for about {ms} ms.':
     '저장된 데이터는 잃지 않음: {vip}을(를) 통한 연결이 약 {ms} ms 동안 한 번 끊깁니다.',
-  'Nothing stored: connections through {vip} to nobody break.':
-    '저장된 데이터는 잃지 않음: {vip}을(를) 통한 연결 중 끊기는 것이 없습니다.',
   'Nothing stored: connections through {vip} to {hosts} break.':
     '저장된 데이터는 잃지 않음: {vip}을(를) 통한 {hosts}의 연결이 끊깁니다.',
   'Nothing stored: connections to the node that restarts break, the others serve on.':
@@ -318,7 +314,7 @@ export const lossTexts: PlanTexts = {
     '없음: 브릭이 놓친 것을 가진 브릭에서 복사합니다.',
   'Nothing that the other copies have; {path} on {host} must be empty.':
     '다른 사본에 있는 것은 잃지 않음. {host}의 {path}은(는) 비어 있어야 합니다.',
-  'What the copies of {*path} on other controllers hold and that one does not.':
+  'What the copies of {path} on other controllers hold and that one does not.':
     '{path}의 사본 중 남길 것에는 없고 다른 컨트롤러의 사본에만 있는 내용을 잃습니다.',
   'Everything that was written on {hosts} alone leaves the cluster; their data stay in /var/lib/hpcha-aside there.':
     '{hosts}에만 쓰인 것이 모두 클러스터에서 사라집니다. 그 데이터는 해당 노드의 /var/lib/hpcha-aside에 남습니다.',
@@ -353,4 +349,4 @@ export const lossTexts: PlanTexts = {
     '{user}의 브라우저 작업: 이 사용자의 세션이 모두 끝나고 이전 비밀번호는 더 이상 쓸 수 없습니다.',
   'Whatever the data of {host} lack. Those of the others are kept in /var/lib/hpcha-aside.':
     '{host}의 데이터에 빠져 있는 내용. 다른 노드의 데이터는 /var/lib/hpcha-aside에 보관합니다.',
-};
+});

@@ -1,9 +1,9 @@
 // Korean for the tables of what was seen (heads and cells), and for the reasons that stand inside of findings.
 
-import type {PlanTexts} from '../../core/message.ts';
+import {definePhrases} from '../../core/message.ts';
 
 /** What programs call their own states (Primary, MASTER, active) stays as they write it, as in words.ts. */
-export const cellTexts: PlanTexts = {
+export const cellTexts = definePhrases({
   node: '노드',
   server: '서버',
   safe: '안전 표시',
@@ -45,13 +45,12 @@ export const cellTexts: PlanTexts = {
   'not installed': '미설치',
   seen: '확인됨',
   'NOT SEEN': '확인 안 됨',
-  'NOT SEEN: {*why}, its database answers {hosts}': '확인 안 됨: {why}, 데이터베이스는 {hosts}에 응답',
-  'NOT SEEN: {*why}': '확인 안 됨: {why}',
-  'NOT SEEN: ': '확인 안 됨',
+  'NOT SEEN: {why}, its database answers {hosts}': '확인 안 됨: {why}, 데이터베이스는 {hosts}에 응답',
+  'NOT SEEN: {why}': '확인 안 됨: {why}',
   'no SQL': 'SQL 무응답',
   unreadable: '읽을 수 없음',
   'no history': '이력 없음',
-  'failed: {*why}': '실패: {why}',
+  'failed: {why}': '실패: {why}',
   yes: '예',
   no: '아니요',
   '{state} (maintenance)': '{state} (유지보수)',
@@ -64,10 +63,10 @@ export const cellTexts: PlanTexts = {
   OFFLINE: '중단',
   stopped: '중지됨',
   'not Primary': 'Primary 아님',
-};
+});
 
 /** Conditions of refusals, as they fill the hole `why` of a finding. */
-export const conditionTexts: PlanTexts = {
+export const conditionTexts = definePhrases({
   'it was not looked at': '확인하지 않음',
   'it is not deployed': '배포되지 않음',
   'not deployed': '배포되지 않음',
@@ -82,7 +81,7 @@ export const conditionTexts: PlanTexts = {
   'Redis is not deployed there': '그곳에 Redis가 배포되지 않음',
   'Slurm is not deployed there': '그곳에 Slurm이 배포되지 않음',
   'keepalived is not deployed there': '그곳에 keepalived가 배포되지 않음',
-  'port {port}: {=why}': '포트 {port}: {why}',
+  'port {port}: {why}': '포트 {port}: {why}',
   'it finds no heartbeat there': '그곳에 하트비트가 없음',
   'its state lies on {fstype}': '상태가 {fstype}에 있음',
   'the mount does not answer': '마운트가 응답하지 않음',
@@ -115,10 +114,43 @@ export const conditionTexts: PlanTexts = {
   'Redis 5, and 6.0 is the least (access control lists)': 'Redis 5만 제공, 6.0 이상이 필요함(접근 제어 목록)',
   'Slurm 19.05, and 21.08 is the least; an installation of your own under slurm.prefix is accepted':
     'Slurm 19.05만 제공, 21.08 이상이 필요하며, slurm.prefix의 자체 설치도 가능함',
-};
+  used: '사용 중',
+  empty: '비어 있음',
+  'at {seqno}': '위치 {seqno}',
+  'no such file': '파일 없음',
+  'it said nothing': '응답 내용 없음',
+  'it answered {status}': '응답 코드 {status}',
+  'nothing listens there': '수신 중인 프로그램이 없음',
+  'it closed the connection without an answer': '응답 없이 연결을 닫음',
+  'it closed the connection': '연결을 닫음',
+  'curl ended with {code}': 'curl 종료 코드 {code}',
+  '{command} exited {code}': '{command} 종료 코드 {code}',
+  '{command} was not asked': '{command} 조회 안 함',
+  '{command} was cut off': '{command}의 출력이 잘림',
+  '{command} has no answer': '{command} 응답 없음',
+  '{command} was not sent': '{command} 전송 안 됨',
+  'given up while waiting': '대기 중에 중단됨',
+  'waiting for a free channel': '빈 채널 대기',
+  'another question hung': '다른 조회가 응답 없음',
+  'closed by this program': '이 프로그램이 닫음',
+  'connecting to {name}': '{name} 연결',
+  'the server closed it': '서버가 닫음',
+  'the other side closed it': '상대편이 닫음',
+  'logging in to the SQL server': 'SQL 서버 로그인',
+  'logging in to {name}': '{name} 로그인',
+  'opening {name}': '{name} 열기',
+  '{name} answered: {said}': '{name}의 응답: {said}',
+  'the jump host: {why}': '점프 호스트: {why}',
+  '{name} ended without an exit code': '{name}이(가) 종료 코드 없이 끝남',
+  'it was last answered {age} s ago': '마지막 응답은 {age}초 전',
+  'its web service realtime did not answer within {seconds} s': '웹 서비스 realtime이 {seconds}초 안에 응답하지 않음',
+  'its web service realtime cannot be reached: {why}': '웹 서비스 realtime에 접속할 수 없음: {why}',
+  'the look helper cannot be asked: {why}': '조회 헬퍼에 질의할 수 없음: {why}',
+  'the look helper did not answer within {seconds} s': '조회 헬퍼가 {seconds}초 안에 응답하지 않음',
+});
 
 /** Why a place was not seen, in the words of the transport: the commonest of them. */
-export const unseenTexts: PlanTexts = {
+export const unseenTexts = definePhrases({
   'no answer within {seconds} s': '{seconds}초 안에 응답 없음',
   'no answer within {seconds} s after the first controller answered':
     '첫 컨트롤러가 응답한 뒤 {seconds}초 안에 응답 없음',
@@ -128,7 +160,7 @@ export const unseenTexts: PlanTexts = {
   'no answer in the time that was given': '주어진 시간 안에 응답 없음',
   'cancelled before it was answered': '응답 전에 취소됨',
   'the question was given up': '질문을 포기함',
-  'the connection was lost: {*why}': '연결이 끊김: {why}',
+  'the connection was lost: {why}': '연결이 끊김: {why}',
   'the connection was closed by this program': '이 프로그램이 연결을 닫음',
   '{name} refused the connection': '{name}이(가) 연결을 거부함',
   '{name} cannot be reached (no route to host)': '{name}에 접속할 수 없음(호스트 경로 없음)',
@@ -140,6 +172,6 @@ export const unseenTexts: PlanTexts = {
   '{name} is a name that cannot be resolved now': '지금은 {name} 이름을 해석할 수 없음',
   'nothing listens on {name}': '{name}에서 듣는 프로그램이 없음',
   'the SQL server did not answer in time': 'SQL 서버가 제때 응답하지 않음',
-  'the SQL server does not listen: {*said}': 'SQL 서버가 듣고 있지 않음: {said}',
-  'the SQL server answered: {*said}': 'SQL 서버의 응답: {said}',
-};
+  'the SQL server does not listen: {said}': 'SQL 서버가 듣고 있지 않음: {said}',
+  'the SQL server answered: {said}': 'SQL 서버의 응답: {said}',
+});

@@ -1,0 +1,52 @@
+// No sentence for a person stands in the source as a bare string: the compiler checks only those that go through `t()`.
+
+import {readFileSync} from 'node:fs';
+import {join, resolve} from 'node:path';
+import {expect, it} from 'vitest';
+import {phrases} from '../../src/text/phrases.ts';
+import {type Places, sources, textsIn} from '../support/texts-in-source.ts';
+
+const src = resolve(import.meta.dirname, '../../src');
+const read = (properties: string, names: RegExp, ...paths: readonly string[]): readonly string[] => {
+  const where: Places = {properties: new Set(properties.split(' ')), tables: new Set(['head', 'rows']), names};
+  return paths
+    .flatMap((path) => (path.endsWith('.ts') ? [join(src, path)] : sources(join(src, path))))
+    .flatMap((path) => textsIn(path, src, where))
+    .filter(({text}) => /[a-z]{2} +[a-z]{2}/.test(text.replaceAll('\0', '')) && !sameEverywhere.test(text))
+    .map(({at, text}) => `${at}: ${text}`);
+};
+
+/** Commands, and names of programs. */
+const sameEverywhere = /^(hpcha-tui|chmod|whoami|systemctl|--)|\$\d/;
+
+it('in what actions write into plans', () => {
+  const names =
+    /^(stage|priority|restart|proof|setFlag|wrong|against|lossOf|loss|titleOf|whyEvidence|reason|lostReason|databases|stateOf|databaseAgainst|mountAgainst|keeps|ended|given|why\w*|cells|seenCells|administratorStep|rangeTitle)$/;
+  expect(read('title mayLose because why state reason found role databases', names, 'actions')).toEqual([]);
+});
+
+it('in what is said of the configuration', () => {
+  const names = /^(report|need|what|hint|messageAt|known|unknownKey|expectation)$/;
+  expect(read('what hint', names, 'config')).toEqual([]);
+});
+
+it('in what is told of a run, or keeps it from beginning', () => {
+  const names =
+    /^(what|hint|how|why|wrongInput|notConfirmed|refused|joined|rest|holderText|planDifference|now|lines\.push|(this\.#?)?deps\.progress|this\.progress)$/;
+  const files = [
+    ...['actions/registry.ts', 'cli/journal.ts', 'cli/runs.ts', 'cli/run/plan-and-run.ts', 'runner/lock'],
+    ...['audit/chain', 'run-account', 'stop-reasons', 'execute-step', 'runner'].map((name) => `runner/${name}.ts`),
+    ...['cluster-checks', 'watch', 'fault', 'engine'].map((name) => `runner/drill/${name}.ts`),
+  ];
+  expect(read('what hint saw why', names, ...files)).toEqual([]);
+});
+
+it('and the schemas of the configuration name what they take by phrases', () => {
+  const named = ['value-schemas', 'schema', 'site-schema', 'web-schema'].flatMap((name) =>
+    [...readFileSync(join(src, 'config', `${name}.ts`), 'utf8').matchAll(/\.regex\([^;]*?\/u?,\s*'([^']+)'/g)].map(
+      ([, kind = '']) => kind.replaceAll('\\\\', '\\'),
+    ),
+  );
+  expect(named.length).toBeGreaterThan(10);
+  expect(named.filter((kind) => !Object.hasOwn(phrases, kind))).toEqual([]);
+});
