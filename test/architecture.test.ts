@@ -96,7 +96,7 @@ const rooms: Readonly<Record<string, Room>> = {
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
-    rooms: ['core', 'text', 'incidents', 'state', 'keys'],
+    rooms: ['core', 'text', 'cluster', 'incidents', 'state', 'keys'],
     packages: [...react, 'string-width'],
     noNode: ['*'],
     banned: [clock, timers, {pattern: /\bawait\b/, why: 'await'}, {pattern: /\bprocess\./, why: 'process'}],
@@ -157,6 +157,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'openid-client',
       'nodemailer',
       'http-proxy-3',
+      'ws',
       '@node-saml/node-saml',
       'fast-xml-parser',
       'mysql2',

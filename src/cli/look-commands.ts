@@ -198,5 +198,5 @@ export function addReplayCommands(program: Command, bind: Bind): void {
 function speed(text: string): number {
   const value = Number(text);
   if (value >= 0.25 && value <= 64) return value;
-  throw new InvalidArgumentError(t('expected a number from 0.25 to 64').en);
+  throw new InvalidArgumentError('expected a number from 0.25 to 64');
 }

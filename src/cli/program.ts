@@ -22,7 +22,7 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   // `lab ssh HOST CMD --flag` belongs to the lab and the remote command: it is not parsed here.
   if (argv[0] === 'lab') {
     const {runLab} = await import('../lab/command.ts');
-    return runLab(argv.slice(1), io);
+    return runLab(argv.slice(1), io, languageOfArguments(argv, io.env));
   }
   let exitCode = 0;
   const program = buildProgram(io, (code) => {
@@ -128,7 +128,7 @@ function collect(value: string, before: readonly string[]): readonly string[] {
 function seconds(text: string): number {
   const value = Number(text);
   if (!Number.isFinite(value) || value <= 0 || value > 3600) {
-    throw new InvalidArgumentError(t('expected seconds, more than 0 and at most 3600').en);
+    throw new InvalidArgumentError('expected seconds, more than 0 and at most 3600');
   }
   return value;
 }

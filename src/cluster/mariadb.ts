@@ -83,7 +83,7 @@ export function galeraView(snapshot: Snapshot, config: ClusterConfig): GaleraVie
       ? [{host, facts: reading.value, status: reading.value.status, at: reading.at}]
       : [],
   );
-  const primaries = speakers.filter((speaker) => speaker.status['wsrep_cluster_status'] === 'Primary');
+  const primaries = speakers.filter((speaker) => inPrimary(speaker.status));
   const uuids = primaries.map((speaker) => speaker.status['wsrep_cluster_state_uuid'] ?? '');
   return {
     members,
@@ -137,9 +137,14 @@ export function galeraSize(config: ClusterConfig): number {
   return controllersOf(config, 'mariadb').length + (arbitratorOf(config) === undefined ? 0 : 1);
 }
 
+/** It belongs to a Primary component, by its own word. False where it gave no status. */
+export function inPrimary(status: Status | null | undefined): boolean {
+  return status?.['wsrep_cluster_status'] === 'Primary';
+}
+
 /** The server takes reads and writes: of the Primary component, Synced (4) or giving a copy to another (2). Joined (3) still catches up. */
 export function serves(status: Status): boolean {
-  return status['wsrep_cluster_status'] === 'Primary' && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
+  return inPrimary(status) && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
 }
 
 /** Members of `gcomm://a,b:4567,c?options`; null where it is no such address. */

@@ -7,7 +7,7 @@ import type {Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
-import {arbitratorOf, incomingHosts, namelessMembers} from './mariadb.ts';
+import {arbitratorOf, incomingHosts, inPrimary, namelessMembers} from './mariadb.ts';
 import type {Observed} from './service-hosts.ts';
 
 // One peer's word about an unreachable controller.
@@ -48,7 +48,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
   if (subject === undefined) return [];
   return members.flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'mariadb', peer.hostname);
-    if (reading.kind !== 'seen' || reading.value.status?.['wsrep_cluster_status'] !== 'Primary') return [];
+    if (reading.kind !== 'seen' || reading.value.status === null || !inPrimary(reading.value.status)) return [];
     // An arbitrator tells no address: only that it is missing can be known.
     if (subject === arbitrator && namelessMembers(reading.value.status) > 0) return [];
     const incoming = incomingHosts(reading.value.status);

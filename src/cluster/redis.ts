@@ -40,6 +40,15 @@ export function roleOf(host: RedisHost): string | null {
   return dataInstance(host)?.info?.['role'] ?? null;
 }
 
+export function isReplica(info: Info | null | undefined): boolean {
+  return info?.['role'] === 'slave';
+}
+
+/** A replica that has its master's stream of writes. */
+export function isLinked(info: Info | null | undefined): boolean {
+  return isReplica(info) && info?.['master_link_status'] === 'up';
+}
+
 /** A number of INFO; null where the line is missing or says something else: never 0 for what was not said. */
 export function numberIn(info: Info | null | undefined, key: string): number | null {
   const text = info?.[key];

@@ -77,7 +77,7 @@ export function hostNamed(hosts: readonly SlurmHost[], name: string | null | und
 }
 
 /** What the seen controllers' `scontrol ping` says of a host: one UP is enough; null where none of them says anything. */
-export function pingedUp(view: SlurmView, host: SlurmHost): boolean | null {
+export function pingedUp(view: Pick<SlurmView, 'hosts'>, host: SlurmHost): boolean | null {
   const words = view.hosts.flatMap((from) =>
     (from.facts?.ping ?? []).filter((ping) => hostNamed([host], ping.host) !== undefined).map((ping) => ping.up),
   );

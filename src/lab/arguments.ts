@@ -1,6 +1,8 @@
 // The words after `lab`: which command, which lab, which flags; flags may stand before or after the command's own words.
 
 import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
+import {labText} from '../text/help.ts';
 import {LIKES, type Like} from './foreign-cluster.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';
 import {parseTraits, TRAITS, type Trait} from './traits.ts';
@@ -39,7 +41,7 @@ export type ParsedCall = {
 
 const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages'] as const;
 export type Flag = (typeof FLAGS)[number];
-const VALUES = ['name', 'controllers', 'compute', 'release', 'traits', 'like', 'format'] as const;
+const VALUES = ['name', 'controllers', 'compute', 'release', 'traits', 'like', 'format', 'lang'] as const;
 /** `legacy`: the file of the scripts that this program replaces. */
 const FORMATS = ['legacy'] as const;
 type Format = (typeof FORMATS)[number];
@@ -80,7 +82,8 @@ export function parseLabArguments(argv: readonly string[]): ParsedCall | {readon
   const command = COMMANDS.find((one) => one === word);
   if (command === undefined) throw usage(`"${word}" is no lab command`);
   for (const flag of [...scan.values.keys(), ...scan.flags]) {
-    if (flag !== 'name' && !ALLOWED[command].includes(flag)) throw usage(`lab ${command} takes no --${flag}`);
+    if (flag !== 'name' && flag !== 'lang' && !ALLOWED[command].includes(flag))
+      throw usage(`lab ${command} takes no --${flag}`);
   }
   assertOperands(command, words);
   return {
@@ -178,38 +181,10 @@ function usage(what: string): HpchaError {
   return new HpchaError({code: 'usage', where: 'lab', what, hint: 'see: hpcha-tui lab --help'});
 }
 
-// What `hpcha-tui lab --help` says.
-
-const traits = Object.entries(TRAITS)
-  .map(([name, {summary}]) => `  ${name.padEnd(11)} ${summary}`)
-  .join('\n');
-
-export const HELP = `Usage: hpcha-tui lab COMMAND [--name NAME]
-
-Real controllers with their real services, in namespaces of this Linux machine. Needs root. The lab is called "lab" unless --name says otherwise.
-
-  check [--install-host-packages]      whether this machine can run a lab, and what to install if not
-  up [--controllers N] [--compute M]   boot it, making what is missing (3 controllers, 1 compute node)
-     [--install-host-packages]         and install by apt-get what this machine lacks
-     [--release R]                     which Debian: ${RELEASES.join(', ')} (${DEFAULT_RELEASE})
-     [--like legacy|by-hand]           with a running cluster that others built, to try discover and adopt on
-     [--traits ubuntu|T,T...]          machines that behave like an Ubuntu server, in all of these or in some:
-${traits.replaceAll(/^/gm, ' '.repeat(39))}
-  status [--json]                      every machine: power, cable, ssh
-  config [--format legacy]             print the path of its my_multihead_cluster.yaml
-                                       (legacy: the same cluster as a file of the earlier scripts)
-  ssh HOST [COMMAND...]                log in as root, or run a command
-  poweroff HOST                        power failure: the cable first, then PID 1
-  poweron HOST                         boot it again from its own disk
-  cut HOST | mend HOST                 pull its cable | plug it in again
-  save TAG [--orderly]                 copy all disks; machines that run lose their power at the same moment and are booted again,
-                                       so that a green cluster comes back green by itself (--orderly: they shut down instead,
-                                       and after each restore the database cluster has to be started: hpcha-tui start)
-  restore TAG                          put the disks of a save back and boot
-  down [--wipe]                        shut down and remove it from this machine; disks are kept unless --wipe
-  list [--json]                        the labs of this machine
-
-Labs live in $HPCHA_LAB_DIR (default /var/lib/hpcha-lab). The Debian base and the packages there are shared and stay for the next lab;
-without labs (lab list) that directory can be deleted.
-Exit codes: 0 done, 1 failed (status: something is not as it should be), 64 usage, 65 unreadable state, 69 something missing,
-75 locked, 77 refused, 130 cancelled; lab ssh passes the remote command's on.`;
+/** What `hpcha-tui lab --help` says. */
+export function labHelp(language: Language): string {
+  const traits = (Object.keys(TRAITS) as Trait[])
+    .map((name) => `${' '.repeat(41)}${name.padEnd(11)} ${labText(language, `trait.${name}`)}`)
+    .join('\n');
+  return labText(language, 'help', {releases: RELEASES.join(', '), release: DEFAULT_RELEASE, traits});
+}

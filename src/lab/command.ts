@@ -2,7 +2,8 @@
 
 import {spawn} from 'node:child_process';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
-import {type Command, HELP, type ParsedCall, parseLabArguments} from './arguments.ts';
+import type {Language} from '../core/message.ts';
+import {type Command, labHelp, type ParsedCall, parseLabArguments} from './arguments.ts';
 import {bringUp} from './bring-up.ts';
 import {legacyConfig} from './cluster-yaml.ts';
 import {labContext, machineOf, type Progress, progressTo} from './context.ts';
@@ -178,12 +179,12 @@ const EXIT_CODES: Readonly<Partial<Record<HpchaError['code'], number>>> = {
  * Runs one lab command; `argv` are the words after `lab`. Answers go to `io.stdout`, progress and errors to `io.stderr`.
  * Without `io.signal` it listens for SIGINT and SIGTERM itself, and leaves a state that `lab down` can clean.
  */
-export async function runLab(argv: readonly string[], io: CommandIo): Promise<number> {
+export async function runLab(argv: readonly string[], io: CommandIo, language: Language = 'en'): Promise<number> {
   const own = io.signal === undefined ? listen() : undefined;
   try {
     const call = parseLabArguments(argv);
     if (call.kind === 'help') {
-      io.stdout(`${HELP}\n`);
+      io.stdout(`${labHelp(language)}\n`);
       return 0;
     }
     const full: LabCall = {...call, io, signal: io.signal ?? own?.signal};

@@ -6,8 +6,6 @@ export type RecipeFile = {readonly path: string; readonly content: string; reado
 
 /** What a trait adds to the tree that all machines stand on. */
 type TraitRecipe = {
-  /** For `lab --help`. */
-  readonly summary: string;
   readonly packages: readonly string[];
   readonly files: readonly RecipeFile[];
   /** Units that machines without this trait have masked. */
@@ -56,7 +54,6 @@ apt: {preserve_sources_list: true}
 export const TRAITS = {
   'os-release': {
     ...nothing,
-    summary: 'says in /etc/os-release that it is Ubuntu 22.04',
     files: [
       {path: '/etc/os-release', mode: 0o644, content: osRelease},
       {path: '/etc/systemd/system/lab-package-lists.service', mode: 0o644, content: packageLists},
@@ -65,14 +62,12 @@ export const TRAITS = {
   },
   networkd: {
     ...nothing,
-    summary: 'netplan and systemd-networkd set its address',
     packages: ['netplan.io'],
     unmasks: ['systemd-networkd-wait-online.service'],
     commands: ['systemctl enable systemd-networkd.service'],
   },
   'cloud-init': {
     ...nothing,
-    summary: 'cloud-init takes part in its boot',
     // debootstrap does not find out who provides what python3-cryptography asks for.
     packages: ['cloud-init', 'python3-cffi-backend'],
     files: [{path: '/etc/cloud/cloud.cfg.d/95-lab.cfg', mode: 0o644, content: cloudConfig}],
@@ -80,15 +75,14 @@ export const TRAITS = {
   },
   'usr-local': {
     ...nothing,
-    summary: '/usr/local is writable by the group staff',
     files: [{path: '/etc/staff-group-for-usr-local', mode: 0o644, content: ''}],
     // As the package base-files does it where that file exists.
     commands: ['find /usr/local -type d -exec chown root:staff {} + -exec chmod 2775 {} +'],
   },
-  ufw: {...nothing, summary: 'ufw is installed, and not active', packages: ['ufw']},
-  user: {...nothing, summary: 'its configuration logs in as an ordinary user with sudo'},
-  'ufw-on': {...nothing, summary: 'ufw lets only ssh in (not part of ubuntu)'},
-  'no-sources': {...nothing, summary: 'apt has no package source (not part of ubuntu)'},
+  ufw: {...nothing, packages: ['ufw']},
+  user: nothing,
+  'ufw-on': nothing,
+  'no-sources': nothing,
 } as const satisfies Readonly<Record<string, TraitRecipe>>;
 
 export type Trait = keyof typeof TRAITS;
@@ -119,7 +113,7 @@ export function parseTraits(text: string): readonly Trait[] {
 }
 
 /** The recipe of several traits together. */
-export function recipeOf(traits: readonly Trait[]): Omit<TraitRecipe, 'summary'> {
+export function recipeOf(traits: readonly Trait[]): TraitRecipe {
   const parts: readonly TraitRecipe[] = traits.map((trait) => TRAITS[trait]);
   return {
     packages: parts.flatMap((part) => part.packages),

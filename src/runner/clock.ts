@@ -1,6 +1,7 @@
 // The clock that the Runner is handed, so that tests do not wait.
 
 import type {Instant} from '../core/reading.ts';
+import {pauseUnlessAborted} from '../transport/errors.ts';
 
 export type Clock = {
   now(): Instant;
@@ -10,18 +11,5 @@ export type Clock = {
 
 export const systemClock: Clock = {
   now: () => Date.now(),
-  sleep: (ms, signal) =>
-    new Promise((resolve) => {
-      if (signal.aborted) {
-        resolve();
-        return;
-      }
-      const timer = setTimeout(done, ms);
-      signal.addEventListener('abort', done, {once: true});
-      function done(): void {
-        clearTimeout(timer);
-        signal.removeEventListener('abort', done);
-        resolve();
-      }
-    }),
+  sleep: pauseUnlessAborted,
 };

@@ -5,6 +5,7 @@ import {closeSync, openSync} from 'node:fs';
 import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import {isSea} from 'node:sea';
+import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
@@ -114,7 +115,7 @@ async function journalAppears(directory: string, hasEnded: () => boolean, timeou
   const deadline = performance.now() + timeoutMs;
   while (performance.now() < deadline && !hasEnded()) {
     if (await hasJournal(directory)) return true;
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await sleep(20);
   }
   return false;
 }

@@ -17,8 +17,7 @@ const answersOfItsOwn = programText('agent/answers.pl');
 
 const script = programText('agent/loop.pl').replace('# answers.pl', () => answersOfItsOwn);
 
-/** One line, so that a csh as login shell takes it too; the program itself comes by stdin. */
-const boot = 'my($n,$s)=(shift,"");while(length$s<$n){sysread(STDIN,$s,$n-length$s,length$s)||exit 1}eval$s;die$@ if$@';
+const boot = programText('agent/boot.pl');
 
 export const agentProgram: Buffer = Buffer.from(script, 'utf8');
 

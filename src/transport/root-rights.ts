@@ -1,8 +1,9 @@
 // Runs commands as root on one host: directly when logged in as root, else through sudo.
 
 import {randomBytes} from 'node:crypto';
+import {programText} from '../assets.ts';
 import type {SshConfig} from '../config/schema.ts';
-import type {Argv} from '../core/argv.ts';
+import {type Argv, withConstants} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
@@ -191,7 +192,7 @@ const anything = '\0any';
 const guardArgs = 'hpcha: the password was not taken';
 
 /** Runs the command only if the line after the password is the first one left on stdin; `read` takes it byte by byte and no further. */
-const payloadGuard = `IFS= read -r line; if [ "$line" != "$1" ]; then echo "${guardArgs}" >&2; exit ${notTaken}; fi; shift; exec "$@"`;
+const payloadGuard = withConstants(programText('transport/after-password.sh'), {guardArgs, notTaken});
 
 /** -k: the password is asked for whatever was cached, so that exactly one line of stdin is always sudo's. */
 const askForPassword = ['-k', '-S', '-p', ''] as const;

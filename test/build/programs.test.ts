@@ -11,6 +11,13 @@ it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))(
   expect(spawnSync('sh', ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');
 });
 
+it('the line that starts the agent', () => {
+  expect(programText('agent/boot.pl')).not.toContain('\n');
+  expect(
+    spawnSync('perl', ['-e', programText('agent/boot.pl'), '9'], {input: 'print 6*7', encoding: 'utf8'}).stdout,
+  ).toBe('42');
+});
+
 it('the agent, with its own answers', () => {
   expect(String(agentProgram)).toContain('sub slurp');
   expect(spawnSync('perl', ['-c'], {input: agentProgram}).status).toBe(0);

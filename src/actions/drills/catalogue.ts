@@ -1,12 +1,12 @@
 // The catalogue of drills (docs/services.md#drill-classes): fault, class, whom it is about, what is expected. `drill list` prints it.
 
+import {option, periodSeconds} from '../../cluster/galera-figures.ts';
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {clusterView} from '../../cluster/redis-cluster.ts';
 import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Predictions} from '../../core/drill/drill.ts';
-import {option, periodSeconds} from '../../core/galera.ts';
 import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';

@@ -1,5 +1,6 @@
 // What a drill is, and the faults that drills make: shell scripts, each with an idempotent one that takes it back, also without us.
 
+import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {CanaryWay, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
@@ -82,6 +83,12 @@ systemctl reset-failed ${unit} 2>/dev/null || true
 systemctl start ${unit}`;
 }
 
+/** A file of programs/ behind its values as variables of the shell: faults are scripts that are joined, so they have no arguments. */
+function withValues(name: string, values: Readonly<Record<string, string | number>>): string {
+  const assignments = Object.entries(values).map(([variable, value]) => `${variable}=${quote.shell(String(value))}`);
+  return [...assignments, programText(name)].join('\n');
+}
+
 /** Several faults on one host, as one; t = 0 is the first. */
 export function together(...faults: readonly Fault[]): Fault {
   return {
@@ -116,19 +123,8 @@ RULES`,
 export function fillDisk(directory: string, leaveMb: number): Fault {
   const file = `${directory}/hpcha-drill.fill`;
   return {
-    inject: `set -e
-free=$(df --output=avail -B1M ${directory} | tail -n 1 | tr -d ' ')
-[ "$free" -gt ${leaveMb} ]
-echo injecting
-fallocate -l "$((free - ${leaveMb}))M" ${file}`,
-    restore: `rm -f ${file}
-systemctl is-active --quiet mariadb || { systemctl reset-failed mariadb 2>/dev/null; systemctl start mariadb; exit; }
-for turn in 1 2 3 4 5 6 7 8 9 10; do
-  ready=$(timeout 5 mariadb -N -B -e "SHOW STATUS LIKE 'wsrep_ready'" 2>/dev/null | cut -f2)
-  [ "$ready" = OFF ] || exit 0
-  sleep 1
-done
-systemctl restart mariadb`,
+    inject: withValues('drill/fill-disk.sh', {directory, leaveMb, file}),
+    restore: withValues('drill/free-disk.sh', {file}),
   };
 }
 
@@ -164,18 +160,15 @@ systemctl mask --runtime --quiet keepalived
 echo injecting
 systemctl kill -s STOP keepalived
 systemctl kill -s KILL keepalived`;
-  const leftover = `systemctl is-active --quiet keepalived || for dev in $(ip -o -4 addr show to ${vip}/32 | awk '{print $2}'); do ip addr del ${vip}/${vip_prefix} dev "$dev" || true; done`;
+  const leftover = withValues('drill/remove-address.sh', {vip, prefix: vip_prefix});
   return {inject, restore: `${leftover}\n${restore}`};
 }
 
 export function killBrick({config}: DrillContext): Fault {
   const {volume_name, brick_path} = config.storage.gluster;
-  const name = quote.shell(brick_path.replace(/^\//, '').replaceAll('/', '-'));
+  const brick = brick_path.replace(/^\//, '').replaceAll('/', '-');
   return {
-    inject: `set -e
-pid=$(cat /run/gluster/vols/${volume_name}/*-${name}.pid)
-echo injecting
-kill -TERM "$pid"`,
+    inject: withValues('drill/kill-brick.sh', {volume: volume_name, brick}),
     restore: `gluster --mode=script volume start ${volume_name} force`,
   };
 }
@@ -189,15 +182,10 @@ export function killSlurmctld(): Fault {
 /** A mount that requires glusterd (other tools set it up so) goes with it, and does not come back with it: it is looked after here. */
 export function stopGlusterd({config}: DrillContext): Fault {
   const {inject, restore} = stopUnit('glusterd');
-  const path = quote.shell(config.storage.gluster.mount_point);
+  const path = config.storage.gluster.mount_point;
   return {
     inject,
-    restore: `${restore}
-mountpoint -q ${path} || systemctl start "$(systemd-escape --path --suffix=mount ${path})"
-for unit in slurmdbd slurmctld; do
-  systemctl is-enabled --quiet $unit 2>/dev/null && ! systemctl is-active --quiet $unit && systemctl start $unit
-done
-systemctl is-active --quiet glusterd`,
+    restore: `${restore}\n${withValues('drill/mount-again.sh', {path})}`,
   };
 }
 
@@ -222,10 +210,6 @@ systemctl stop mariadb
 cp -p /var/lib/mysql/grastate.dat ${marker}
 echo injecting
 sed -i 's/^safe_to_bootstrap:.*/safe_to_bootstrap: 1/' /var/lib/mysql/grastate.dat`,
-    restore: `if [ -e ${marker} ]; then
-  systemctl is-active --quiet mariadb || cp -p ${marker} /var/lib/mysql/grastate.dat
-  rm -f ${marker}
-fi
-systemctl start mariadb`,
+    restore: withValues('drill/undo-trap.sh', {marker}),
   };
 }

@@ -1,6 +1,7 @@
 // First contact: brings the public key of whoever runs this to machines that take no key of theirs yet. Part of `setup` and `start`.
 
-import type {Argv} from '../../core/argv.ts';
+import {programText} from '../../assets.ts';
+import {type Argv, withConstants} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Plan, PlanResult, Stage} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -24,10 +25,7 @@ const asLogin = 'user=${SUDO_USER:-root}; exec runuser -u "$user" -- sh -c "$1" 
 const home = 'cd "$(getent passwd "$(id -un)" | cut -d: -f6)"';
 const there = `${home} && grep -qxF -- "$1" .ssh/authorized_keys`;
 /** What stands in the file stays, also where its last line has no end. sshd refuses a folder or file that others can write. */
-const add = `set -e; umask 077; ${home}; mkdir -p .ssh; file=.ssh/authorized_keys
-if [ -s "$file" ] && [ -n "$(tail -c 1 "$file")" ]; then echo >> "$file"; fi
-printf '%s\\n' "$1" >> "$file"
-if command -v restorecon >/dev/null; then restorecon -F .ssh "$file"; fi`;
+const add = withConstants(programText('host/add-key.sh'), {home});
 
 /** One line in `authorized_keys` of the login account on each host; where it stands already nothing is done. */
 export function planFirstContact({config, input}: ActionContext<FirstContactInput>): PlanResult {

@@ -1,5 +1,6 @@
 // failover-vip: moves the virtual address to another controller, on purpose, with its reasons and its proof (docs/services.md#vip-move).
 
+import {programText} from '../../assets.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import {applyOverrides} from '../../core/finding.ts';
@@ -95,10 +96,7 @@ export function moveSteps(move: Move): readonly Step[] {
 
 /** A transient unit that ends by itself, whatever becomes of this run. */
 function watchStep(on: HostName, vip: string): Step {
-  const script = `systemctl stop hpcha-vip-watch 2>/dev/null
-mkdir -p /run/hpcha; rm -f /run/hpcha/vip-watch.out
-systemd-run --quiet --collect --unit=hpcha-vip-watch --property=RuntimeMaxSec=90 \\
-  --property=StandardOutput=file:/run/hpcha/vip-watch.out ping -D -n -i 0.02 -W 1 "$1"`;
+  const script = programText('keepalived/watch-address.sh');
   return step({
     stage: 'vip-watch',
     on,
@@ -110,10 +108,7 @@ systemd-run --quiet --collect --unit=hpcha-vip-watch --property=RuntimeMaxSec=90
 
 /** The longest silence between two answers. A watch that saw nothing says so: no measurement is not a gap of 0. */
 function measureStep(on: HostName): Step {
-  const script = `systemctl stop hpcha-vip-watch 2>/dev/null
-awk -F'[][]' '/bytes from/ { n++; if (last && $2 - last > gap) gap = $2 - last; last = $2 }
-  END { if (n < 2) print "not measured: no answers were seen from here"; else printf "longest gap %d ms in %d answers, asked every 20 ms\\n", gap * 1000 + 0.5, n }' /run/hpcha/vip-watch.out
-rm -f /run/hpcha/vip-watch.out`;
+  const script = programText('keepalived/longest-gap.sh');
   return step({
     stage: 'vip-measure',
     on,

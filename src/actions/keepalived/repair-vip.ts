@@ -1,6 +1,7 @@
 // repair-vip: ends a virtual address that two hold, that nobody holds, that a dead daemon left behind, or that neighbours misplace
 // (docs/services.md#vip-ownership).
 
+import {programText} from '../../assets.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -129,8 +130,7 @@ function quietStep(on: HostName, vip: string): Step {
 
 /** Only where no daemon runs: a running one would notice and put it back, or be right. */
 function offStep({host, facts}: VipCandidate, vip: string): Step {
-  const script =
-    'ip -o -4 addr show to "$1/32" | while read -r _ dev _ cidr _; do ip addr del "$cidr" dev "$dev"; done';
+  const script = programText('keepalived/remove-address.sh');
   return step({
     stage: 'vip-off',
     on: host,

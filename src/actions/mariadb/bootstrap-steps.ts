@@ -1,6 +1,7 @@
 // Steps of a bootstrap after a total stop, in the order of docs/services.md#galera-bootstrap-steps: the others are held down before the
 // candidate is touched.
 
+import {programText} from '../../assets.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
 import {type BootstrapCase, historyOf, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {addressMembers, zeroUuid} from '../../cluster/mariadb.ts';
@@ -12,19 +13,13 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
-import {mariadbUnit, serversTogether} from './deploy-server.ts';
+import {isPrimaryAlready, mariadbUnit, serversTogether} from './deploy-server.ts';
 
 // Steps on grastate.dat before a bootstrap: its copy, the flag of the candidate, and the end of a history that somebody left out knows.
 
 /** Evidence and a way back; the ten newest are kept. */
 export function keepStep(stage: string, on: HostName): Step {
-  const script = `set -e
-d=/var/lib/hpcha/galera/$(date -u +%Y%m%dT%H%M%SZ)
-mkdir -p -m 0700 "$d"
-for f in grastate.dat gvwstate.dat; do [ ! -e "/var/lib/mysql/$f" ] || cp -a "/var/lib/mysql/$f" "$d/"; done
-cp -a /run/hpcha/galera/. "$d/" 2>/dev/null || true
-ls -1d /var/lib/hpcha/galera/*Z | head -n -10 | xargs -r rm -rf --
-echo "$d"`;
+  const script = programText('mariadb/save-state-files.sh');
   return step({
     stage,
     on,
@@ -108,11 +103,7 @@ function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'st
 
 /** Moved, not deleted: whoever wants a row of it back can start a server on it by hand. An empty directory makes the join a full copy. */
 export function asideStep(stage: string, on: HostName, uuid: string | undefined): Step {
-  const script = `set -e
-d=/var/lib/hpcha-aside/mysql-$1-$(date -u +%Y%m%dT%H%M%SZ)
-mkdir -p -m 0700 "$d"
-find /var/lib/mysql -mindepth 1 -maxdepth 1 -exec mv -t "$d" -- {} +
-echo "kept in $d"`;
+  const script = programText('mariadb/data-aside.sh');
   return step({
     stage,
     on,
@@ -176,10 +167,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
-        unless: {
-          argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-          expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
-        },
+        unless: isPrimaryAlready,
       },
       before: [...rest, check('galera-at-rest'), ...(decision.isNewHistory ? [] : [check('galera-safe-flag')])],
       after: [

@@ -4,7 +4,7 @@ import {type GaleraEvidence, galeraName, isStandalone, isUp} from '../../cluster
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check, ExecOperation} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -266,3 +266,9 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
     }),
   ];
 }
+
+/** The `unless` of whatever makes a Primary component. */
+export const isPrimaryAlready: ExecOperation['unless'] = {
+  argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
+  expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\s+Primary$'},
+};

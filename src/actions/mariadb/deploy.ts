@@ -17,7 +17,14 @@ import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
-import {arbitratorSteps, mariadbMark, mariadbUnit, serverSteps, serversTogether} from './deploy-server.ts';
+import {
+  arbitratorSteps,
+  isPrimaryAlready,
+  mariadbMark,
+  mariadbUnit,
+  serverSteps,
+  serversTogether,
+} from './deploy-server.ts';
 
 // Steps that make the first component: only on the node the decision names, only while everybody else is at rest.
 
@@ -44,10 +51,7 @@ export function bootstrapSteps(
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
-        unless: {
-          argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-          expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
-        },
+        unless: isPrimaryAlready,
       },
       before: evidenceChecks(decision, hosts),
       after: [check('galera-primary'), check('galera-synced'), serversTogether(1, config)],

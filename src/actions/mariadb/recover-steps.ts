@@ -8,7 +8,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, shellProgram, step, timeouts} from '../step.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';
-import {mariadbUnit, serversTogether} from './deploy-server.ts';
+import {isPrimaryAlready, mariadbUnit, serversTogether} from './deploy-server.ts';
 
 export const recoverStage: Stage = {
   id: 'galera-recover',
@@ -100,10 +100,7 @@ export function pcBootstrapSteps(
       operation: {
         kind: 'exec',
         argv: shellProgram('mariadb/pc-bootstrap'),
-        unless: {
-          argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-          expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
-        },
+        unless: isPrimaryAlready,
       },
       before: apart,
       after: [
@@ -180,10 +177,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
         operation: {
           kind: 'exec',
           argv: ['systemctl', 'stop', mariadbUnit],
-          unless: {
-            argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-            expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
-          },
+          unless: isPrimaryAlready,
         },
         after: [],
         timeoutMs: 600_000,

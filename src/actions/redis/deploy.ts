@@ -1,5 +1,6 @@
 // Phase 3: Redis, with sentinels or as a cluster; nothing that exists is ever flushed or reset.
 
+import {programText} from '../../assets.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
@@ -221,10 +222,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
       title: t('let the commands of Redis mean Valkey'),
       operation: {
         kind: 'exec',
-        argv: script(
-          'hpcha-valkey',
-          'for each in server sentinel cli; do ln -sfn valkey-$each /usr/bin/redis-$each || exit; done',
-        ),
+        argv: script('hpcha-valkey', programText('redis/link-valkey.sh')),
         unless: succeeds(['ls', '-L', '/usr/bin/redis-server', '/usr/bin/redis-sentinel', '/usr/bin/redis-cli']),
       },
     }),

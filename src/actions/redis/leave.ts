@@ -1,6 +1,6 @@
 // Leaving Redis: all of it, sentinels first; or one controller for a while, with what that costs and its way back.
 
-import {redisHosts, sentinelView} from '../../cluster/redis.ts';
+import {isLinked, redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -96,7 +96,7 @@ function refusedWrites(
 ): {readonly left: number; readonly wanted: number} | undefined {
   const follow = nodes.filter((node) => {
     const info = infoOf(node);
-    return info?.['role'] === 'slave' && info['master_link_status'] === 'up';
+    return isLinked(info);
   });
   const promoted = masters.some((node) => node !== undefined && follow.includes(node)) ? 1 : 0;
   const left = follow.filter((node) => node.host !== host).length - promoted;

@@ -1,6 +1,6 @@
 // Who is master in Redis with sentinels, what speaks against a replica, and which master a setup chooses.
 
-import {namedHost, type RedisHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
+import {isLinked, isReplica, namedHost, type RedisHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {RedisInstanceFacts} from '../../core/facts/services.ts';
@@ -71,8 +71,8 @@ export function replicaAgainst(node: RedisNode, master: RedisNode, lagBytes: num
   const {sentinel} = node.facts;
   const behind = Number(infoOf(master)?.['master_repl_offset'] ?? '0') - Number(info['slave_repl_offset'] ?? '0');
   return [
-    ...(info['role'] === 'slave' ? [] : [against('RedisTargetNoReplica', {role: info['role'] ?? '?'})]),
-    ...(info['role'] === 'slave' && info['master_link_status'] !== 'up'
+    ...(isReplica(info) ? [] : [against('RedisTargetNoReplica', {role: info['role'] ?? '?'})]),
+    ...(isReplica(info) && !isLinked(info)
       ? [against('RedisTargetLink', {state: info['master_link_status'] ?? '?'})]
       : []),
     ...(info['slave_priority'] === '0' ? [against('RedisTargetNever', {})] : []),

@@ -1,5 +1,6 @@
 // switch-redis: moves the Redis master to another controller without losing a write (docs/services.md#redis-cluster).
 
+import {isReplica} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
@@ -255,7 +256,7 @@ function tableOf(nodes: readonly RedisNode[], master: RedisNode | undefined) {
     head: ['', t('controller'), t('role'), t('link'), t('offset'), t('its sentinel names')],
     rows: nodes.map((node) => {
       const info = infoOf(node);
-      const offset = info?.['role'] === 'master' ? info['master_repl_offset'] : info?.['slave_repl_offset'];
+      const offset = info?.[isReplica(info) ? 'slave_repl_offset' : 'master_repl_offset'];
       return [
         node.host === master?.host ? '●' : '',
         node.host,

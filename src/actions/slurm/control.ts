@@ -1,6 +1,6 @@
 // Who is in control of Slurm, by the heartbeat that all controllers read; and what speaks against a standby taking over.
 
-import {hostNamed, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
+import {hostNamed, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Params, Text} from '../../core/message.ts';
@@ -54,11 +54,10 @@ export function silentWriter(control: SlurmControl): HostName | undefined {
  */
 export function unresponsiveControllers(control: SlurmControl): readonly HostName[] {
   return control.nodes
-    .filter(({host, facts}) => {
-      const pings = control.nodes.flatMap(({facts: from}) => from?.ping ?? []);
-      const own = pings.filter((ping) => ping.host === host || ping.host.split('.')[0] === host);
-      return facts !== null && isRunning(facts.slurmctld) && own.length > 0 && own.every(({up}) => !up);
-    })
+    .filter(
+      (node) =>
+        node.facts !== null && isRunning(node.facts.slurmctld) && pingedUp({hosts: control.nodes}, node) === false,
+    )
     .map(({host}) => host);
 }
 
@@ -79,9 +78,7 @@ export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: 
   const active = control.nodes.find((each) => each.host === control.inControl)?.facts ?? null;
   const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
   const skew = Math.abs(seenValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
-  const pinged = control.nodes.some(
-    ({facts: from}) => from?.ping?.some((ping) => ping.host.split('.')[0] === host && ping.up) === true,
-  );
+  const pinged = pingedUp({hosts: control.nodes}, node) === true;
   const differs = (a: string | null | undefined, b: string | null | undefined): boolean =>
     a != null && b != null && a !== b;
   return [

@@ -1,7 +1,9 @@
 // takeover-slurm: gives control of Slurm to a standby on purpose, and proves that it has it and kept the jobs (docs/services.md#slurm-takeover).
 
+import {programText} from '../../assets.ts';
 import {controllersOf, hostOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {withConstants} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
@@ -144,10 +146,8 @@ function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
  * What it had to save is saved by then; a signal that it can wait upon no longer helps. systemd starts it again as a standby.
  */
 function endStuckStep(on: HostName, bin: string): Step {
-  const answers = `i=0; while [ $i -lt 20 ]; do "$1" ping 2>/dev/null | grep -qE " at $2(\\.[^ ]*)? is UP" && exit 0; i=$((i+1)); sleep 1; done; exit 1`;
-  const end = `systemctl kill --signal=KILL ${unit}; i=0
-while [ $i -lt 30 ]; do "$1" ping 2>/dev/null | grep -qE " at $2(\\.[^ ]*)? is UP" && exit 0; i=$((i+1)); sleep 1; done
-echo "slurmctld on $2 did not answer, was ended, and does not answer again" >&2; exit 1`;
+  const answers = programText('slurm/await-ping.sh');
+  const end = withConstants(programText('slurm/kill-and-await.sh'), {unit});
   return step({
     stage: 'slurm-back',
     on,
@@ -166,7 +166,7 @@ echo "slurmctld on $2 did not answer, was ended, and does not answer again" >&2;
 
 /** The one that was in control and answered nobody need not hear that it should end; masked, it is not started again. */
 function endMaskedStep(on: HostName): Step {
-  const noProcess = `i=0; while [ $i -lt 20 ]; do [ "$(systemctl show --property=MainPID --value ${unit})" = 0 ] && exit 0; i=$((i+1)); sleep 1; done; exit 1`;
+  const noProcess = withConstants(programText('slurm/await-end.sh'), {unit});
   return step({
     stage: 'slurm-back',
     on,

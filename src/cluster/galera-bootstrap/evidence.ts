@@ -9,7 +9,7 @@ import {seenValue} from '../../core/reading.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {arbitratorOf, zeroUuid} from '../mariadb.ts';
+import {arbitratorOf, inPrimary, zeroUuid} from '../mariadb.ts';
 
 /** `unseen`: it could not be asked and may be alive and serving. `bare`: nothing of a database is there yet. */
 export type GaleraEvidence = {readonly host: HostName} & (
@@ -39,7 +39,7 @@ export function historyOf(facts: GaleraFacts): string | undefined {
 }
 
 export function isPrimary(facts: GaleraFacts): boolean {
-  return facts.status?.['wsrep_cluster_status'] === 'Primary';
+  return inPrimary(facts.status);
 }
 
 /** In the Primary component, and with all that it has: no state transfer, neither to it nor from it. */

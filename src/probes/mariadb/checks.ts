@@ -1,6 +1,6 @@
 // Checks of Galera that plans may name: membership by SQL, and for stopped servers what their files say.
 
-import {incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
+import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
@@ -37,27 +37,27 @@ function describe(status: Status): string {
 export const galeraChecks: CheckGroup = {
   'galera-primary': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
-    return holds(status['wsrep_cluster_status'] === 'Primary', describe(status));
+    return holds(inPrimary(status), describe(status));
   },
 
   /** The server answers and is in no Primary component. */
   'galera-not-primary': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
-    return holds(status['wsrep_cluster_status'] !== 'Primary', describe(status));
+    return holds(!inPrimary(status), describe(status));
   },
 
   /** Primary, Synced, connected and ready: it can serve and be a donor. */
   'galera-synced': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
     const ready = status['wsrep_ready'] === 'ON' && status['wsrep_connected'] === 'ON';
-    const synced = status['wsrep_cluster_status'] === 'Primary' && status['wsrep_local_state'] === '4';
+    const synced = inPrimary(status) && status['wsrep_local_state'] === '4';
     return holds(ready && synced, describe(status));
   },
 
   /** size: exactly so many members, an arbitrator included; arbitrators: so many more may have joined by now. */
   'galera-size': async (context, args, signal) => {
     const status = await statusOf(context, signal);
-    const primary = status['wsrep_cluster_status'] === 'Primary';
+    const primary = inPrimary(status);
     const more = Number(status['wsrep_cluster_size'] ?? '') - numberArg(args, 'size');
     const most = args['arbitrators'] === undefined ? 0 : numberArg(args, 'arbitrators');
     return holds(primary && more >= 0 && more <= most, describe(status));
@@ -67,7 +67,7 @@ export const galeraChecks: CheckGroup = {
   'galera-at-least': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const enough = Number(status['wsrep_cluster_size'] ?? '0') >= numberArg(args, 'size');
-    return holds(status['wsrep_cluster_status'] === 'Primary' && enough, describe(status));
+    return holds(inPrimary(status) && enough, describe(status));
   },
 
   /** uuid, seqno: it is of that history and has come at least so far. */

@@ -1,10 +1,10 @@
 // Judges how Galera is set up: settings that make a restart or a power cut dangerous (L03, L13, L14, docs/services.md#posture-lints).
 
+import {option, periodSeconds} from '../../cluster/galera-figures.ts';
 import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
 import {mayReplicate} from '../../core/capabilities.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
-import {option, periodSeconds} from '../../core/galera.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';

@@ -1,6 +1,7 @@
 // Makes the places that canaries write to, reads them back at the end on every node, and takes them away.
 
 import {randomBytes} from 'node:crypto';
+import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import type {CanaryService, DrillSpec} from '../../core/drill/drill.ts';
 import type {Attempt, FinalReads} from '../../core/drill/measure.ts';
@@ -34,7 +35,7 @@ export async function makePlaces(spec: DrillSpec, deps: DrillDeps, signal: Abort
   const directories = spec.streams.flatMap(({way}, index) => (way.kind === 'file' ? [wireName(index)] : []));
   const [mount] = hostsOf(deps, 'glusterfs').filter((host) => host !== spec.target);
   if (mount !== undefined && directories.length > 0) {
-    const make = 'set -e; base=$1; shift; for name; do mkdir -p "$base/$name"; done';
+    const make = programText('drill/make-folders.sh');
     const argv = script('hpcha-drill-places', make, fileDirectory(deps.support.config, deps.runId), ...directories);
     await mustRun(mount, argv, deps, signal);
   }

@@ -16,7 +16,7 @@ import {pause} from './stream.ts';
  * What the timer runs: gluster refuses while another transaction is in progress, and nobody else may be left to try again. Ten minutes,
  * or until the script is taken away.
  */
-const persist = 'i=0; until sh "$1"; do i=$((i+1)); if [ ! -e "$1" ] || [ $i -ge 60 ]; then exit 1; fi; sleep 10; done';
+const persist = programText('drill/persist.sh');
 
 const armScript = programText('drill/arm.sh');
 

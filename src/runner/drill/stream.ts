@@ -4,6 +4,7 @@ import {request} from 'node:https';
 import {connect} from 'node:net';
 import type {AttemptResult} from '../../core/drill/measure.ts';
 import {isHpchaError} from '../../core/error.ts';
+import {pauseUnlessAborted} from '../../transport/errors.ts';
 
 /** Writes number `seq`; resolves when it was acknowledged, rejects otherwise. */
 export type Canary = {
@@ -66,19 +67,7 @@ function answerWord(what: string): string {
 }
 
 export function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (ms <= 0 || signal.aborted) {
-      setImmediate(resolve);
-      return;
-    }
-    const timer = setTimeout(done, ms);
-    signal.addEventListener('abort', done, {once: true});
-    function done(): void {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', done);
-      resolve();
-    }
-  });
+  return ms <= 0 || signal.aborted ? new Promise((resolve) => setImmediate(resolve)) : pauseUnlessAborted(ms, signal);
 }
 
 // Canaries of which none waits for the one before: what hangs must not hide that the service has come back meanwhile.

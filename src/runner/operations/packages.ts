@@ -6,12 +6,13 @@ import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import {aptFailure} from '../../bundle/apt-failure.ts';
 import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
-import {script} from '../../core/argv.ts';
+import {script, withConstants} from '../../core/argv.ts';
 import {isPackageName} from '../../core/distribution.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
+import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {copyProgress, digestOf, sendFile, sendProgram} from '../send-file.ts';
 import {
@@ -91,26 +92,8 @@ const policyMark = '# hpcha: no service is started by a package while it is bein
  * configuration would come back with a database, a Redis and a slurmctld in the distribution's defaults. deb-systemd-helper
  * writes into a copy of /etc/systemd/system; what is not the link of a service (timers such as logrotate's) is copied back.
  */
-const outer = (names: readonly string[]): string => `set -eu
-mkdir -p /run/hpcha
-policy=/run/hpcha/policy-rc.d
-printf '#!/bin/sh\\n%s\\nexit 101\\n' '${policyMark}' > "$policy"
-chmod 0755 "$policy"
-units=/run/hpcha/install-units
-rm -rf "$units"
-cp -a /etc/systemd/system "$units"
-ours=no
-if [ ! -e /usr/sbin/policy-rc.d ]; then : > /usr/sbin/policy-rc.d; fi
-if [ ! -s /usr/sbin/policy-rc.d ]; then ours=yes; fi
-set +e
-unshare --mount --propagation slave sh -c 'mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount --bind /run/hpcha/install-units /etc/systemd/system && . /run/hpcha/install.sh' hpcha-install ${names.join(' ')}
-code=$?
-if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
-(cd "$units" && find . \\( -type f -o -type l ! -name '*.service' \\) -exec cp -an --parents -t /etc/systemd/system {} +)
-rm -rf "$units" "$policy" /run/hpcha/install.sh
-systemctl daemon-reload
-exit $code
-`;
+const outer = (names: readonly string[]): string =>
+  withConstants(programText('packages/without-starts.sh'), {policyMark, names: names.join(' ')});
 
 const inner = programText('packages/install.sh');
 
@@ -193,21 +176,9 @@ async function lookAtJob(id: string, context: ApplyContext, deadline: number, si
     // The job goes on without us: a lost connection is a reason to connect again, not a verdict.
     const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
     if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
-    await pause(1000, signal);
+    await pauseUnlessAborted(1000, signal);
     return {kind: 'running', tail: t('connection lost, connecting again')};
   }
-}
-
-function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(done, ms);
-    signal.addEventListener('abort', done, {once: true});
-    function done(): void {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', done);
-      resolve();
-    }
-  });
 }
 
 export const packageKind: OperationKind<PackageOperation> = {

@@ -1,7 +1,7 @@
 // The screen of MariaDB Galera: what every server says of the group, how far each one is, and how each would come back.
 
+import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-figures.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
-import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../core/galera.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';

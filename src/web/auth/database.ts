@@ -1,5 +1,6 @@
 // auth_db: its tables, and SQL on whichever Galera node answers: the own one first, again when certification fails.
 
+import {setTimeout as sleep} from 'node:timers/promises';
 import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'mysql2/promise';
 import type {Secret} from '../../core/secret.ts';
 import {authSchema, authTables} from '../../core/web/accounts.ts';
@@ -106,7 +107,7 @@ async function attempts<T>(pool: Pool, work: Work<T>): Promise<T> {
       return await once(pool, work);
     } catch (error) {
       if (!conflicts.has(numberOf(error)) || attempt >= mostAttempts) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 20 * attempt + Math.random() * 30));
+      await sleep(20 * attempt + Math.random() * 30);
     }
   }
 }

@@ -1,8 +1,8 @@
 // grastate.dat, option files and the data directory as they are met in the field.
 
 import {describe, expect, it} from 'vitest';
+import {option} from '../../../src/cluster/galera-figures.ts';
 import {addressMembers} from '../../../src/cluster/mariadb.ts';
-import {option} from '../../../src/core/galera.ts';
 import {gvwstateOf, parseDatadir, parseGaleraConfig, parseGrastate} from '../../../src/probes/mariadb/read.ts';
 import {uuidA} from '../support/readings.ts';
 

@@ -1,5 +1,6 @@
 // Requests about jobs, carried out as the account: lists, submissions, orders and the end of an output.
 
+import {setTimeout as sleep} from 'node:timers/promises';
 import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
 import {begunLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
 import {cleanText} from '../../../transport/output.ts';
@@ -133,7 +134,7 @@ async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: Or
     const open = rows.find((job) => !holds(job, order, target));
     if (open === undefined) return pickJob(rows, target) ?? {...before, state: 'CANCELLED', phase: 'ended'};
     if (performance.now() > until) throw new WebRefusal('job-unsettled', {id: before.id, state: open.state});
-    await new Promise((resolve) => setTimeout(resolve, lookAgainMs));
+    await sleep(lookAgainMs);
     run.signal.throwIfAborted();
   }
 }

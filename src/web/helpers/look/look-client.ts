@@ -7,6 +7,7 @@ import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Text} from '../../../core/message.ts';
 import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
+import {pauseUnlessAborted} from '../../../transport/errors.ts';
 import type {
   HostConnection,
   HostReader,
@@ -126,17 +127,7 @@ async function follow(helper: HelperLine, look: ReadCommand, sink: StreamSink, s
     const error = await helper.stream({ask: 'follow', argv: [...look.argv]}, sink, signal);
     if (signal.aborted) return;
     sink.onState({kind: 'lost', error, retryMs});
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, retryMs);
-      signal.addEventListener(
-        'abort',
-        () => {
-          clearTimeout(timer);
-          resolve();
-        },
-        {once: true},
-      );
-    });
+    await pauseUnlessAborted(retryMs, signal);
   }
 }
 

@@ -1,7 +1,8 @@
 // What follows from the figures of Galera: its provider options, and how a server would come back (by IST or by a whole copy).
 
-import type {GaleraFacts} from './facts/services.ts';
-import type {HostName} from './service.ts';
+import type {GaleraFacts} from '../core/facts/services.ts';
+import type {HostName} from '../core/service.ts';
+import {inPrimary} from './mariadb.ts';
 
 export type ReturnForecast =
   /** It is in the group; so many commits back can the group still send one that leaves now. */
@@ -30,7 +31,7 @@ type Donor = {readonly host: HostName; readonly uuid: string; readonly committed
 export function forecastReturn(subject: ForecastHost, all: readonly ForecastHost[]): ReturnForecast {
   const {status, process} = subject.facts;
   if (process === 'sst') return {kind: 'transfer'};
-  if (subject.now && status !== null && status['wsrep_cluster_status'] === 'Primary') {
+  if (subject.now && inPrimary(status)) {
     const own = donorOf(subject);
     return own === undefined ? {kind: 'unknown'} : {kind: 'member', kept: own.committed - own.downTo + 1n};
   }
@@ -49,7 +50,7 @@ export function forecastReturn(subject: ForecastHost, all: readonly ForecastHost
 
 function donorOf({host, facts}: ForecastHost): Donor | undefined {
   const {status} = facts;
-  if (status?.['wsrep_cluster_status'] !== 'Primary') return undefined;
+  if (status === null || !inPrimary(status)) return undefined;
   const committed = seqnoOf(status['wsrep_last_committed']);
   const downTo = seqnoOf(status['wsrep_local_cached_downto']);
   const uuid = status['wsrep_cluster_state_uuid'];

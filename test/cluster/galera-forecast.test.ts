@@ -1,8 +1,8 @@
 // How a server would come back: by an IST only where a donor still holds its next commit and shares its history.
 
 import {describe, expect, it} from 'vitest';
+import {type ForecastHost, forecastReturn} from '../../src/cluster/galera-figures.ts';
 import type {GaleraFacts} from '../../src/core/facts/services.ts';
-import {type ForecastHost, forecastReturn} from '../../src/core/galera.ts';
 import {configOf, galera, galeraStatus} from '../probes/support/readings.ts';
 
 const config = configOf();

@@ -1,0 +1,9 @@
+# Removes $file, and starts a database node anew that has left the others.
+rm -f "$file"
+systemctl is-active --quiet mariadb || { systemctl reset-failed mariadb 2>/dev/null; systemctl start mariadb; exit; }
+for turn in 1 2 3 4 5 6 7 8 9 10; do
+  ready=$(timeout 5 mariadb -N -B -e "SHOW STATUS LIKE 'wsrep_ready'" 2>/dev/null | cut -f2)
+  [ "$ready" = OFF ] || exit 0
+  sleep 1
+done
+systemctl restart mariadb

@@ -1,0 +1,2 @@
+# Takes the address $1 off every interface that has it.
+ip -o -4 addr show to "$1/32" | while read -r _ dev _ cidr _; do ip addr del "$cidr" dev "$dev"; done

@@ -1,0 +1,6 @@
+# Moves the data directory aside, under the label $1. Nothing is deleted.
+set -e
+d=/var/lib/hpcha-aside/mysql-$1-$(date -u +%Y%m%dT%H%M%SZ)
+mkdir -p -m 0700 "$d"
+find /var/lib/mysql -mindepth 1 -maxdepth 1 -exec mv -t "$d" -- {} +
+echo "kept in $d"

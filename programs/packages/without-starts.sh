@@ -1,0 +1,21 @@
+# Runs install.sh so that no package starts or enables a service (src/runner/operations/packages.ts says how).
+set -eu
+mkdir -p /run/hpcha
+policy=/run/hpcha/policy-rc.d
+printf '#!/bin/sh\n%s\nexit 101\n' '@policyMark@' > "$policy"
+chmod 0755 "$policy"
+units=/run/hpcha/install-units
+rm -rf "$units"
+cp -a /etc/systemd/system "$units"
+ours=no
+if [ ! -e /usr/sbin/policy-rc.d ]; then : > /usr/sbin/policy-rc.d; fi
+if [ ! -s /usr/sbin/policy-rc.d ]; then ours=yes; fi
+set +e
+unshare --mount --propagation slave sh -c 'mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount --bind /run/hpcha/install-units /etc/systemd/system && . /run/hpcha/install.sh' hpcha-install @names@
+code=$?
+if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
+(cd "$units" && find . \( -type f -o -type l ! -name '*.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)
+rm -rf "$units" "$policy" /run/hpcha/install.sh
+systemctl daemon-reload
+exit $code
+
