@@ -63,7 +63,7 @@ async function sameReads(file: string): Promise<readonly (readonly [string, stri
     };
     const reader: HostReader = {
       ...faces.reader,
-      look: (look, signal) => faces.reader.look(note(look), signal),
+      read: (look, signal) => faces.reader.read(note(look), signal),
       readAll: (all, signal) => faces.reader.readAll(all.map(note), signal),
     };
     return {...faces, reader};

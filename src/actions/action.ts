@@ -93,13 +93,7 @@ export type DrainKind = 'abrupt' | 'orderly';
 /** How one controller leaves a service for a while, and comes back. */
 export type Drain = {
   /** What its parting would do to the service. */
-  effects(
-    snapshot: Snapshot,
-    config: ClusterConfig,
-    host: HostName,
-    make: Make,
-    parting: DrainKind,
-  ): readonly Finding[];
+  effects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make, drain: DrainKind): readonly Finding[];
   readonly out?: DrainWay;
   readonly back?: DrainWay;
 };

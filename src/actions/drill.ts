@@ -35,7 +35,7 @@ const pace: Readonly<Record<CanaryWay['kind'], {readonly periodMs: number; reado
 export function streamsOf(
   config: ClusterConfig,
   target: HostName,
-  vantage: HostName | null,
+  observer: HostName | null,
   web: boolean,
 ): readonly StreamSpec[] {
   const others = (service: ManagedService): readonly HostName[] =>
@@ -46,11 +46,18 @@ export function streamsOf(
   const [mount] = others('glusterfs');
   const [client] = config.nodes.compute_nodes.length === 0 ? [] : others('slurm');
   const watched: StreamSpec[] = [];
-  const add = (vantage: StreamSpec['vantage'], service: CanaryService, through: string, way: CanaryWay): void => {
+  const add = (observer: StreamSpec['vantage'], service: CanaryService, through: string, way: CanaryWay): void => {
     const {periodMs, timeoutMs} = pace[way.kind];
     // From this machine a file is a process on the controller; beside the mount it is a system call.
-    const slower = vantage === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
-    watched.push({id: `${vantage} ${service}@${through}`, service, vantage, way, periodMs: slower, timeoutMs});
+    const slower = observer === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
+    watched.push({
+      id: `${observer} ${service}@${through}`,
+      service,
+      vantage: observer,
+      way,
+      periodMs: slower,
+      timeoutMs,
+    });
   };
   if (others('keepalived').length > 0) add('console', 'keepalived', 'vip', {kind: 'knock'});
   for (const host of sql) add('console', 'mariadb', host, {kind: 'sql', host});
@@ -58,14 +65,14 @@ export function streamsOf(
   if (mount !== undefined) add('console', 'glusterfs', mount, {kind: 'file', host: mount});
   if (client !== undefined) add('console', 'slurm', client, {kind: 'job', host: client});
   if (web) add('console', 'web', 'vip', {kind: 'web'});
-  if (vantage === null) return watched;
+  if (observer === null) return watched;
   if (others('keepalived').length > 0) add('controller', 'keepalived', 'vip', {kind: 'knock'});
-  if (sql.includes(vantage)) add('controller', 'mariadb', vantage, {kind: 'sql', host: vantage});
+  if (sql.includes(observer)) add('controller', 'mariadb', observer, {kind: 'sql', host: observer});
   if (sql.length > 0 && others('keepalived').length > 0) add('controller', 'mariadb', 'vip', {kind: 'sql-vip'});
   if (others('redis').length > 0) add('controller', 'redis', 'master', {kind: 'redis'});
-  if (others('glusterfs').includes(vantage)) add('controller', 'glusterfs', vantage, {kind: 'file', host: vantage});
-  if (client !== undefined && others('slurm').includes(vantage))
-    add('controller', 'slurm', vantage, {kind: 'job', host: vantage});
+  if (others('glusterfs').includes(observer)) add('controller', 'glusterfs', observer, {kind: 'file', host: observer});
+  if (client !== undefined && others('slurm').includes(observer))
+    add('controller', 'slurm', observer, {kind: 'job', host: observer});
   if (web) add('controller', 'web', 'vip', {kind: 'web'});
   return watched;
 }
@@ -108,8 +115,8 @@ export function planDrill(context: ActionContext<DrillInput>): PlanResult {
   const definition = drillById(input.drill);
   if (definition === undefined) return refusal({code: 'DrillUnknown', where: 'cluster', params: {drill: input.drill}});
   const chosen = targetOf(definition, context);
-  const against = [...forbidden(definition, context), ...(typeof chosen === 'string' ? [] : [chosen])];
-  if (typeof chosen !== 'string' || against.length > 0) return {kind: 'refusal', findings: against};
+  const blockers = [...forbidden(definition, context), ...(typeof chosen === 'string' ? [] : [chosen])];
+  if (typeof chosen !== 'string' || blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const roles = rolesOf(snapshot, config);
   const spec = specOf(definition, {config, snapshot, roles, target: chosen});
   return {
@@ -142,10 +149,10 @@ function drillStep(spec: DrillSpec): Step {
 
 function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
   const {config, target} = context;
-  const vantage = observerFor(config, target);
+  const observer = observerFor(config, target);
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
-  const told = definition.predict(context);
-  const predicted = webUnwatched === null ? withWeb(told) : told;
+  const reported = definition.predict(context);
+  const predicted = webUnwatched === null ? withWeb(reported) : reported;
   const slowest = Math.max(0, ...Object.values(predicted).map((value) => value ?? 0));
   const observeMs = Math.max(slowest + 6_000, (definition.lasts ?? 8) * 1000);
   const mostMs = Math.max(2 * slowest + 15_000, observeMs + 15_000);
@@ -155,9 +162,9 @@ function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
     class: definition.class,
     title: definition.title,
     target,
-    vantage,
+    vantage: observer,
     ...injected,
-    streams: streamsOf(config, target, vantage, webUnwatched === null).filter(
+    streams: streamsOf(config, target, observer, webUnwatched === null).filter(
       ({way}) => definition.without?.includes(way.kind) !== true,
     ),
     ...(webUnwatched === null ? {} : {unwatched: {web: webUnwatched}}),

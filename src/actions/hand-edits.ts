@@ -43,7 +43,7 @@ function filesOf({operation}: Step): readonly ManagedFile[] {
 }
 
 /** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
-export function withCopiesKept(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
+export function withCopiesSaved(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
   const editable = editableFiles(config.slurm.prefix);
   return steps.flatMap((each) => [
     each,
@@ -132,8 +132,8 @@ function differing(
 ): readonly Setting[] {
   return found.flatMap(([key, value], index) => {
     const ours = wanted.filter(([name]) => sameKey(name, key));
-    const isKept = ours.some(([, each]) => !isCompared || slurmMeaning(key, each) === slurmMeaning(key, value));
-    return isKept || slurmValue(found.slice(index + 1), key) !== undefined
+    const isRetained = ours.some(([, each]) => !isCompared || slurmMeaning(key, each) === slurmMeaning(key, value));
+    return isRetained || slurmValue(found.slice(index + 1), key) !== undefined
       ? []
       : [{text: of + slurmSetting(key, value), key: [...section, key], value}];
   });

@@ -15,7 +15,7 @@ import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
 import {clearFlag, setFlag} from './keepalived/leave.ts';
 import {spreadStage} from './redis/leave.ts';
 import {masterOf, promotable, redisNodes} from './redis/masters.ts';
-import {apart, awayFrom, placedNodes, swapStage, swapStep} from './redis/switch-cluster.ts';
+import {apart, awayFrom, locatedNodes, swapStage, swapStep} from './redis/switch-cluster.ts';
 import {sentinelSwitchStages, sentinelSwitchSteps} from './redis/switch-redis.ts';
 import {operatedServices} from './services.ts';
 import {slurmControl} from './slurm/control.ts';
@@ -49,8 +49,8 @@ export function planMaintenance(context: ActionContext<MaintenanceInput>): PlanR
 function planOn(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
   const {snapshot, config, input} = context;
   const effects = drainEffects(snapshot, config, input.host, 'orderly');
-  const against = effects.filter(({level}) => level === 'critical');
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  const blockers = effects.filter(({level}) => level === 'critical');
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const moves = [...addressMoves(context, controller), ...slurmMoves(context), ...redisMoves(context)];
   const ways = drainsOf(controller)
     .flatMap(({out}) => out ?? [])
@@ -136,7 +136,9 @@ function addressMoves(
   if (!services.keepalived) return [];
   const view = vipView(snapshot, config);
   const from = view.owners.find(({host}) => host === input.host);
-  const to = predictedWinner(view.candidates.filter(({host, against}) => host !== input.host && against.length === 0));
+  const to = predictedWinner(
+    view.candidates.filter(({host, blockers}) => host !== input.host && blockers.length === 0),
+  );
   if (from !== undefined && to !== undefined) {
     return moveSteps({
       view,
@@ -160,7 +162,7 @@ function slurmMoves({snapshot, config, input}: ActionContext<MaintenanceInput>):
 
 function redisMoves({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
   if (config.redis.mode === 'cluster')
-    return awayFrom(placedNodes(snapshot, config) ?? [], input.host).map((swap) => swapStep(swap, swapStage.id));
+    return awayFrom(locatedNodes(snapshot, config) ?? [], input.host).map((swap) => swapStep(swap, swapStage.id));
   const nodes = redisNodes(snapshot, config);
   const {master} = masterOf(nodes);
   if (master?.host !== input.host) return [];
@@ -183,8 +185,8 @@ function redisReturns(
   {services}: ControllerConfig,
 ): readonly Step[] {
   if (!services.redis || config.redis.mode !== 'cluster') return [];
-  const placed = placedNodes(snapshot, config) ?? [];
-  return apart(placed, ({host}) => host === input.host).map((swap) => swapStep(swap, spreadStage.id));
+  const located = locatedNodes(snapshot, config) ?? [];
+  return apart(located, ({host}) => host === input.host).map((swap) => swapStep(swap, spreadStage.id));
 }
 
 /**
@@ -203,7 +205,7 @@ export function drainEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  parting: DrainKind = 'abrupt',
+  drain: DrainKind = 'abrupt',
 ): readonly Finding[] {
   const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
   if (controller === undefined) {
@@ -217,7 +219,7 @@ export function drainEffects(
   );
   return [
     ...unseen(snapshot, config, host),
-    ...touched.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, parting) ?? []),
+    ...touched.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, drain) ?? []),
   ];
 }
 

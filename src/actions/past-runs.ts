@@ -1,7 +1,7 @@
 // What earlier operations say against a new one: too soon after the last, or a bad end that nobody has acknowledged; and acknowledge.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput} from '../core/action-offer.ts';
+import type {ActionInput} from '../core/action-form.ts';
 import type {Finding} from '../core/finding.ts';
 import {applyOverrides} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
@@ -96,7 +96,7 @@ function unresolved({past, config}: Asked, {members}: OperationClass): readonly 
   const newest = newestOf(past.filter(({action, touched, safe}) => members.includes(action) && touched && !safe));
   if (newest === undefined || !endedBadly(newest) || isSettled(newest, past)) return [];
   const {runId: run, title, operator, result, stop} = newest;
-  return [against('OperationUnresolved', {run, title, operator, result: phraseOf(result), why: stop ?? '-'})];
+  return [blocker('OperationUnresolved', {run, title, operator, result: phraseOf(result), why: stop ?? '-'})];
 }
 
 function tooSoon({action, past, config, now}: Asked, {cooldown}: OperationClass): readonly Finding[] {
@@ -106,14 +106,14 @@ function tooSoon({action, past, config, now}: Asked, {cooldown}: OperationClass)
   // Another console's clock may be ahead of ours: that is no reason to wait longer than the cooldown.
   const ago = Math.max(0, Math.round((now - last.at) / 1000));
   if (ago >= seconds) return [];
-  return [against('OperationJustNow', {action, ago, left: seconds - ago, run: last.runId, operator: last.operator})];
+  return [blocker('OperationJustNow', {action, ago, left: seconds - ago, run: last.runId, operator: last.operator})];
 }
 
 function newestOf(past: readonly PastOperation[]): PastOperation | undefined {
   return past.toSorted((a, b) => b.at - a.at)[0];
 }
 
-function against(code: string, params: Finding['params']): Finding {
+function blocker(code: string, params: Finding['params']): Finding {
   return {code, level: 'critical', where: 'cluster', params, overridable: true};
 }
 
@@ -124,11 +124,11 @@ export function guarded(action: string, ask: Ask): Ask {
   return (context) => {
     const {snapshot, config, input, overrides, past = []} = context;
     const answer = ask(context);
-    const {against, accepted} = applyOverrides(
+    const {blockers, accepted} = applyOverrides(
       pastObjections({action, input, config, past, now: snapshot.at}),
       overrides,
     );
-    if (against.length > 0) return refusedToo(answer, against);
+    if (blockers.length > 0) return refusedToo(answer, blockers);
     if (answer.kind !== 'plan') return answer;
     const forced = accepted.length > 0 || (overrides.length > 0 && isRefused(ask({...context, overrides: []})));
     return forced ? {kind: 'plan', plan: asForced(answer.plan, config.cluster.name, accepted)} : answer;
@@ -140,9 +140,9 @@ function isRefused({kind}: PlanResult): boolean {
 }
 
 /** Every unmet condition at once: its own and those of the past. */
-function refusedToo(answer: PlanResult, against: readonly Finding[]): PlanResult {
-  if (answer.kind !== 'refusal') return {kind: 'refusal', findings: against};
-  return {...answer, findings: [...answer.findings, ...against]};
+function refusedToo(answer: PlanResult, blockers: readonly Finding[]): PlanResult {
+  if (answer.kind !== 'refusal') return {kind: 'refusal', findings: blockers};
+  return {...answer, findings: [...answer.findings, ...blockers]};
 }
 
 /** An override demands the destructive confirmation: the cluster's name and a reason. */

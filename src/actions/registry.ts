@@ -1,11 +1,11 @@
 // How each action is planned: what must be known beforehand, what its input must be, and the pure function that plans it.
 
-import type {ActionInput, ActionValue} from '../core/action-offer.ts';
+import type {ActionInput, ActionValue} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {services} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import {planningProbes} from '../core/snapshot.ts';
-import type {ActionId} from '../text/offers.ts';
+import type {ActionId} from '../text/action-forms.ts';
 import {t} from '../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
@@ -118,7 +118,7 @@ export function plannerOf(id: string): Planner {
 
 /** `skip`: numbers with blanks between them, because a value of an input is no list. */
 function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
-  const left = wordsOf(skip).map(Number);
+  const left = argsOf(skip).map(Number);
   if (!left.every(isPhase))
     throw wrongInput('phases', t('{given}: a phase is a number from 0 to 7', {given: String(skip)}));
   if (isPhase(from) && isPhase(to) && from <= to) return left.length === 0 ? {from, to} : {from, to, skip: left};
@@ -128,7 +128,7 @@ function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
   );
 }
 
-function wordsOf(value: ActionValue): readonly string[] {
+function argsOf(value: ActionValue): readonly string[] {
   return String(value)
     .split(' ')
     .filter((word) => word !== '');
@@ -159,7 +159,7 @@ function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
       t('all, or one of: {names}', {names: testNames.join(', ')}),
     );
   }
-  const left = wordsOf(skip).map((name) => {
+  const left = argsOf(skip).map((name) => {
     const known = testNames.find((one) => one === name);
     if (known !== undefined) return known;
     throw wrongInput(

@@ -10,7 +10,7 @@ import {type ProbeId, planningProbes} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext, Phase, PhasePart} from './action.ts';
 import {hostnames, unfinished} from './compose.ts';
-import {handEditFindings, handEdits, withCopiesKept} from './hand-edits.ts';
+import {handEditFindings, handEdits, withCopiesSaved} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {fromBundle, platformNotes, platformRefusals} from './platform.ts';
 import {operatedServices} from './services.ts';
@@ -46,10 +46,10 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
   const platform = platformRefusals(snapshot, config, wanted);
   if (platform.length > 0) return {kind: 'refusal', findings: sortFindings(platform)};
   const parts = chosen.map((phase) => ({phase, part: phase.plan(snapshot, config)}));
-  const against = parts
+  const blockers = parts
     .flatMap(({part}) => (part.kind === 'refusal' ? part.findings : []))
     .filter((finding) => !isOverridden(finding, overrides));
-  if (against.length > 0) return {kind: 'refusal', findings: sortFindings(against)};
+  if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
   return fromBundle(compose(context, parts, platformNotes(snapshot, config)), snapshot, config);
 }
 
@@ -66,9 +66,9 @@ export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string):
 
 function keepingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
   if (result.kind !== 'plan') return result;
-  const {against, accepted} = applyOverrides(handEditFindings(handEdits(result.plan, snapshot)), overrides);
-  return against.length > 0
-    ? {kind: 'refusal', findings: against}
+  const {blockers, accepted} = applyOverrides(handEditFindings(handEdits(result.plan, snapshot)), overrides);
+  return blockers.length > 0
+    ? {kind: 'refusal', findings: blockers}
     : {kind: 'plan', plan: {...result.plan, notes: [...accepted, ...result.plan.notes]}};
 }
 
@@ -79,7 +79,7 @@ function compose(
   planned: readonly Planned[],
   platform: readonly Finding[],
 ): Plan {
-  const steps = withCopiesKept(
+  const steps = withCopiesSaved(
     mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : []))),
     config,
   );

@@ -25,8 +25,8 @@ export function planStop(context: ActionContext<StopInput>): PlanResult {
   if (chosen.length === 0) return {kind: 'refusal', findings: [notStoppable(service ?? 'host')]};
   const unseen = unseenControllers(context);
   const parts = chosen.map(({stop}) => stop(context));
-  const against = [...unseen.against, ...parts.flatMap((part) => part.against)];
-  if (against.length > 0) return {kind: 'refusal', findings: sortFindings(against)};
+  const blockers = [...unseen.blockers, ...parts.flatMap((part) => part.blockers)];
+  if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
   const steps = parts.flatMap((part) => part.steps).filter(({on}) => !unseen.leftOut.includes(on));
   return {kind: 'plan', plan: compose(context, parts, steps, unseen.leftOut)};
 }
@@ -64,7 +64,7 @@ function loss(service: ServiceId | undefined): Text {
 }
 
 function unseenControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {
-  readonly against: readonly Finding[];
+  readonly blockers: readonly Finding[];
   readonly leftOut: readonly HostName[];
 } {
   const {service} = input;
@@ -73,7 +73,7 @@ function unseenControllers({snapshot, config, overrides, input}: ActionContext<S
     .map(({hostname}) => hostname)
     .filter((host) => readingOf(snapshot, 'reach', host).kind !== 'seen');
   const leftOut = unseen.filter((host) => overrides.includes(`ControllerUnseen:${host}`));
-  const against = unseen
+  const blockers = unseen
     .filter((host) => !leftOut.includes(host))
     .map((host): Finding => {
       const reading = readingOf(snapshot, 'reach', host);
@@ -87,7 +87,7 @@ function unseenControllers({snapshot, config, overrides, input}: ActionContext<S
         overridable: true,
       };
     });
-  return {against, leftOut};
+  return {blockers, leftOut};
 }
 
 function notStoppable(service: ServiceId): Finding {

@@ -1,6 +1,6 @@
 // Undo: the ways back that a run's own plan names, in reverse order, for exactly the steps that changed something.
 
-import type {ActionInput} from '../core/action-offer.ts';
+import type {ActionInput} from '../core/action-form.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Params} from '../core/message.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';

@@ -40,7 +40,7 @@ export type StopInput = {readonly service?: ServiceId};
 export type StopPart = {
   readonly stages: readonly Stage[];
   readonly steps: readonly Step[];
-  readonly against: readonly Finding[];
+  readonly blockers: readonly Finding[];
   readonly decidedBy: Readonly<Record<string, string>>;
 };
 

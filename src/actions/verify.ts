@@ -14,7 +14,7 @@ import type {Phase, PhasePart} from './action.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {slotRange} from './redis/deploy-cluster.ts';
 import {lacksGpus} from './slurm/deploy-site.ts';
-import {slurmPlaces} from './slurm/paths.ts';
+import {slurmPaths} from './slurm/paths.ts';
 import {check, step} from './step.ts';
 
 // Which hash slot of a Redis cluster a key falls into, so that a canary can be made for each master.
@@ -96,19 +96,19 @@ export function rowProof(config: ClusterConfig): readonly Step[] {
   ];
 }
 
-export type RedisProofPlace = {
+export type RedisProofLocation = {
   readonly stages: {readonly prove: string; readonly see: string; readonly clean: string};
   /** Names of the keys begin with it. */
   readonly key: string;
 };
 
-const verifyPlace: RedisProofPlace = {
+const verifyLocation: RedisProofLocation = {
   stages: {prove: proveStage, see: 'verify-see', clean: cleanStage},
   key: 'hpcha:verify',
 };
 
 /** A counter that goes up: its new value is on the master, whoever that is, and on its replicas. */
-export function redisProof(config: ClusterConfig, {stages, key: prefix} = verifyPlace): readonly Step[] {
+export function redisProof(config: ClusterConfig, {stages, key: prefix} = verifyLocation): readonly Step[] {
   const controllers = controllersOf(config, 'redis');
   const cluster = config.redis.mode === 'cluster';
   const keys = cluster
@@ -171,7 +171,7 @@ export function jobProof(config: ClusterConfig, nodes: readonly ComputeNodeConfi
   const [on] = hostsOfService(config, 'slurm');
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (on === undefined || partition === undefined || nodes.length === 0) return [];
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const argv: Argv = ['sh', '-c', jobScript, 'hpcha-verify-job', `${bin}sinfo`, `${bin}srun`, partition.name];
   const usable = check('slurm-nodes-usable', {bin, nodes: nodes.map(({hostname}) => hostname)});
   return [proof(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];

@@ -1,12 +1,12 @@
-// The commands that are made from the list of actions: a word an action, a flag a field (src/text/offers.ts).
+// The commands that are made from the list of actions: a word an action, a flag a field (src/text/action-forms.ts).
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
-import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-offer.ts';
-import {flagOf} from '../core/action-offer.ts';
+import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-form.ts';
+import {flagOf} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
 import {Phrase, type Text} from '../core/message.ts';
-import {offers} from '../text/offers.ts';
+import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
@@ -60,18 +60,18 @@ function addLifeCommands(program: Command, bind: Bind): void {
 
 export function addActionCommands(program: Command, bind: Bind): void {
   addLifeCommands(program, bind);
-  const generated: readonly ActionForm[] = offers;
-  for (const offer of generated) {
-    if (offer.command === 'own') continue;
-    const command = addRunFlags(program.command(offer.id)).description(offer.explain.en);
-    for (const field of offer.fields) command.option(flagWords(field), field.title.en);
-    if (offer.id === 'backup')
+  const generated: readonly ActionForm[] = forms;
+  for (const form of generated) {
+    if (form.command === 'own') continue;
+    const command = addRunFlags(program.command(form.id)).description(form.explain.en);
+    for (const field of form.fields) command.option(flagWords(field), field.title.en);
+    if (form.id === 'backup')
       command.argument('[verify|list]', 'prove the newest snapshot of backup.repository, or list them');
-    if (offer.id === 'restore') command.option('--all', 'everything, onto bare machines');
+    if (form.id === 'restore') command.option('--all', 'everything, onto bare machines');
     bind(command, async (io, options, [mode]) => {
-      const input = {...inputOf(offer, options), ...(mode !== undefined && {mode})};
+      const input = {...inputOf(form, options), ...(mode !== undefined && {mode})};
       if (options['all'] !== true)
-        return runAction(io, mode === 'list' ? {...options, yes: true} : options, offer.id, input);
+        return runAction(io, mode === 'list' ? {...options, yes: true} : options, form.id, input);
       const flags = runFlags(options);
       const request = {action: 'restore-cluster', input, overrides: flags.overrides};
       return (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: false});
@@ -89,39 +89,39 @@ function wordOf(field: ActionField): string {
 }
 
 /** What was given on the command line as the action's input. HpchaError `usage` for what is missing or no such choice. */
-export function inputOf(offer: ActionForm, options: CommandOptions): ActionInput {
-  const given = offer.fields.flatMap((field): readonly (readonly [string, ActionValue])[] => {
+export function inputOf(form: ActionForm, options: CommandOptions): ActionInput {
+  const given = form.fields.flatMap((field): readonly (readonly [string, ActionValue])[] => {
     const value = options[field.name];
-    if (value === undefined || value === false) return field.required ? [missing(offer, field)] : [];
-    return [[field.name, givenValue(offer, field, value)]];
+    if (value === undefined || value === false) return field.required ? [missing(form, field)] : [];
+    return [[field.name, givenValue(form, field, value)]];
   });
   return Object.fromEntries(given);
 }
 
-function missing(offer: ActionForm, field: ActionField): never {
+function missing(form: ActionForm, field: ActionField): never {
   throw usage(
-    offer,
+    form,
     t('{flag} is needed: {title}', {flag: flagOf(field), title: new Phrase(field.title.en, field.title.ko)}),
   );
 }
 
-function givenValue(offer: ActionForm, field: ActionField, value: unknown): ActionValue {
+function givenValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
   if (field.kind === 'flag') return true;
   const text = String(value);
   if (field.kind === 'number') {
     if (Number.isFinite(Number(text)) && text.trim() !== '') return Number(text);
-    throw usage(offer, t('{flag} {value}: expected a number', {flag: flagOf(field), value: text}));
+    throw usage(form, t('{flag} {value}: expected a number', {flag: flagOf(field), value: text}));
   }
   const {choices} = field;
   if (choices === undefined || choices.includes(text)) return text;
   const near = nearestWord(text, choices);
   const meant = near === undefined ? '' : `; did you mean ${near}?`;
   throw usage(
-    offer,
+    form,
     t('{given}: one of {names}', {given: `${flagOf(field)} ${text}`, names: `${choices.join(', ')}${meant}`}),
   );
 }
 
-function usage(offer: ActionForm, what: Text): HpchaError {
-  return new HpchaError({code: 'usage', where: offer.id, what});
+function usage(form: ActionForm, what: Text): HpchaError {
+  return new HpchaError({code: 'usage', where: form.id, what});
 }

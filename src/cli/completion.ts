@@ -2,10 +2,10 @@
 
 import {Argument, type Command} from 'commander';
 import {findConfig} from '../config/find-config.ts';
-import {type ActionField, flagOf} from '../core/action-offer.ts';
+import {type ActionField, flagOf} from '../core/action-form.ts';
 import {isHpchaError} from '../core/error.ts';
 import {services} from '../core/service.ts';
-import {offerOf} from '../text/offers.ts';
+import {formOf} from '../text/action-forms.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 import {phaseWords} from './run/run-flags.ts';
@@ -41,11 +41,11 @@ function visibleNames(command: Command): readonly string[] {
 }
 
 /** The command that the words lead to, and its own words after that; flags and their values are passed over. */
-function descend(program: Command, words: readonly string[]): {command: Command; rest: readonly string[]} {
+function descend(program: Command, args: readonly string[]): {command: Command; rest: readonly string[]} {
   let command = program;
   const rest: string[] = [];
-  words.forEach((word, index) => {
-    if (word.startsWith('-') || takesValue(words[index - 1] ?? '', command, program)) return;
+  args.forEach((word, index) => {
+    if (word.startsWith('-') || takesValue(args[index - 1] ?? '', command, program)) return;
     const next = rest.length === 0 ? command.commands.find((one) => one.name() === word) : undefined;
     if (next === undefined) rest.push(word);
     else command = next;
@@ -81,7 +81,7 @@ function valuesAfter(
   if (flag.endsWith('phase')) return phaseWords;
   if (flag === '--service') return services.filter((service) => service !== 'host');
   if (flag === '--target') return names.controllers;
-  const field = offerOf(command.name())?.fields.find((one) => flagOf(one) === flag);
+  const field = formOf(command.name())?.fields.find((one) => flagOf(one) === flag);
   return field === undefined ? [] : valuesOf(field, names);
 }
 
@@ -90,7 +90,7 @@ function valuesOfArgument(command: Command, argument: Argument, names: ClusterNa
   if (argument.argChoices !== undefined) return argument.argChoices;
   if (argument.name().includes('|')) return argument.name().split('|');
   if (argument.name() === 'host') return names.controllers;
-  const field = command.name() === 'run' ? offerOf(command.parent?.name() ?? '')?.fields[0] : undefined;
+  const field = command.name() === 'run' ? formOf(command.parent?.name() ?? '')?.fields[0] : undefined;
   return field === undefined ? [] : valuesOf(field, names);
 }
 
@@ -146,8 +146,8 @@ export function addCompletionCommand(program: Command, bind: Bind): void {
     },
   );
   // Not for people: what those scripts ask. The last word is the one that is being typed, and may be empty.
-  bind(program.command('__complete [words...]', {hidden: true}), async (io, _options, words) => {
-    const found = await candidates(program, words, io);
+  bind(program.command('__complete [words...]', {hidden: true}), async (io, _options, args) => {
+    const found = await candidates(program, args, io);
     io.stdout(found.map((word) => `${word}\n`).join(''));
     return 0;
   });
@@ -155,9 +155,9 @@ export function addCompletionCommand(program: Command, bind: Bind): void {
 
 async function candidates(program: Command, given: readonly string[], io: CliIo): Promise<readonly string[]> {
   // Bash makes three words of `--service=web`.
-  const words = [...given.filter((word) => word !== '=')];
-  const last = given.at(-1) === '=' ? '' : (words.pop() ?? '');
-  const found = words.at(-1) === 'lab' ? await labArgs() : nextWords(program, words, last, await namesFor(words, io));
+  const args = [...given.filter((word) => word !== '=')];
+  const last = given.at(-1) === '=' ? '' : (args.pop() ?? '');
+  const found = args.at(-1) === 'lab' ? await labArgs() : nextWords(program, args, last, await namesFor(args, io));
   return found.filter((word) => word.startsWith(last));
 }
 
@@ -167,10 +167,10 @@ async function labArgs(): Promise<readonly string[]> {
 }
 
 /** A file that cannot be read has no names to offer, and a Tab is no place to say why. */
-async function namesFor(words: readonly string[], io: CliIo): Promise<ClusterNames> {
+async function namesFor(args: readonly string[], io: CliIo): Promise<ClusterNames> {
   const {loadConfig} = await import('../config/load.ts');
-  const flag = words.indexOf('--config');
-  const path = findConfig(flag === -1 ? undefined : words[flag + 1], io.env, io.cwd);
+  const flag = args.indexOf('--config');
+  const path = findConfig(flag === -1 ? undefined : args[flag + 1], io.env, io.cwd);
   try {
     const {nodes} = (await loadConfig(path, io.env)).config;
     return {

@@ -26,9 +26,9 @@ export function addConfigCommands(program: Command, bind: Bind): void {
   );
   bind(
     config.command('init [file]').description('write a commented example with mode 0600; never overwrites'),
-    async (io, _options, words) => {
+    async (io, _options, args) => {
       const {runConfigInit} = await import('./config.ts');
-      return runConfigInit(io, words[0]);
+      return runConfigInit(io, args[0]);
     },
   );
   bind(
@@ -53,10 +53,10 @@ export function addConfigCommands(program: Command, bind: Bind): void {
       .description("write a file of the old scripts in today's format; the old file stays as it is")
       .option('--output <new>', 'the file to write (default: beside the old one, with .new before its ending)')
       .option('--force', 'replace the new file where it is there already'),
-    async (io, options, words) => {
+    async (io, options, args) => {
       const {runConfigImport} = await import('./config.ts');
       const {output, force} = options;
-      return runConfigImport(io, words[0] ?? '', {
+      return runConfigImport(io, args[0] ?? '', {
         output: typeof output === 'string' ? output : undefined,
         force: force === true,
       });
@@ -67,10 +67,10 @@ export function addConfigCommands(program: Command, bind: Bind): void {
       .command('get <key>')
       .description('print one value for a script, such as network.vip; keys of old files work too')
       .option('--reveal', 'print a password too'),
-    async (io, options, words) => {
+    async (io, options, args) => {
       const {runConfigGet} = await import('./config.ts');
       const reveal = options['reveal'] === true;
-      return runConfigGet(io, words[0] ?? '', {config: oneConfig(options), reveal, json: options.json});
+      return runConfigGet(io, args[0] ?? '', {config: oneConfig(options), reveal, json: options.json});
     },
   );
   bind(config.command('schema').description('print the JSON schema of the file'), async (io) => {
@@ -81,9 +81,9 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     config
       .command('sudoers [user]')
       .description('print the sudoers file of an account that can watch and nothing else (default hpcha-watch)'),
-    async (io, options, words) => {
+    async (io, options, args) => {
       const {runConfigSudoers} = await import('./config.ts');
-      return runConfigSudoers(io, oneConfig(options), words[0]);
+      return runConfigSudoers(io, oneConfig(options), args[0]);
     },
   );
   bind(config.command('path').description('print which file would be used'), async (io, options) => {
@@ -106,11 +106,11 @@ function addDiscover(program: Command, bind: Bind): void {
       .option('--accept-new', 'trust and record the keys of hosts that are not known yet')
       .option('--vip <address>', 'the virtual address, where keepalived has none or several')
       .option('--volume <name>', 'the Gluster volume, where there are several'),
-    async (io, options, words) => {
+    async (io, options, args) => {
       const {runDiscover} = await import('./discover.ts');
       const given = (name: string): string | undefined =>
         typeof options[name] === 'string' ? options[name] : undefined;
-      return runDiscover(io, words[0] ?? '', {
+      return runDiscover(io, args[0] ?? '', {
         output: given('output'),
         identity: given('identity'),
         knownHosts: given('knownHosts'),

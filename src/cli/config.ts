@@ -19,7 +19,7 @@ import {Secret} from '../core/secret.ts';
 import {oldFileText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
-import {tellWarnings} from './loaded-config.ts';
+import {printWarnings} from './loaded-config.ts';
 import {languageOf} from './options.ts';
 
 /** Of the template: known to everybody, so that every file gets secrets of its own (144 bits, in letters that nothing has to quote). */
@@ -80,7 +80,7 @@ export async function runConfigCheck(
     io.stdout(`${path}: ${report.join('\n')}\n`);
     for (const message of toDecide) io.stdout(`${translate(formatDecision(message), language)}\n`);
   }
-  tellWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
+  printWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
   const nodes = config.nodes.compute_nodes.length;
   const about = {
     path,

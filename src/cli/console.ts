@@ -3,7 +3,7 @@
 import {chmod, mkdir, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import type {LoadedConfig} from '../config/load.ts';
-import {withStanding} from '../core/drill/report.ts';
+import {withHistory} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
@@ -14,7 +14,7 @@ import {judge} from '../monitor/judge.ts';
 import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
 import {type Poller, startPoller} from '../monitor/poller.ts';
 import type {ActionRequest} from '../operate/plan-action.ts';
-import {readStanding, StandingDrills} from '../runner/drill/drill-store.ts';
+import {EarlierDrills, readEarlierDrills} from '../runner/drill/drill-store.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../state/console-deps.ts';
@@ -41,7 +41,7 @@ import type {CliIo} from './io.ts';
 import {followLogs} from './logs.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {freshProgram} from './own-program.ts';
-import {ToldOnce} from './run/first-password.ts';
+import {ShownOnce} from './run/first-password.ts';
 
 // Keeps a screen for a ticket: its text, and beside it what was known at that moment as JSON, both for their owner alone.
 
@@ -82,12 +82,12 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   const paths = options.config.length > 1 ? options.config : [options.config[0]];
   const language = languageOf(options, io.env);
   const opened: OpenCluster[] = [];
-  const told = new ToldOnce();
+  const reported = new ShownOnce();
   try {
     for (const path of paths) opened.push(await openCluster(path, io, language));
     refuseSameName(opened);
     for (const cluster of opened) await cluster.askForPasswords(options.watch);
-    const [first, ...others] = await Promise.all(opened.map((cluster) => siteOf(cluster, io, options.watch, told)));
+    const [first, ...others] = await Promise.all(opened.map((cluster) => siteOf(cluster, io, options.watch, reported)));
     if (first === undefined) return 0;
     const mode = options.watch ? 'watch-only' : options.operate ? 'operate' : 'watch';
     const choice = chooseScreen(io.env, screenFlags(options));
@@ -101,7 +101,7 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   } finally {
     await Promise.all(opened.map(({recorder}) => recorder.close()));
     await Promise.all(opened.map(({transport}) => transport.close()));
-    await told.tell(io, language);
+    await reported.tell(io, language);
   }
 }
 
@@ -109,10 +109,10 @@ async function siteOf(
   {loaded, transport, answers, recorder}: OpenCluster,
   io: CliIo,
   watchOnly: boolean,
-  told: ToldOnce,
+  reported: ShownOnce,
 ): Promise<ConsoleSite> {
   const memory = await openMemory(loaded.config.cluster.name, io.env);
-  const deps = composeDeps({loaded, transport, answers, io, watchOnly, memory, recorder, told});
+  const deps = composeDeps({loaded, transport, answers, io, watchOnly, memory, recorder, told: reported});
   return {deps, history: memory.history, alerts: memory.alerts, incidents: memory.incidents};
 }
 
@@ -124,7 +124,7 @@ type Composition = {
   readonly watchOnly: boolean;
   readonly recorder: ConsoleRecorder;
   readonly memory: ConsoleMemory;
-  readonly told: ToldOnce;
+  readonly told: ShownOnce;
 };
 
 function composeDeps(composition: Composition): ConsoleDeps {
@@ -142,17 +142,17 @@ function composeDeps(composition: Composition): ConsoleDeps {
       complete: (line) => completeLine(line, summary),
     },
     memory: composition.memory,
-    watch(listener, failed, heard) {
+    watch(listener, failed, received) {
       composition.recorder.complainTo(failed);
       const poke = (keys: readonly string[] | undefined): void => poller?.poke(keys);
-      const standing = new StandingDrills(() => readStanding(config.cluster.name, io.env), failed);
-      const changes = watchChanges({config, transport: composition.transport, poke, told: heard});
+      const status = new EarlierDrills(() => readEarlierDrills(config.cluster.name, io.env), failed);
+      const changes = watchChanges({config, transport: composition.transport, poke, reported: received});
       const tracker = new IncidentTracker(config);
       poller = startPoller({
         tasks: pollTasks({config, transport: composition.transport, now: Date.now, exchanges}),
         isWatched: changes.covers,
         initial: initialSnapshot({config, now: Date.now}),
-        judge: (snapshot, history) => withStanding(judge({snapshot, config, history}), standing.at(Date.now())),
+        judge: (snapshot, history) => withHistory(judge({snapshot, config, history}), status.at(Date.now())),
         now: Date.now,
         listener: (judgement, snapshot) => listener(tracker.follow(judgement, snapshot), snapshot),
         failed,

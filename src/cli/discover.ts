@@ -30,18 +30,18 @@ export type DiscoverOptions = Readonly<
   readonly language: Language;
 };
 
-type Place = {readonly hostname: string; readonly address: string};
+type Location = {readonly hostname: string; readonly address: string};
 /** Opens a connection that can only look, for as long as `use` takes. */
-type Visit = <T>(place: Place, use: (reader: HostReader) => Promise<T>, databasePassword?: string) => Promise<T>;
+type Visit = <T>(location: Location, use: (reader: HostReader) => Promise<T>, databasePassword?: string) => Promise<T>;
 
 /** 0, or 1 where a part had to be guessed. Rejects as the first machine's connection does, and with `config` where the written file needs a hand. */
 export async function runDiscover(io: CliIo, target: string, options: DiscoverOptions): Promise<number> {
   const {language} = options;
   const {host, ssh} = loginOf(target, io, options);
   const visit = visitor(io, ssh, options.acceptNew);
-  const read = (place: Place): Promise<Machine> => {
-    io.stderr(`${discoverText(language, 'reading', {host: place.hostname})}\n`);
-    return visit(place, (reader) => readMachine(reader, io.signal));
+  const read = (location: Location): Promise<Machine> => {
+    io.stderr(`${discoverText(language, 'reading', {host: location.hostname})}\n`);
+    return visit(location, (reader) => readMachine(reader, io.signal));
   };
   const entry = {hostname: host, address: host};
   const first = await read(entry);

@@ -28,7 +28,7 @@ type Ping = (host: HostName) => Promise<unknown>;
 /** Who refuses a key says so about as soon as others let us in; a machine that is off would hold up every setup by seconds. */
 const laterMs = 1500;
 /** sshd answers a wrong password late (PAM's delay), so that one look may end without an answer: each waits for the same attempt. */
-const looks = 4;
+const reads = 4;
 
 /** Why machines do not let us log in. One that is off, or on the way to which a jump host refuses us, is none of ours to solve. */
 export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
@@ -52,13 +52,13 @@ export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<
 export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
   const errors = await fewAtATime(hosts, async (host) => {
     let error = await loginError(host, ping);
-    for (let look = 1; look < looks && error !== null && !isRefusal(error); look += 1)
+    for (let inspection = 1; inspection < reads && error !== null && !isRefusal(error); inspection += 1)
       error = await loginError(host, ping);
     return error;
   });
   const found = errors.filter((error) => error !== null);
-  const silent = found.find((error) => !isRefusal(error));
-  if (silent !== undefined) throw silent;
+  const unresponsive = found.find((error) => !isRefusal(error));
+  if (unresponsive !== undefined) throw unresponsive;
   return found;
 }
 

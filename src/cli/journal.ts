@@ -23,17 +23,17 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
     const copies = await readAudit(stateDirectory(io.env), config.cluster.name, connections, io.signal);
     const lines = mergeAudit(copies);
     const language = languageOf(options, io.env);
-    const said = (text: Text): string => translate(text, language);
+    const textOf = (text: Text): string => translate(text, language);
     for (const {name, text} of copies)
-      if (text === null) io.stderr(`${said(t('the copy of {name} cannot be read', {name}))}\n`);
+      if (text === null) io.stderr(`${textOf(t('the copy of {name} cannot be read', {name}))}\n`);
     if (options.json) io.stdout(`${JSON.stringify({schema: 1, operations: lines})}\n`);
     else {
       io.stdout(
-        `${tableLines({head: head.map(said), rows: lines.slice(-shown).map((line) => rowOf(line, said))}).join('\n')}\n`,
+        `${tableLines({head: head.map(textOf), rows: lines.slice(-shown).map((line) => rowOf(line, textOf))}).join('\n')}\n`,
       );
       for (const {runId, action} of heldBack(lines.map(asPast)))
         io.stdout(
-          `${said(t('nobody has said that run {run} was looked at: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
+          `${textOf(t('nobody has said that run {run} was looked at: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
         );
     }
     return 0;
@@ -53,15 +53,15 @@ const head = (['when', 'operation', 'who', 'why', 'result', 'took', 'run'] as co
 /** What a person has written (the reason) stays as it was written. */
 function rowOf(
   {at, title, operator, reason, result, tookMs, opId}: AuditLine,
-  said: (text: Text) => string,
+  textOf: (text: Text) => string,
 ): readonly string[] {
   const when = `${at.slice(0, 10)} ${at.slice(11, 19)}`;
   return [
     when,
-    said(recognized(title)),
+    textOf(recognized(title)),
     operator,
     reason ?? '',
-    said(phraseOf(result)),
+    textOf(phraseOf(result)),
     `${(tookMs / 1000).toFixed(1)} s`,
     opId,
   ];

@@ -2,13 +2,13 @@
 
 import type {Command} from 'commander';
 import stringWidth from 'string-width';
-import type {ActionForm} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-form.ts';
+import {forms} from '../text/action-forms.ts';
 import {helpTexts} from '../text/help.ts';
-import {offers} from '../text/offers.ts';
 import {recognized} from '../text/stored.ts';
 
 export function inKorean(program: Command): void {
-  const all: readonly ActionForm[] = offers;
+  const all: readonly ActionForm[] = forms;
   const ofActions = all.flatMap(({explain, fields}) => [explain, ...fields.map(({title}) => title)]);
   const known = new Map([...Object.entries(helpTexts), ...ofActions.map(({en, ko}) => [en, ko] as const)]);
   const korean = (text: string): string => text.replace(/\S.*/g, (line) => known.get(line) ?? line);

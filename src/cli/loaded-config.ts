@@ -8,7 +8,7 @@ import {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 
-export function tellWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {
+export function printWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {
   for (const warning of warnings)
     io.stderr(`${translate(t('warning: {what}', {what: formatMessage(warning)}), language)}\n`);
 }

@@ -109,7 +109,7 @@ async function once({io, transport, hosts, span, wanted, print}: Job, language: 
   const answers = await Promise.all(
     hosts.map(async (host) => {
       try {
-        const {stdout, truncated} = await transport.connection(host).reader.look(logCommand(span, false), io.signal);
+        const {stdout, truncated} = await transport.connection(host).reader.read(logCommand(span, false), io.signal);
         const lines = stdout.split('\n').flatMap((text) => parseLogLine(text, host)?.line ?? []);
         if (truncated)
           io.stderr(

@@ -12,8 +12,8 @@ import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 import {withSession} from './run/session.ts';
 
-export async function runMaintenance(io: CliIo, options: CommandOptions, words: readonly string[]): Promise<number> {
-  const [mode, host] = words;
+export async function runMaintenance(io: CliIo, options: CommandOptions, args: readonly string[]): Promise<number> {
+  const [mode, host] = args;
   if ((mode !== 'on' && mode !== 'off') || host === undefined) {
     throw new HpchaError({
       code: 'usage',

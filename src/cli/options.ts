@@ -20,7 +20,7 @@ export type CommandOptions = {
   readonly watch: boolean;
   readonly operate: boolean;
 };
-export type RunCommand = (io: CliIo, options: CommandOptions, words: readonly string[]) => Promise<number>;
+export type RunCommand = (io: CliIo, options: CommandOptions, args: readonly string[]) => Promise<number>;
 export type Bind = (command: Command, run: RunCommand) => Command;
 
 /** The flags of a command that was parsed, with the common ones. */
@@ -43,10 +43,10 @@ export function makeBind(io: CliIo, done: (exitCode: number) => void): Bind {
       .exitOverride()
       .configureOutput({writeOut: io.stdout, writeErr: io.stderr})
       .action(async (...given: unknown[]) => {
-        const words = given
+        const args = given
           .slice(0, -2)
           .flatMap((word) => (typeof word === 'string' ? [word] : Array.isArray(word) ? word.map(String) : []));
-        done(await run(io, readOptions(command), words));
+        done(await run(io, readOptions(command), args));
       });
 }
 

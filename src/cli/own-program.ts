@@ -15,7 +15,7 @@ export type Program = {readonly path: string} | {readonly path: null; readonly w
 export function existingProgram(): Program {
   if (isSea()) return {path: process.execPath};
   const build = ownBuild();
-  const path = build === null ? null : placeOf(build);
+  const path = build === null ? null : locationOf(build);
   if (path !== null && existsSync(path)) return {path};
   const how = build?.kind === 'package' ? 'hpcha-tui setup --dry-run' : 'npm run package';
   return {path: null, why: t('there is no single executable to send to a controller: {how} makes it', {how})};
@@ -26,22 +26,22 @@ export function existingProgram(): Program {
  * made now, once, because services of another build than the console that deployed them would be judged by rules they do not know.
  * `say` gets a line where somebody has to wait for that.
  */
-export const freshProgram = (say?: (line: string) => void): Promise<Program> => {
-  made ??= isSea() ? Promise.resolve({path: process.execPath}) : makeProgram(say);
+export const freshProgram = (report?: (line: string) => void): Promise<Program> => {
+  made ??= isSea() ? Promise.resolve({path: process.execPath}) : makeProgram(report);
   return made;
 };
 
 let made: Promise<Program> | undefined;
 const makeTimeoutMs = 600_000;
 
-async function makeProgram(say?: (line: string) => void): Promise<Program> {
+async function makeProgram(report?: (line: string) => void): Promise<Program> {
   const build = ownBuild();
   if (build === null) return {path: null, why: 'cannot tell how this program was started'};
-  const path = placeOf(build);
+  const path = locationOf(build);
   const isMade =
     existsSync(path) && (build.kind === 'package' || statSync(path).mtimeMs >= statSync(build.main).mtimeMs);
   if (isMade) return {path};
-  say?.(
+  report?.(
     'making the executable that controllers get, once for this version: some seconds, on a busy machine a minute …\n',
   );
   const why = await run(process.execPath, build.kind === 'package' ? [build.maker, path] : [build.script]);
@@ -53,12 +53,12 @@ async function makeProgram(say?: (line: string) => void): Promise<Program> {
 function run(program: string, args: readonly string[]): Promise<string | null> {
   return new Promise((resolve) => {
     const child = spawn(program, [...args], {stdio: ['ignore', 'ignore', 'pipe'], timeout: makeTimeoutMs});
-    let said = '';
+    let sentence = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      said = `${said}${text}`.slice(-2000);
+      sentence = `${sentence}${text}`.slice(-2000);
     });
     child.once('error', (error) => resolve(error.message));
-    child.once('close', (code) => resolve(code === 0 ? null : said.trim().slice(-600) || `it ended with ${code}`));
+    child.once('close', (code) => resolve(code === 0 ? null : sentence.trim().slice(-600) || `it ended with ${code}`));
   });
 }
 
@@ -76,7 +76,7 @@ function ownBuild(): Build | null {
 }
 
 /** Beside the bundle; where an installed package belongs to somebody else, with our own state, named after the very build. */
-function placeOf(build: Build): string {
+function locationOf(build: Build): string {
   const beside = join(dirname(build.main), 'package', 'hpcha-tui');
   if (build.kind === 'checkout' || existsSync(beside) || isWritable(dirname(build.main))) return beside;
   const parts = readFileSync(join(dirname(build.maker), 'program.mjs'));

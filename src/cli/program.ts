@@ -10,9 +10,9 @@ import {addActionCommands} from './action-commands.ts';
 import {addCompletionCommand} from './completion.ts';
 import {addConfigCommands} from './config-commands.ts';
 import type {CliIo} from './io.ts';
-import {addLookCommands, addReplayCommands} from './look-commands.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
 import {languageOfArguments, makeBind, refuseChangesInWatch, refuseRepeatedValues, refuseSpareArgs} from './options.ts';
+import {addReadCommands, addReplayCommands} from './read-commands.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
@@ -85,7 +85,7 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
     program.setOptionValue('config', [...program.getOptionValue('config'), ...clusterFiles(name, io.env)]),
   );
   const bind = makeBind(io, done);
-  addLookCommands(program, bind);
+  addReadCommands(program, bind);
   addRunCommands(program, bind);
   addActionCommands(program, bind);
   addConfigCommands(program, bind);

@@ -7,7 +7,7 @@ import {HpchaError} from '../core/error.ts';
 import {isText, type Language, type Text, translate} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import type {Judgement, VipPlace} from '../core/verdict.ts';
+import type {Judgement, VipLocation} from '../core/verdict.ts';
 import type {ConsoleSummary} from '../state/console-deps.ts';
 import type {ConsoleEvent} from '../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../state/feed.ts';
@@ -221,29 +221,30 @@ export function summariseRecording(
   }
   const {zoneOffsetMinutes} = recording.head;
   const lines = feed.map(
-    (entry) => `${formatClock(entry.at, zoneOffsetMinutes)}  ${entry.level.padEnd(8)} ${tell(entry, options.language)}`,
+    (entry) =>
+      `${formatClock(entry.at, zoneOffsetMinutes)}  ${entry.level.padEnd(8)} ${report(entry, options.language)}`,
   );
   return `${[`${cluster}  ${iso(player.from)} – ${iso(player.until)}`, ...lines].join('\n')}\n`;
 }
 
 /** In the JSON `from` and `to` are always lists; that an empty one means `not known` is what the level says. */
 function holders(entry: FeedEntry): object {
-  const listed = (place: VipPlace): readonly string[] => (typeof place === 'string' ? [] : place);
+  const listed = (location: VipLocation): readonly string[] => (typeof location === 'string' ? [] : location);
   return entry.kind === 'vip' ? {from: listed(entry.from), to: listed(entry.to)} : {};
 }
 
-function placeText(place: VipPlace, language: Language): string {
-  return typeof place === 'string' ? uiText(language, `vip-place.${place}`) : place.join('+');
+function positionText(location: VipLocation, language: Language): string {
+  return typeof location === 'string' ? uiText(language, `vip-place.${location}`) : location.join('+');
 }
 
-function tell(entry: FeedEntry, language: Language): string {
+function report(entry: FeedEntry, language: Language): string {
   const level = (name: 'ok' | 'warning' | 'critical' | 'unknown' | 'none'): string => uiText(language, `level.${name}`);
   const wordOf = (cell: CellSummary): string => cell.word[language] || level(cell.level);
   switch (entry.kind) {
     case 'verdict':
       return `${level(entry.from)} → ${level(entry.to)}`;
     case 'vip':
-      return `VIP ${placeText(entry.from, language)} → ${placeText(entry.to, language)}`;
+      return `VIP ${positionText(entry.from, language)} → ${positionText(entry.to, language)}`;
     case 'reach':
       return `${entry.host} ${uiText(language, entry.answers ? 'feed.reach-seen' : 'feed.reach-lost')}`;
     case 'incident':

@@ -170,9 +170,9 @@ class ReplaySession implements ReplaySource {
     const attached = this.#attached;
     if (attached === undefined) return;
     const events = this.#player.runEvents(attached.runId);
-    const untold = events.slice(attached.told);
+    const unreported = events.slice(attached.told);
     attached.told = events.length;
-    for (const event of untold) attached.listener(event);
+    for (const event of unreported) attached.listener(event);
   }
 }
 
@@ -253,11 +253,11 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
     judged.map(({snapshot}) => snapshot),
     config,
   );
-  const told = today.map(({incidents = []}) => incidents);
+  const reported = today.map(({incidents = []}) => incidents);
   return {
     moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
-    incidents: told.reduce(withIncidents, []).toReversed(),
-    alarms: told.flatMap((incidents, index) => alarmsBetween(told[index - 1] ?? incidents, incidents)).length,
+    incidents: reported.reduce(withIncidents, []).toReversed(),
+    alarms: reported.flatMap((incidents, index) => alarmsBetween(reported[index - 1] ?? incidents, incidents)).length,
   };
 }
 

@@ -48,13 +48,13 @@ export function addRunCommands(program: Command, bind: Bind): void {
     addRunFlags(program.command('maintenance <on|off> <host>'))
       .description('take a controller out of every service in order, or bring it back; keeps quorum or refuses')
       .option('--hours <n>', 'for how long (default 2); afterwards nothing is started by itself'),
-    async (io, options, words) => (await import('./maintenance.ts')).runMaintenance(io, options, words),
+    async (io, options, args) => (await import('./maintenance.ts')).runMaintenance(io, options, args),
   );
   bind(
     program
       .command('can-stop <host>')
       .description('what would break if that controller went down now; changes nothing'),
-    async (io, options, words) => (await import('./maintenance.ts')).runCanStop(io, options, words[0] ?? ''),
+    async (io, options, args) => (await import('./maintenance.ts')).runCanStop(io, options, args[0] ?? ''),
   );
   // Not for people: what a run is carried out by. Its input comes through a pipe.
   bind(program.command('__runner <id>', {hidden: true}), async () => {
@@ -82,18 +82,18 @@ function addDrills(program: Command, bind: Bind): void {
     addRunFlags(drill.command('run <id>'))
       .description('run one drill; P and W: --confirm TARGET, L (lab only): --confirm CLUSTER')
       .option('--target <host>', 'another controller than the drill would choose'),
-    async (io, options, words) => (await import('./drill.ts')).runDrillRun(io, options, words[0] ?? ''),
+    async (io, options, args) => (await import('./drill.ts')).runDrillRun(io, options, args[0] ?? ''),
   );
   bind(
     drill.command('report [run]').description('one drill in full, with its time line (default: the newest)'),
-    async (io, options, words) => {
-      return (await import('./drill.ts')).runDrillReport(io, options, words[0]);
+    async (io, options, args) => {
+      return (await import('./drill.ts')).runDrillReport(io, options, args[0]);
     },
   );
   bind(
     drill.command('history [id]').description('all drills, newest first, and how their figures went'),
-    async (io, options, words) => {
-      return (await import('./drill.ts')).runDrillHistory(io, options, words[0]);
+    async (io, options, args) => {
+      return (await import('./drill.ts')).runDrillHistory(io, options, args[0]);
     },
   );
   // Not for people: the second vantage of a drill, started on a controller with its order on stdin.
@@ -122,20 +122,17 @@ function addRuns(program: Command, bind: Bind): void {
   });
   bind(
     runs.command('show [id]').description('the whole journal, with diffs (default: the newest)'),
-    async (io, options, words) => {
-      return (await import('./runs.ts')).runRunsShow(io, options, words[0]);
+    async (io, options, args) => {
+      return (await import('./runs.ts')).runRunsShow(io, options, args[0]);
     },
   );
-  bind(
-    runs.command('attach [id]').description('follow a run; Ctrl-C leaves it running'),
-    async (io, options, words) => {
-      return (await import('./runs.ts')).runRunsAttach(io, options, words[0]);
-    },
-  );
+  bind(runs.command('attach [id]').description('follow a run; Ctrl-C leaves it running'), async (io, options, args) => {
+    return (await import('./runs.ts')).runRunsAttach(io, options, args[0]);
+  });
   bind(
     runs.command('cancel [id]').description('ask a run to stop after its current steps'),
-    async (io, options, words) => {
-      return (await import('./runs.ts')).runRunsCancel(io, options, words[0]);
+    async (io, options, args) => {
+      return (await import('./runs.ts')).runRunsCancel(io, options, args[0]);
     },
   );
   bind(
@@ -143,6 +140,6 @@ function addRuns(program: Command, bind: Bind): void {
       .command('release [id]')
       .description('let go of the lock of a run whose Runner is gone')
       .option('--yes', 'do not ask (scripts)'),
-    async (io, options, words) => (await import('./runs.ts')).runRunsRelease(io, options, words[0]),
+    async (io, options, args) => (await import('./runs.ts')).runRunsRelease(io, options, args[0]),
   );
 }

@@ -10,7 +10,7 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {publicConfigText} from '../config/public-config.ts';
 import type {ControllerConfig} from '../config/schema.ts';
-import {withStanding} from '../core/drill/report.ts';
+import {withHistory} from '../core/drill/report.ts';
 import type {Reading} from '../core/reading.ts';
 import {seenValue} from '../core/reading.ts';
 import {readingOf} from '../core/snapshot.ts';
@@ -22,7 +22,7 @@ import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {hostUnitsCommand, managedUnits} from '../probes/host/commands.ts';
 import {attempt} from '../probes/probe.ts';
 import {parseUnitShow, withUnitNames} from '../probes/units.ts';
-import {readStanding} from '../runner/drill/drill-store.ts';
+import {readEarlierDrills} from '../runner/drill/drill-store.ts';
 import {ownCommand} from '../runner/spawn-runner.ts';
 import type {CliIo} from './io.ts';
 import type {KeeperQuestion} from './kept-status.ts';
@@ -53,8 +53,8 @@ async function freeSocket(argv: readonly string[], io: CliIo): Promise<string | 
 /** Starts this very command line once more, detached, to stay. */
 export async function leaveKeeper(argv: readonly string[], io: CliIo): Promise<void> {
   if ((await freeSocket(argv, io)) === null) return;
-  const [program, ...words] = ownCommand();
-  const child = spawn(program, [...words, ...argv], {
+  const [program, ...args] = ownCommand();
+  const child = spawn(program, [...args, ...argv], {
     detached: true,
     stdio: 'ignore',
     env: {...io.env, HPCHA_KEEPER: '1'},
@@ -81,14 +81,14 @@ export async function keepWatching(
     const asked: KeeperQuestion | null = JSON.parse((await text(socket.iterator({destroyOnReturn: false}))) || 'null');
     if (asked === null || !isDeepStrictEqual([asked.argv, asked.cwd], [argv, io.cwd])) return '';
     life.refresh();
-    const [looked, standing, loaded] = await Promise.all([
+    const [looked, status, loaded] = await Promise.all([
       watch.ifSure(),
-      readStanding(deps.config.cluster.name, asked.env),
+      readEarlierDrills(deps.config.cluster.name, asked.env),
       loadConfig(findConfig(oneConfig(options), asked.env, asked.cwd), asked.env),
     ]);
     if (publicConfigText(loaded.config) !== configured) throw new Error('another configuration');
     if (looked === null) return '';
-    const judgement = withStanding(looked.judgement, standing);
+    const judgement = withHistory(looked.judgement, status);
     if (judgement.level !== 'ok') return '';
     return `${statusOutput({...looked, judgement}, {...deps, ...asked}, {...wanted, lang: languageOf(options, asked.env)}, looked.ageMs)}\0`;
   };
@@ -97,7 +97,7 @@ export async function keepWatching(
     socket.on('error', () => socket.destroy());
     // Whoever gets no answer looks for themselves, and is told there what is wrong.
     void answer(socket)
-      .then((said) => socket.write(said), over.resolve)
+      .then((text) => socket.write(text), over.resolve)
       .finally(() => socket.end());
   });
   server.on('error', over.resolve).listen(path);
@@ -111,7 +111,7 @@ export async function keepWatching(
 function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unknown) => void) {
   const tasks = pollTasks({config, transport, now});
   let latest: JudgedSnapshot | null = null;
-  const changes = watchChanges({config, transport, poke: (keys) => poller.poke(keys), told: () => undefined});
+  const changes = watchChanges({config, transport, poke: (keys) => poller.poke(keys), reported: () => undefined});
   const poller: Poller = startPoller({
     tasks,
     now,
@@ -128,7 +128,7 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
     const reader = withUnitNames(transport.connection(hostname).reader, config);
     const units = await attempt(
       async (signal) => [
-        ...parseUnitShow((await reader.look(hostUnitsCommand(), signal)).stdout, managedUnits, hostname).values(),
+        ...parseUnitShow((await reader.read(hostUnitsCommand(), signal)).stdout, managedUnits, hostname).values(),
       ],
       {where: hostname, timeoutMs: pingMs, now, signal: AbortSignal.timeout(pingMs)},
     );

@@ -5,7 +5,7 @@ import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
 import {remedyCommand} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import {services as allServices, type ServiceId} from '../core/service.ts';
-import {type Judgement, type ServiceVerdict, vipPlaceOf} from '../core/verdict.ts';
+import {type Judgement, type ServiceVerdict, vipLocationOf} from '../core/verdict.ts';
 import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
 import {levelText, runText, verdictText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
@@ -130,11 +130,11 @@ function headLines(judgement: Judgement, {language, paint, only}: StatusTextOpti
 
 /** As in the console's header: that nobody holds it is said only where everybody was seen. */
 function addressText(judgement: Judgement, language: Language): string {
-  const place = vipPlaceOf(judgement);
+  const location = vipLocationOf(judgement);
   const vip = judgement.vip.address;
-  return typeof place === 'string'
-    ? uiText(language, `header.vip-${place}`, {vip})
-    : uiText(language, 'header.vip-on', {vip, owners: place.join(' + ')});
+  return typeof location === 'string'
+    ? uiText(language, `header.vip-${location}`, {vip})
+    : uiText(language, 'header.vip-on', {vip, owners: location.join(' + ')});
 }
 
 /** Every service was asked or is off, and none is there: then a tolerance has no meaning. */

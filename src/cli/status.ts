@@ -1,7 +1,7 @@
 // The command `status`: one look at the cluster, judged; its exit code is the verdict.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {withStanding} from '../core/drill/report.ts';
+import {withHistory} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import {exitCodeOf} from '../core/finding.ts';
 import {type Language, translate} from '../core/message.ts';
@@ -13,7 +13,7 @@ import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
 import {probesOf, statusProbes} from '../probes/services.ts';
-import {readStanding} from '../runner/drill/drill-store.ts';
+import {readEarlierDrills} from '../runner/drill/drill-store.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
@@ -47,13 +47,13 @@ export async function runStatus(deps: StatusDeps, options: StatusOptions): Promi
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
   const probes = only === undefined ? statusProbes : probesOf(only);
-  const [looked, standing] = await Promise.all([
+  const [looked, status] = await Promise.all([
     readTwice(probes, collectDeps(deps, options), deps.signal),
-    readStanding(deps.config.cluster.name, deps.env),
+    readEarlierDrills(deps.config.cluster.name, deps.env),
   ]);
-  const judgement = withStanding(
+  const judgement = withHistory(
     new IncidentTracker(deps.config).follow(looked.judgement, looked.snapshot),
-    standing.filter(({service}) => only === undefined || service === only),
+    status.filter(({service}) => only === undefined || service === only),
   );
   // Cancelled half-way: what was not read is lost, and a verdict on that would be about us, not about the cluster.
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'status', what: 'cancelled'});

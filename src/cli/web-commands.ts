@@ -25,7 +25,7 @@ export function addServeCommand(program: Command, bind: Bind): void {
       .option('--migrate', 'auth: make the tables of auth_db where they are missing, then end')
       .option('--first-admin <name>', 'auth: the password is read from stdin; nothing is done where there is one')
       .option('--any-admin', 'auth: print yes or no: is there an administrator?'),
-    async (io, options, words) => runServe(io, options, words[0] ?? ''),
+    async (io, options, args) => runServe(io, options, args[0] ?? ''),
   );
 }
 
@@ -37,10 +37,10 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
   const file = typeof options['settings'] === 'string' ? options['settings'] : settingsPath;
   const credentials = options['credentials'];
   const env = typeof credentials === 'string' ? {...io.env, CREDENTIALS_DIRECTORY: credentials} : io.env;
-  const errand = taskOf(options);
-  if (errand !== undefined) {
+  const task = taskOf(options);
+  if (task !== undefined) {
     const {runAuthTask} = await import('../web/auth/administrator.ts');
-    return runAuthTask(name, errand, file, {stdout: io.stdout, env, readStdin});
+    return runAuthTask(name, task, file, {stdout: io.stdout, env, readStdin});
   }
   const {serve} = await import('../web/serve.ts');
   try {

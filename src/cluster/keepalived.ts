@@ -65,7 +65,7 @@ export function vipView(input: Observed): VipView {
     hosts,
     owners: hosts.filter(({host}) => owners.includes(host)),
     backups: hosts.filter(isBackup),
-    unseen: hosts.filter((host) => host.reading.kind === 'lost' && witnessOf(input, host.host).standing !== 'lost'),
+    unseen: hosts.filter((host) => host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost'),
     takeoverMs: 3 * input.config.network.advert_interval * 1000 + 2000,
   };
 }
@@ -88,9 +88,9 @@ export function isSettled(view: VipView, {facts}: VipHost): boolean {
 export function evidenceOf(view: VipView): {readonly command: string; readonly raw: string} {
   const raw = view.hosts.map(({host, facts, reading}) => {
     if (facts === null) return `${host}: ${reading.kind === 'lost' ? reading.error.what : 'not asked'}`;
-    const place = facts.vipOn === null ? 'no VIP' : `VIP on ${facts.vipOn} ${facts.mac ?? ''}`;
+    const location = facts.vipOn === null ? 'no VIP' : `VIP on ${facts.vipOn} ${facts.mac ?? ''}`;
     const belief = facts.neighbourMac === null ? '' : `, believes ${facts.neighbourMac} ${facts.neighbourState ?? ''}`;
-    return `${host}: ${place}${belief}, keepalived ${facts.unit.active}, VRRP ${facts.vrrpState ?? '?'}`;
+    return `${host}: ${location}${belief}, keepalived ${facts.unit.active}, VRRP ${facts.vrrpState ?? '?'}`;
   });
   return {command: 'ip -j addr; ip -j neigh; vrrp.state', raw: raw.join('\n')};
 }

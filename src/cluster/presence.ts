@@ -71,7 +71,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
 // What Redis says of an unreachable controller: replication acknowledgements and link states, both within seconds.
 
 /** A replica acknowledges once a second; this many seconds of silence are a loss (docs/services.md#redis-thresholds). */
-const silentSeconds = 3;
+const unresponsiveSeconds = 3;
 
 export function redisVotes(given: Observed, host: HostName): readonly Vote[] {
   const members = controllersOf(given.config, 'redis');
@@ -110,8 +110,9 @@ function replicaOpinions(instance: RedisInstanceFacts, subject: ControllerConfig
       const fields = new Map(value.split(',').map((pair) => splitPair(pair)));
       if (!isSubject(fields.get('ip'), subject)) return [];
       const lag = Number(fields.get('lag'));
-      const says = fields.get('state') === 'online' && Number.isFinite(lag) && lag < silentSeconds ? 'there' : 'gone';
-      return [{says, quick: true, saw: `${key}:${value}`}];
+      const claims =
+        fields.get('state') === 'online' && Number.isFinite(lag) && lag < unresponsiveSeconds ? 'there' : 'gone';
+      return [{says: claims, quick: true, saw: `${key}:${value}`}];
     });
 }
 
@@ -124,10 +125,10 @@ function splitPair(pair: string): readonly [string, string] {
 function masterOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   const info = instance.info;
   if (info === null || info['role'] !== 'slave' || !isSubject(info['master_host'], subject)) return [];
-  const heard = Number(info['master_last_io_seconds_ago']);
+  const received = Number(info['master_last_io_seconds_ago']);
   const up = info['master_link_status'] === 'up';
   // A master pings its replicas every 10 s by default, so only a broken link is a sure sign of absence.
-  if (up && !(heard >= 0 && heard < silentSeconds)) return [];
+  if (up && !(received >= 0 && received < unresponsiveSeconds)) return [];
   return [{says: up ? 'there' : 'gone', quick: true, saw: `master_link_status:${info['master_link_status'] ?? ''}`}];
 }
 
@@ -155,7 +156,7 @@ function sentinelOpinions(sentinel: SentinelFacts | null, subject: ControllerCon
     .filter((peer) => isSubject(peer.ip, subject))
     .flatMap((peer): readonly Opinion[] => {
       const down = peer.flags.some((flag) => flag === 's_down' || flag === 'o_down');
-      if (!down && !(peer.lastOkPingMs !== null && peer.lastOkPingMs < silentSeconds * 1000)) return [];
+      if (!down && !(peer.lastOkPingMs !== null && peer.lastOkPingMs < unresponsiveSeconds * 1000)) return [];
       return [{says: down ? 'gone' : 'there', quick: true, saw: `${peer.ip} ${peer.flags.join(',')}`}];
     });
 }
@@ -216,7 +217,7 @@ export type Presence =
   /** Not reachable, and nobody can say anything. */
   | 'unwitnessed';
 
-export type Witnessed = {readonly standing: Presence; readonly votes: readonly Vote[]};
+export type Witnessed = {readonly presence: Presence; readonly votes: readonly Vote[]};
 
 /**
  * A peer's "still there" must not be older than our own first failure by more than this, or it tells of the time before. Not than
@@ -231,7 +232,7 @@ const freshMs = 1_500;
  */
 export function witnessOf(given: Observed, host: HostName): Witnessed {
   const reach = readingOf(given.snapshot, 'reach', host);
-  if (reach.kind !== 'lost') return {standing: 'reached', votes: []};
+  if (reach.kind !== 'lost') return {presence: 'reached', votes: []};
   const all = [
     ...pingVotes(given, host),
     ...galeraVotes(given, host),
@@ -241,14 +242,14 @@ export function witnessOf(given: Observed, host: HostName): Witnessed {
   ];
   const outageFrom = (reach.since ?? reach.at) - freshMs;
   const votes = all.filter((vote) => vote.says === 'gone' || vote.at >= outageFrom);
-  const standing = standingOf(all, outageFrom);
+  const presence = presenceOf(all, outageFrom);
   // A login that is refused is an answer: whoever gave it is not gone, even where every peer has lost it.
   const answered = reach.error.code === 'auth' || reach.error.code === 'host-key';
-  return {standing: standing === 'lost' && answered ? 'unwitnessed' : standing, votes};
+  return {presence: presence === 'lost' && answered ? 'unwitnessed' : presence, votes};
 }
 
 /** A "there" from before the outage proves no life, but until those peers are asked again nobody has confirmed a death. */
-function standingOf(votes: readonly Vote[], outageFrom: Instant): Presence {
+function presenceOf(votes: readonly Vote[], outageFrom: Instant): Presence {
   const gone = new Set(votes.filter((vote) => vote.says === 'gone').map((vote) => vote.service));
   const there = votes.filter((vote) => vote.says === 'there' && (vote.quick || gone.size < 2));
   if (there.some((vote) => vote.at >= outageFrom)) return 'alive';

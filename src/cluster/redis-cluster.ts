@@ -91,31 +91,31 @@ export function slotTable(opinion: ClusterOpinion): string {
 export function clusterTolerance(view: ClusterView): number | null {
   const {reference} = view;
   if (reference === null) return view.hosts.some((host) => host.facts !== null) ? 0 : null;
-  const places = [...new Set(reference.nodes.filter((node) => node.alive).map(placeOf))];
+  const locations = [...new Set(reference.nodes.filter((node) => node.alive).map(locationOf))];
   if (!reference.ok || !survives(view, [])) return 0;
   let tolerated = 0;
-  while (tolerated + 1 < places.length && subsets(places, tolerated + 1).every((dead) => survives(view, dead))) {
+  while (tolerated + 1 < locations.length && subsets(locations, tolerated + 1).every((dead) => survives(view, dead))) {
     tolerated += 1;
   }
   return tolerated;
 }
 
 function survives(view: ClusterView, dead: readonly string[]): boolean {
-  const isUp = (node: ClusterNode): boolean => node.alive && !dead.includes(placeOf(node));
+  const isUp = (node: ClusterNode): boolean => node.alive && !dead.includes(locationOf(node));
   const left = view.masters.filter(isUp);
   if (view.masters.length === 0 || left.length < majorityOf(view.masters.length)) return false;
   return view.masters.every((master) => isUp(master) || goodReplicasOf(view, master).some(isUp));
 }
 
 /** What dies together with that node: its controller, or its address where that is none of ours. */
-export function placeOf(node: ClusterNode): string {
+export function locationOf(node: ClusterNode): string {
   return node.host ?? node.ip;
 }
 
 /** All subsets of that size; there are as many hosts as controllers, so this stays small. */
-function subsets(places: readonly string[], size: number): readonly (readonly string[])[] {
+function subsets(locations: readonly string[], size: number): readonly (readonly string[])[] {
   if (size === 0) return [[]];
-  return places.flatMap((place, index) =>
-    subsets(places.slice(index + 1), size - 1).map((rest) => [place, ...rest] as const),
+  return locations.flatMap((location, index) =>
+    subsets(locations.slice(index + 1), size - 1).map((rest) => [location, ...rest] as const),
   );
 }

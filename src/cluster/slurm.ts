@@ -67,7 +67,7 @@ function inControlOf(
 /** Its slurmctld does not run any more, as seen there, or as its peers confirm of the whole controller. */
 export function isGone(given: Observed, host: SlurmHost): boolean {
   if (host.facts !== null) return !isRunning(host.facts.slurmctld);
-  return host.reading.kind === 'lost' && witnessOf(given, host.host).standing === 'lost';
+  return host.reading.kind === 'lost' && witnessOf(given, host.host).presence === 'lost';
 }
 
 /** slurm.conf may write a short name, a full one or an address. */

@@ -5,7 +5,7 @@ import type {Text} from '../core/message.ts';
 import {expandHosts, sameKey} from '../core/slurm-conf.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {checkDataServices, checkSlurm, checkWeb} from './check-services.ts';
-import type {ConfigMessage, KeyPath, Places, Report} from './message.ts';
+import type {ConfigMessage, KeyPath, Locations, Report} from './message.ts';
 import {controllersOf, hostsOf, isController, observersOf} from './order.ts';
 import {secretValues} from './public-config.ts';
 import {defaultPriority} from './resolve.ts';
@@ -33,18 +33,18 @@ export function networkOf(address: string, prefix: number): string {
 
 // Checks of hosts as a whole: names and addresses, the VIP's place and owner, priorities, how many there are.
 
-export function checkHosts(config: ClusterConfig, places: Places, report: Report): void {
-  checkDuplicates(config, places, report);
-  checkVip(config, places, report);
-  checkPriorities(config, places, report);
+export function checkHosts(config: ClusterConfig, locations: Locations, report: Report): void {
+  checkDuplicates(config, locations, report);
+  checkVip(config, locations, report);
+  checkPriorities(config, locations, report);
 }
 
-function checkDuplicates(config: ClusterConfig, places: Places, report: Report): void {
+function checkDuplicates(config: ClusterConfig, locations: Locations, report: Report): void {
   const hosts = [
-    ...config.nodes.controllers.map((host) => ({host, path: places.controller(host.hostname)})),
+    ...config.nodes.controllers.map((host) => ({host, path: locations.controller(host.hostname)})),
     ...config.nodes.compute_nodes
       .filter((node) => !isController(config, node))
-      .map((host) => ({host, path: places.compute(host.hostname)})),
+      .map((host) => ({host, path: locations.compute(host.hostname)})),
   ];
   const names = new Map<string, string>();
   const addresses = new Map<string, string>();
@@ -91,14 +91,14 @@ function shortName(hostname: string): string {
   return (hostname.split('.')[0] ?? hostname).toLowerCase();
 }
 
-function checkVip(config: ClusterConfig, places: Places, report: Report): void {
+function checkVip(config: ClusterConfig, locations: Locations, report: Report): void {
   const owners = config.nodes.controllers.filter((controller) => controller.vip_owner);
   if (owners.length > 1) {
     const names = allOf(owners.map((owner) => owner.hostname));
     for (const owner of owners.slice(1)) {
       report(
         'error',
-        [...places.controller(owner.hostname), 'vip_owner'],
+        [...locations.controller(owner.hostname), 'vip_owner'],
         t('{hosts} are all vip_owner', {hosts: names}),
         t('leave vip_owner: true on one controller'),
       );
@@ -108,7 +108,7 @@ function checkVip(config: ClusterConfig, places: Places, report: Report): void {
   if (owner !== undefined && !owner.services.keepalived) {
     report(
       'error',
-      [...places.controller(owner.hostname), 'vip_owner'],
+      [...locations.controller(owner.hostname), 'vip_owner'],
       t('{host} is vip_owner but has keepalived: false', {host: owner.hostname}),
       t('enable keepalived there or name another owner'),
     );
@@ -128,14 +128,14 @@ function checkVip(config: ClusterConfig, places: Places, report: Report): void {
   }
 }
 
-function checkPriorities(config: ClusterConfig, places: Places, report: Report): void {
+function checkPriorities(config: ClusterConfig, locations: Locations, report: Report): void {
   const seen = new Map<number, string>();
   for (const controller of config.nodes.controllers) {
     const other = seen.get(controller.priority);
     if (other !== undefined) {
       report(
         'error',
-        [...places.controller(controller.hostname), 'priority'],
+        [...locations.controller(controller.hostname), 'priority'],
         t('{hosts} both have priority {priority}', {
           hosts: allOf([controller.hostname, other]),
           priority: controller.priority,
@@ -163,11 +163,11 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   const report: Report = (level, path, what, hint) => {
     messages.push(messageAt(source, path, level, what, hint));
   };
-  const places = placesOf(source);
-  checkHosts(config, places, report);
+  const locations = locationsOf(source);
+  checkHosts(config, locations, report);
   checkDataServices(config, report);
-  checkSlurm(config, places, report);
-  checkWeb(config, places, report);
+  checkSlurm(config, locations, report);
+  checkWeb(config, locations, report);
   checkSite(config, report);
   checkSecrets(config, report);
   checkPlaceholders(config, report);
@@ -175,19 +175,19 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
 }
 
 /** The resolved controllers are sorted; the file's order gives the positions. */
-function placesOf(source: YamlSource): Places {
+function locationsOf(source: YamlSource): Locations {
   const names = (section: 'controllers' | 'compute_nodes'): readonly unknown[] => {
     const nodes =
       isRecord(source.value) && isRecord(source.value['nodes']) ? source.value['nodes'][section] : undefined;
     return Array.isArray(nodes) ? nodes.map((node: unknown) => (isRecord(node) ? node['hostname'] : undefined)) : [];
   };
   const finder = (section: 'controllers' | 'compute_nodes') => {
-    const places = new Map(
+    const locations = new Map(
       names(section)
         .flatMap((written, index) => expandHosts(String(written)).map((name) => [name, index] as const))
         .reverse(),
     );
-    return (name: string): KeyPath => ['nodes', section, places.get(name) ?? 0];
+    return (name: string): KeyPath => ['nodes', section, locations.get(name) ?? 0];
   };
   return {controller: finder('controllers'), compute: finder('compute_nodes')};
 }

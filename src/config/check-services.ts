@@ -6,7 +6,7 @@ import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusa
 import {majorityOf} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
 import {t} from '../text/phrases.ts';
-import type {Places, Report} from './message.ts';
+import type {Locations, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import {controllersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
@@ -20,7 +20,7 @@ export function checkDataServices(config: ClusterConfig, report: Report): void {
 function checkGluster(config: ClusterConfig, report: Report): void {
   const members = controllersOf(config, 'glusterfs').length;
   if (members === 0) return;
-  checkPlaces(config, report);
+  checkPaths(config, report);
   const {replica_count: replicas, arbiter, accept_replica_2: accepted} = config.storage.gluster;
   const path = ['storage', 'gluster', 'replica_count'];
   const bricks = replicas + (arbiter ? 1 : 0);
@@ -60,7 +60,7 @@ function checkGluster(config: ClusterConfig, report: Report): void {
 }
 
 /** The volume mounted over its own brick, or kept in itself. */
-function checkPlaces({storage}: ClusterConfig, report: Report): void {
+function checkPaths({storage}: ClusterConfig, report: Report): void {
   const {mount_point: mount, brick_path: brick} = storage.gluster;
   if (!`${brick}/`.startsWith(`${mount}/`) && !`${mount}/`.startsWith(`${brick}/`)) return;
   report(
@@ -95,11 +95,11 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
 
 function checkRedisPassword({redis}: ClusterConfig, report: Report): void {
   const password = redis.password?.reveal() ?? '';
-  const say = (what: Text): void =>
+  const print = (what: Text): void =>
     report('error', ['redis', 'password'], what, t('choose another password; every other character may be in it'));
-  if (isUnusableInRedis(password)) say(t('it holds a double quote or a backslash, which redis.conf cannot carry'));
+  if (isUnusableInRedis(password)) print(t('it holds a double quote or a backslash, which redis.conf cannot carry'));
   else if (redis.mode === 'sentinel' && isUnusableInSentinel(password)) {
-    say(t('it holds an apostrophe or a blank, with which no sentinel starts a second time'));
+    print(t('it holds an apostrophe or a blank, with which no sentinel starts a second time'));
   }
 }
 
@@ -136,7 +136,7 @@ function checkRedis(config: ClusterConfig, report: Report): void {
 
 // Checks of Slurm: what it needs of other services, and the nodes that its partitions name.
 
-export function checkSlurm(config: ClusterConfig, places: Places, report: Report): void {
+export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
   const members = controllersOf(config, 'slurm');
   if (members.length === 0) return;
   for (const controller of members.filter((candidate) => !candidate.services.glusterfs)) {
@@ -172,7 +172,7 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
   const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
   nodes.forEach((name) => {
     if (!/^(default|all)$/i.test(name)) return;
-    const path = [...places.compute(name), 'hostname'];
+    const path = [...locations.compute(name), 'hostname'];
     report(
       'error',
       path,
@@ -200,13 +200,13 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
     }
     if (partition.nodes === 'ALL') return;
     const known = new Set(nodes);
-    partition.nodes.forEach((range, place) => {
+    partition.nodes.forEach((range, position) => {
       const name = expandHosts(range).find((each) => !known.has(each));
       if (name === undefined) return;
       const near = nearestWord(name, nodes);
       report(
         'error',
-        ['slurm', 'partitions', index, 'nodes', place],
+        ['slurm', 'partitions', index, 'nodes', position],
         t('no compute node is called {name}', {name: `"${name}"`}),
         near === undefined
           ? t('known: {names}', {names: fewOf(nodes, 20) || 'none'})
@@ -226,7 +226,7 @@ export function checkSlurm(config: ClusterConfig, places: Places, report: Report
 
 // Checks of the web services: what they need of other services, and what each kind of certificate needs.
 
-export function checkWeb(config: ClusterConfig, places: Places, report: Report): void {
+export function checkWeb(config: ClusterConfig, locations: Locations, report: Report): void {
   const members = controllersOf(config, 'web');
   if (members.length === 0) return;
   for (const service of ['mariadb', 'redis'] as const) {
@@ -238,12 +238,12 @@ export function checkWeb(config: ClusterConfig, places: Places, report: Report):
       t('enable {service} on a controller, or set web: false on every one', {service}),
     );
   }
-  checkDoors(config, places, report);
+  checkDoors(config, locations, report);
   checkTls(config, report);
 }
 
 /** The address goes to every controller with keepalived; where no nginx is, nobody answers browsers there. */
-function checkDoors({nodes}: ClusterConfig, places: Places, report: Report): void {
+function checkDoors({nodes}: ClusterConfig, locations: Locations, report: Report): void {
   for (const {hostname, services} of nodes.controllers) {
     if (services.web || !services.keepalived) continue;
     const what = t(
@@ -253,7 +253,7 @@ function checkDoors({nodes}: ClusterConfig, places: Places, report: Report): voi
     const hint = t('set web: true for {host}, or keepalived: false, or give it the lowest priority and know it', {
       host: hostname,
     });
-    report('warning', [...places.controller(hostname), 'services', 'web'], what, hint);
+    report('warning', [...locations.controller(hostname), 'services', 'web'], what, hint);
   }
 }
 

@@ -139,22 +139,23 @@ function reviewSource(source: YamlSource, env: Variables): Pick<ConfigReview, 'm
   const tree = typeof source.value === 'object' && source.value !== null ? source.value : {};
   const {value, undefinedVariables, unreadable} = substitute(tree, env);
   const accepted = acceptForms(value, source);
-  const said = [
+  const message = [
     ...undefinedVariableMessages(undefinedVariables, unreadable, source),
     ...unreadableVariableMessages(unreadable, source),
     ...accepted.messages,
   ];
   // Compiling a checker for one file takes longer than it saves.
   const parsed = clusterSchema.safeParse(accepted.value, {jitless: true});
-  if (!parsed.success) return {messages: [...shapeMessages(parsed.error.issues, source), ...said], config: undefined};
+  if (!parsed.success)
+    return {messages: [...shapeMessages(parsed.error.issues, source), ...message], config: undefined};
   const config = resolveConfig(parsed.data, env);
   const faulty: readonly KeyPath[] = [...undefinedVariables.map(({path}) => path), ...unreadable];
   const faultyNames = new Set(faulty.map(keyName));
   const withoutDefault = Object.entries(environmentDefaults)
     .filter(([, variable]) => faultyNames.has(`environment.${variable}`))
     .map(([key]) => key.split('.'));
-  const alreadySaid = new Set([...faulty, ...withoutDefault].map(source.nameOf));
-  return {messages: [...said, ...checkCluster(config, source).filter(({key}) => !alreadySaid.has(key))], config};
+  const alreadyText = new Set([...faulty, ...withoutDefault].map(source.nameOf));
+  return {messages: [...message, ...checkCluster(config, source).filter(({key}) => !alreadyText.has(key))], config};
 }
 
 /** With blanks inside, or as a whole value: a password may have two braces too. */

@@ -47,4 +47,4 @@ export function holdsSecret(path: KeyPath): boolean {
 export type Report = (level: ConfigMessage['level'], path: KeyPath, what: Text, hint?: Text) => void;
 
 /** Resolved hosts are sorted; this finds where the file has them. */
-export type Places = {readonly controller: (name: string) => KeyPath; readonly compute: (name: string) => KeyPath};
+export type Locations = {readonly controller: (name: string) => KeyPath; readonly compute: (name: string) => KeyPath};

@@ -19,7 +19,7 @@ export type FoundKey =
 /** `nodes.controllers[0].ip_address`; a place may also stand between dots. Empty brackets: every element of the list. */
 export function keyPathOf(text: string): KeyPath {
   const parts = text
-    .replaceAll(/\[(\d*|\*)\]/g, (_, place: string) => `.${place === '' ? '*' : place}`)
+    .replaceAll(/\[(\d*|\*)\]/g, (_, location: string) => `.${location === '' ? '*' : location}`)
     .match(/"[^"]+"|[^.]+/g);
   return (parts ?? []).map((part) => (/^\d+$/.test(part) ? Number(part) : part.replaceAll('"', '')));
 }
@@ -41,13 +41,13 @@ export function readKey(review: GoodReview, key: string, env: Variables): FoundK
   ];
   const value = candidates.find((each) => each !== undefined && each !== null && each !== '');
   if (value !== undefined) return {kind: 'value', value, isSecret: value instanceof Secret || holdsSecret(path)};
-  const places = path.map((part) => (part === '*' ? 0 : part));
+  const locations = path.map((part) => (part === '*' ? 0 : part));
   // Also for a section that only old files have.
   const isOld = rules.some(
-    ({keys}) => (matchPath(keys, places) ?? matchPath(keys.slice(0, places.length), places)) !== undefined,
+    ({keys}) => (matchPath(keys, locations) ?? matchPath(keys.slice(0, locations.length), locations)) !== undefined,
   );
-  if (schemaAt(places) !== undefined || isOld) return {kind: 'unset'};
-  return {kind: 'unknown', near: nearestKey(places)};
+  if (schemaAt(locations) !== undefined || isOld) return {kind: 'unset'};
+  return {kind: 'unknown', near: nearestKey(locations)};
 }
 
 /** Today's names of an old key whose value is the same. */

@@ -267,10 +267,10 @@ export function parseYaml(file: string, given: string): YamlSource {
 }
 
 /** The key of the same line, where it has one: a file that is no YAML has no paths. */
-function faultMessage(file: string, {what, hint}: YamlFault, place: Position, text: string): ConfigMessage {
-  const line = text.split('\n')[place.line - 1] ?? '';
+function faultMessage(file: string, {what, hint}: YamlFault, location: Position, text: string): ConfigMessage {
+  const line = text.split('\n')[location.line - 1] ?? '';
   const [, key = ''] = /^\s*(?:- +)*([\w.-]+):(?:\s|$)/.exec(line) ?? [];
-  return {level: 'error', file, ...place, key, what, hint};
+  return {level: 'error', file, ...location, key, what, hint};
 }
 
 /** Variables are text, whatever they look like: as a number, the password 0123456 would lose its zero and a long one its end. */

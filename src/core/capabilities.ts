@@ -104,8 +104,8 @@ export function tooOld(
 const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
 
 export function mayReplicate(one: string, other: string): boolean {
-  const place = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
-  return Math.abs(place(one) - place(other)) <= 1;
+  const location = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
+  return Math.abs(location(one) - location(other)) <= 1;
 }
 
 /** Words of slurm.conf and cgroup.conf that end the daemons from that version on (Slurm's release notes). */
@@ -117,7 +117,7 @@ const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Those among these keys and values that this version no longer takes, each with the release that dropped it. */
-export function goneSlurmWords(words: readonly string[], version: string): readonly string[] {
+export function goneSlurmKeys(words: readonly string[], version: string): readonly string[] {
   const used = new Set(words.map((word) => word.toLowerCase()));
   return Object.entries(goneFromSlurm).flatMap(([since, gone]) =>
     gone
@@ -149,10 +149,10 @@ export function slurmSeries(version: string): string {
 /** Releases that read the state and database of this one, itself first: the next two, from 24.11 on three (Slurm's upgrade guide). */
 export function slurmSuccessors(version: string): readonly string[] {
   const own = slurmSeries(version);
-  const place = slurmReleases.indexOf(own);
-  return place < 0
+  const position = slurmReleases.indexOf(own);
+  return position < 0
     ? [own]
-    : slurmReleases.slice(place, place + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
+    : slurmReleases.slice(position, position + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
 }
 
 // Versions as packages carry them, and their order as far as a number of the program itself says something.
@@ -173,8 +173,8 @@ function digitsOf(packageVersion: string): string | undefined {
 export function isAtLeast(packageVersion: string, least: string): boolean {
   const [own, other] = [programVersion(packageVersion), programVersion(least)];
   if (own === null || other === null) return false;
-  for (let place = 0; place < Math.max(own.length, other.length); place += 1) {
-    const difference = (own[place] ?? 0) - (other[place] ?? 0);
+  for (let index = 0; index < Math.max(own.length, other.length); index += 1) {
+    const difference = (own[index] ?? 0) - (other[index] ?? 0);
     if (difference !== 0) return difference > 0;
   }
   return true;

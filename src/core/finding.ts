@@ -96,16 +96,16 @@ export function isOverridden({code, where, overridable}: Finding, overrides: rea
   return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
 }
 
-export type Weighed = {
+export type Overridden = {
   /** What still stands against it. */
-  readonly against: readonly Finding[];
+  readonly blockers: readonly Finding[];
   /** What was taken upon by an override; the plan repeats it as a warning. */
   readonly accepted: readonly Finding[];
 };
 
-export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): Weighed {
+export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): Overridden {
   const accepted = findings.filter((finding) => isOverridden(finding, overrides));
-  return {against: findings.filter((finding) => !accepted.includes(finding)), accepted};
+  return {blockers: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }
 
 /** A remedy is an action's id, a command of ours with its words, or a command of the system's as it stands. */

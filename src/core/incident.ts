@@ -65,12 +65,12 @@ export function alarmsBetween(before: readonly Incident[], after: readonly Incid
     .filter(({id, worst}) => !before.some((old) => old.id === id && old.confirmed && old.worst === worst));
 }
 
-export const keptIncidents = 200;
+export const retainedIncidents = 200;
 
 /** `known` with the newer state of the confirmed ones among `news`; newest first. */
 export function withIncidents(known: readonly Incident[], news: readonly Incident[]): readonly Incident[] {
   const fresh = news.filter((each) => each.confirmed && !known.includes(each));
   if (fresh.length === 0) return known;
   const byId = new Map([...known, ...fresh].map((each) => [each.id, each]));
-  return [...byId.values()].sort((a, b) => b.since - a.since).slice(0, keptIncidents);
+  return [...byId.values()].sort((a, b) => b.since - a.since).slice(0, retainedIncidents);
 }

@@ -49,8 +49,8 @@ export function addressBlocks(addresses: readonly string[]): readonly string[] {
 
 /** The addresses themselves or, where they are more than `most`, the narrowest patterns such as `10.0.3.*` that are few enough. */
 export function addressPatterns(addresses: readonly string[], most: number): readonly string[] {
-  const patterns = (kept: number) => [
-    ...new Set(addresses.map((each) => [...each.split('.').slice(0, kept), '*'].slice(0, 4).join('.'))),
+  const patterns = (retained: number) => [
+    ...new Set(addresses.map((each) => [...each.split('.').slice(0, retained), '*'].slice(0, 4).join('.'))),
   ];
   return [4, 3, 2, 1].map(patterns).find((list) => list.length <= most) ?? ['*'];
 }

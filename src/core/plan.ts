@@ -142,13 +142,13 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
   const newest = new Map<string, number>();
   const order = plan.steps.map((step) => {
     const kind = step.stage + step.title;
-    let place = newest.get(kind) ?? -1;
-    const model = models[place];
-    if (model === undefined || !isSame(copyFor(model, step.on), step)) place = models.push(step) - 1;
-    newest.set(kind, place);
+    let index = newest.get(kind) ?? -1;
+    const model = models[index];
+    if (model === undefined || !isSame(copyFor(model, step.on), step)) index = models.push(step) - 1;
+    newest.set(kind, index);
     const host = hosts.get(step.on) ?? hosts.size;
     hosts.set(step.on, host);
-    return [place, host] as const;
+    return [index, host] as const;
   });
   return {...plan, steps: [], packed: {format: 2, models, hosts: [...hosts.keys()], order}};
 });
@@ -157,8 +157,8 @@ export function unpackPlan({packed, ...plan}: PackedPlan): Plan {
   if (packed === undefined) return plan;
   return {
     ...plan,
-    steps: packed.order.flatMap(([place, host]) => {
-      const model = packed.models[place];
+    steps: packed.order.flatMap(([index, host]) => {
+      const model = packed.models[index];
       return model === undefined ? [] : copyFor(model, packed.hosts[host] ?? '');
     }),
   };

@@ -55,9 +55,9 @@ export type Judgement = {
  * The controllers that hold it, or why there are none: `nowhere` only where everybody was asked or is confirmed to be gone;
  * `unknown` where a controller that nobody could ask may hold it.
  */
-export type VipPlace = readonly [HostName, ...HostName[]] | 'nowhere' | 'unknown' | 'unused';
+export type VipLocation = readonly [HostName, ...HostName[]] | 'nowhere' | 'unknown' | 'unused';
 
-export function vipPlaceOf({vip, services}: Judgement): VipPlace {
+export function vipLocationOf({vip, services}: Judgement): VipLocation {
   const [first, ...others] = vip.owners;
   if (first !== undefined) return [first, ...others];
   const {level, controllers} = services.keepalived;

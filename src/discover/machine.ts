@@ -9,7 +9,7 @@ import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
 import {glusterVolumeFilesCommand} from '../probes/glusterfs/commands.ts';
 import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
 import {isAddress, parseResolved, resolveCommand} from '../probes/host-names.ts';
-import {readInventory, readRedisConf, readWhole, settingsCommand, wordsByLine} from '../probes/inventory.ts';
+import {fieldsByLine, readInventory, readRedisConf, readWhole, settingsCommand} from '../probes/inventory.ts';
 import {galeraOptionsCommand} from '../probes/mariadb/commands.ts';
 import {galeraSettings, mariadbInclude} from '../probes/mariadb/read.ts';
 import {wholeText, withIncludes} from '../probes/option-files.ts';
@@ -42,7 +42,7 @@ export type Machine = {
 
 /** Rejects as the connection does, and with `parse` where the login may not read a service's files. */
 export async function readMachine(reader: HostReader, signal: AbortSignal): Promise<Machine> {
-  const ask = (look: ReadCommand): Promise<string> => readWhole(reader, look, signal);
+  const ask = (command: ReadCommand): Promise<string> => readWhole(reader, command, signal);
   const lines = async (...paths: string[]): Promise<string> =>
     [...linesByFile(await ask(settingsCommand(paths))).values()].flat().join('\n');
   const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
@@ -51,7 +51,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
   const options = await withIncludes(
     reader,
     await ask(galeraOptionsCommand()),
-    {includeOf: mariadbInclude, look: galeraOptionsCommand},
+    {includeOf: mariadbInclude, read: galeraOptionsCommand},
     signal,
   );
   const galera = galeraSettings(options ?? new Map());
@@ -101,7 +101,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
       await ask(settingsCommand(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
     ),
     mounts: new Map(
-      wordsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
+      fieldsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
         type.endsWith('glusterfs') && !/^\/(var\/)?(run|tmp)\//.test(path)
           ? [[source.replace(/^.*:\/?/, ''), path]]
           : [],

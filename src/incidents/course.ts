@@ -37,7 +37,7 @@ export function holdersOf(observed: Observed): Roles {
 }
 
 /** The last sign of life of a controller: an answer to us, or to a sentinel, which asks every second. */
-export function lastHeard({snapshot, config}: Observed, host: HostName): Instant | undefined {
+export function lastSeen({snapshot, config}: Observed, host: HostName): Instant | undefined {
   const own = Object.values(snapshot.hosts).flatMap((column) => {
     const reading: Reading<unknown> | undefined = column[host];
     return reading?.kind === 'seen' ? [reading.at] : reading?.kind === 'lost' ? (reading.last?.at ?? []) : [];
@@ -102,10 +102,12 @@ export function outagesAfter(
 /** A lull between two stages is no stage, and an end counts only where the cause itself came again. */
 export function courseWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
   if (course.at(-1)?.stage === stage) return course;
-  const kept = course.filter((each) =>
+  const retained = course.filter((each) =>
     each.stage === 'over' ? stage === 'holds' : each.stage !== 'settles' || stage === 'over',
   );
-  return kept.at(-1)?.stage === stage ? kept : [...kept.slice(-49), {at: course.length === 0 ? since : at, stage}];
+  return retained.at(-1)?.stage === stage
+    ? retained
+    : [...retained.slice(-49), {at: course.length === 0 ? since : at, stage}];
 }
 
 // Levels over time: a failover within its time is a warning, and `unknown` is left for what nobody can tell.
@@ -121,7 +123,7 @@ const silences = [
 ];
 
 /** Whether most controllers of that service were seen, and understood. */
-function majorityTells({services: all}: Judgement, service: ServiceId): boolean {
+function majorityReports({services: all}: Judgement, service: ServiceId): boolean {
   const cells = Object.values(all[service].controllers).filter(({reading}) => reading !== 'none');
   return (
     cells.filter(({reading, level}) => reading === 'seen' && level !== 'unknown').length >= majorityOf(cells.length)
@@ -141,7 +143,7 @@ export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boole
   const isSilence =
     silences.includes(code) ||
     (code === 'ReadingLost' && ['timeout', 'unreachable'].includes(String(params['reason'])));
-  return isPassing || finding.follows !== undefined || (isSilence && majorityTells(raw, service)) ? 'warning' : level;
+  return isPassing || finding.follows !== undefined || (isSilence && majorityReports(raw, service)) ? 'warning' : level;
 }
 
 /** The judgement with those findings, and every level that rests on them. A cell that was not seen stays what it is. */
@@ -155,10 +157,10 @@ export function withFindings(raw: Judgement, findings: readonly Finding[]): Judg
 function serviceWith(raw: Judgement, id: ServiceId, findings: readonly Finding[]): ServiceVerdict {
   const verdict = raw.services[id];
   if (verdict.level === 'none' || verdict.level === 'ok') return verdict;
-  const worst = (all: readonly Finding[], ...places: readonly string[]): Level =>
+  const worst = (all: readonly Finding[], ...locations: readonly string[]): Level =>
     rollUp(
       all.flatMap((each) =>
-        each.service === id && (places.length === 0 || places.includes(each.where)) ? [each.level] : [],
+        each.service === id && (locations.length === 0 || locations.includes(each.where)) ? [each.level] : [],
       ),
     );
   const lowered = (level: CellLevel, to: Level): CellLevel =>

@@ -31,7 +31,7 @@ import {
 import {
   courseWith,
   holdersOf,
-  lastHeard,
+  lastSeen,
   levelOverTime,
   outagesAfter,
   type Roles,
@@ -191,7 +191,7 @@ export class IncidentTracker {
     const {since: seenAt, witnessed} = this.#sighting(cause.finding);
     const since = Math.min(
       seenAt,
-      (cause.key.startsWith('controller@') ? lastHeard(observed, finding.where) : undefined) ?? seenAt,
+      (cause.key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? seenAt,
     );
     const id = `${new Date(since).toISOString().slice(2, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-${cause.key.replace('controller@', '').replaceAll(/\W+/g, '-')}`;
     const blank = {
@@ -229,7 +229,7 @@ export class IncidentTracker {
         since >= incident.since - leadMs
       );
     if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
-    const isTold = this.#tracked.some(
+    const isReported = this.#tracked.some(
       (each) =>
         each.kind === 'service' &&
         each.incident.id !== incident.id &&
@@ -242,7 +242,7 @@ export class IncidentTracker {
       currentStage(incident) === 'over' &&
       !holds &&
       services.some((each) => consequences[each].causes.includes(finding.code));
-    if (isTold || isCrash || isNewFault) return false;
+    if (isReported || isCrash || isNewFault) return false;
     if (finding.code === 'VipDuplicate')
       return (
         holds &&

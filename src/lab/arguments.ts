@@ -77,7 +77,7 @@ type Scan = {words: string[]; values: Map<string, string>; flags: Set<Flag>; hel
 /** Parses; throws a usage error that names the word it does not understand. */
 export function parseLabArguments(argv: readonly string[]): ParsedCall | {readonly kind: 'help'} {
   const scan = scanWords(argv);
-  const [word, ...words] = scan.words;
+  const [word, ...args] = scan.words;
   if (scan.help || word === undefined || word === 'help') return {kind: 'help'};
   const command = COMMANDS.find((one) => one === word);
   if (command === undefined) throw usage(`"${word}" is no lab command`);
@@ -85,12 +85,12 @@ export function parseLabArguments(argv: readonly string[]): ParsedCall | {readon
     if (flag !== 'name' && flag !== 'lang' && !ALLOWED[command].includes(flag))
       throw usage(`lab ${command} takes no --${flag}`);
   }
-  assertOperands(command, words);
+  assertOperands(command, args);
   return {
     kind: 'call',
     command,
     name: scan.values.get('name') ?? 'lab',
-    words,
+    words: args,
     ...numberOf('controllers', scan.values),
     ...numberOf('compute', scan.values),
     ...choicesOf(scan.values),
@@ -98,12 +98,11 @@ export function parseLabArguments(argv: readonly string[]): ParsedCall | {readon
   };
 }
 
-function assertOperands(command: Command, words: readonly string[]): void {
+function assertOperands(command: Command, args: readonly string[]): void {
   const operand = OPERAND[command];
-  if (operand === undefined && words.length > 0) throw usage(`lab ${command} takes no word "${words[0]}"`);
-  if (operand !== undefined && words.length === 0) throw usage(`lab ${command} needs a ${operand}`);
-  if (operand !== undefined && words.length > 1 && command !== 'ssh')
-    throw usage(`lab ${command} takes one ${operand}`);
+  if (operand === undefined && args.length > 0) throw usage(`lab ${command} takes no word "${args[0]}"`);
+  if (operand !== undefined && args.length === 0) throw usage(`lab ${command} needs a ${operand}`);
+  if (operand !== undefined && args.length > 1 && command !== 'ssh') throw usage(`lab ${command} takes one ${operand}`);
 }
 
 function scanWords(argv: readonly string[]): Scan {

@@ -7,11 +7,11 @@ import {join} from 'node:path';
 import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
 import {hierarchies, machineGroups, makeGroups} from './cgroups.ts';
-import {inMachine, isOn, type LabContext, machineOf, placesOf, withoutMarks} from './context.ts';
+import {inMachine, isOn, type LabContext, locationsOf, machineOf, withoutMarks} from './context.ts';
 import {checkDisk, currentMounts, DISK_OPTIONS, makeDisk} from './disk.ts';
 import {attempt, findLeader, isRunning, lastLines, markOf, searchPath} from './host-process.ts';
 import {makeIdentity} from './identity.ts';
-import type {MachinePlaces} from './naming.ts';
+import type {MachinePaths} from './naming.ts';
 import {plugIn} from './network.ts';
 import {clearRemains} from './power-off.ts';
 import type {MachineState} from './state.ts';
@@ -20,7 +20,7 @@ import {waitUntil} from './wait-until.ts';
 // The process that becomes a machine's nspawn: own control groups, own mount namespace, own disk.
 
 export type LauncherInput = {
-  readonly places: MachinePlaces;
+  readonly places: MachinePaths;
   readonly base: string;
   readonly operatorPassword: string;
   readonly groups: readonly string[];
@@ -55,8 +55,8 @@ export function launcherEnv(path: string): Record<string, string> {
 }
 
 /** Where the machine's /data is, as its launcher sees it. */
-export function dataOf(places: MachinePlaces): string {
-  return join(places.disk, 'data');
+export function dataOf(paths: MachinePaths): string {
+  return join(paths.disk, 'data');
 }
 
 // Asks whether an sshd answers, without logging in.
@@ -85,33 +85,33 @@ const BANNER_MS = 5000;
 export async function powerOn(context: LabContext, name: string): Promise<void> {
   const machine = machineOf(context, name);
   if (await isOn(machine)) return;
-  const places = placesOf(context, machine);
+  const paths = locationsOf(context, machine);
   await clearRemains(context, name);
   const mounted = hierarchies(await currentMounts());
   const groups = machineGroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
   await context.store.changeMachine(name, (old) => ({...withoutMarks(old), power: 'on', groups}));
-  await prepareDisk(context, machine, places);
+  await prepareDisk(context, machine, paths);
   const {index, traits = []} = context.store.get();
-  await plugIn(index, machine, places, {up: machine.link === 'up', address: !traits.includes('networkd')});
+  await plugIn(index, machine, paths, {up: machine.link === 'up', address: !traits.includes('networkd')});
   await makeGroups(mounted, groups);
-  await launch(context, name, places, groups);
+  await launch(context, name, paths, groups);
 }
 
-async function prepareDisk(context: LabContext, machine: MachineState, places: MachinePlaces): Promise<void> {
+async function prepareDisk(context: LabContext, machine: MachineState, locations: MachinePaths): Promise<void> {
   const {paths, signal} = context;
-  await makeDisk(places, signal);
-  await checkDisk(places, signal);
-  await makeIdentity(paths, machine, places, context.store.get().traits ?? []);
-  await Promise.all([places.disk, places.root].map((dir) => mkdir(dir, {recursive: true})));
+  await makeDisk(locations, signal);
+  await checkDisk(locations, signal);
+  await makeIdentity(paths, machine, locations, context.store.get().traits ?? []);
+  await Promise.all([locations.disk, locations.root].map((dir) => mkdir(dir, {recursive: true})));
 }
 
-function nspawnArgv(context: LabContext, name: string, places: MachinePlaces): readonly string[] {
+function nspawnArgv(context: LabContext, name: string, paths: MachinePaths): readonly string[] {
   return [
-    ...['systemd-nspawn', '--boot', '--quiet', '--settings=no', `--directory=${places.root}`],
-    ...[`--network-namespace-path=/run/netns/${places.netns}`, '--register=no', '--keep-unit'],
-    ...[`--machine=${places.unit}`, `--hostname=${name}`, '--capability=all', '--bind=/dev/fuse'],
+    ...['systemd-nspawn', '--boot', '--quiet', '--settings=no', `--directory=${paths.root}`],
+    ...[`--network-namespace-path=/run/netns/${paths.netns}`, '--register=no', '--keep-unit'],
+    ...[`--machine=${paths.unit}`, `--hostname=${name}`, '--capability=all', '--bind=/dev/fuse'],
     `--bind-ro=${join(context.paths.root.repo, context.store.get().repo)}:/srv/apt`,
-    `--bind=${dataOf(places)}:/data`,
+    `--bind=${dataOf(paths)}:/data`,
     ...['--resolv-conf=off', '--timezone=off', '--link-journal=no', '--console=read-only'],
   ];
 }
@@ -119,17 +119,17 @@ function nspawnArgv(context: LabContext, name: string, places: MachinePlaces): r
 async function launch(
   context: LabContext,
   name: string,
-  places: MachinePlaces,
+  locations: MachinePaths,
   groups: readonly string[],
 ): Promise<void> {
   const {paths, store} = context;
-  const log = await open(places.console, 'w', 0o600);
+  const log = await open(locations.console, 'w', 0o600);
   const argv = launcherArgv({
-    places,
+    places: locations,
     base: join(paths.root.base, store.get().base),
     operatorPassword: paths.operatorPassword,
     groups,
-    nspawn: nspawnArgv(context, name, places),
+    nspawn: nspawnArgv(context, name, locations),
   });
   const [file = 'unshare', ...args] = argv;
   const child = spawn(file, args, {
@@ -146,16 +146,16 @@ async function launch(
   await log.close();
   const pid = await spawned;
   const nspawn = await markOf(pid);
-  if (nspawn === undefined) throw await bootFailure(name, places);
+  if (nspawn === undefined) throw await bootFailure(name, locations);
   await context.store.changeMachine(name, (old) => ({...old, nspawn}));
-  await awaitBoot(context, name, places, pid);
+  await awaitBoot(context, name, locations, pid);
 }
 
-async function awaitBoot(context: LabContext, name: string, places: MachinePlaces, nspawn: number): Promise<void> {
+async function awaitBoot(context: LabContext, name: string, paths: MachinePaths, nspawn: number): Promise<void> {
   const alive = async (): Promise<void> => {
-    if (!(await isRunning(machineOf(context, name).nspawn))) throw await bootFailure(name, places);
+    if (!(await isRunning(machineOf(context, name).nspawn))) throw await bootFailure(name, paths);
   };
-  const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `its console: ${places.console}`};
+  const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `its console: ${paths.console}`};
   const hasLeader = async (): Promise<boolean> => {
     await alive();
     const leader = await findLeader(nspawn);
@@ -186,12 +186,12 @@ async function settle(context: LabContext, name: string): Promise<void> {
   });
 }
 
-async function bootFailure(name: string, places: MachinePlaces): Promise<HpchaError> {
-  const text = await readFile(places.console, 'utf8');
+async function bootFailure(name: string, paths: MachinePaths): Promise<HpchaError> {
+  const text = await readFile(paths.console, 'utf8');
   return new HpchaError({
     code: 'command',
     where: name,
     what: `its nspawn ended while booting: ${lastLines(text, 5)}`,
-    hint: `read ${places.console}`,
+    hint: `read ${paths.console}`,
   });
 }

@@ -2,7 +2,7 @@
 
 import {HpchaError} from '../core/error.ts';
 import {isRunning} from './host-process.ts';
-import {assertLabName, type MachinePlaces, machinePlaces} from './naming.ts';
+import {assertLabName, type MachinePaths, machinePaths} from './naming.ts';
 import type {Release} from './packages.ts';
 import {type LabPaths, type LabRoot, labPaths} from './paths.ts';
 import {type MachineState, readAllStates, readState, type StateStore, stateStore} from './state.ts';
@@ -29,8 +29,8 @@ export function machineOf(context: LabContext, name: string): MachineState {
 }
 
 /** Its namespace, port, disk and directories. */
-export function placesOf(context: LabContext, machine: MachineState): MachinePlaces {
-  return machinePlaces(context.paths, context.store.get().index, machine.name);
+export function locationsOf(context: LabContext, machine: MachineState): MachinePaths {
+  return machinePaths(context.paths, context.store.get().index, machine.name);
 }
 
 /** Whether its PID 1 runs now, whatever the record says it should do. */

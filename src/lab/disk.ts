@@ -4,7 +4,7 @@ import {mkdir, open, readFile, rename, rm} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {attempt, run} from './host-process.ts';
-import type {MachinePlaces} from './naming.ts';
+import type {MachinePaths} from './naming.ts';
 import {fileExists} from './paths.ts';
 import {waitUntil} from './wait-until.ts';
 
@@ -17,10 +17,10 @@ export const DISK_BYTES = 8 * 1024 ** 3;
 export const DISK_OPTIONS = 'loop,noatime,barrier=0,noinit_itable,user_xattr,acl,discard';
 
 /** Makes the image unless it exists; a half-made one keeps another name. Returns whether it is new. */
-export async function makeDisk(places: MachinePlaces, signal?: AbortSignal): Promise<boolean> {
-  if (await fileExists(places.image)) return false;
-  await mkdir(dirname(places.image), {recursive: true});
-  const part = `${places.image}.part`;
+export async function makeDisk(paths: MachinePaths, signal?: AbortSignal): Promise<boolean> {
+  if (await fileExists(paths.image)) return false;
+  await mkdir(dirname(paths.image), {recursive: true});
+  const part = `${paths.image}.part`;
   await rm(part, {force: true});
   const file = await open(part, 'wx', 0o600);
   await file.truncate(DISK_BYTES).finally(() => file.close());
@@ -28,21 +28,21 @@ export async function makeDisk(places: MachinePlaces, signal?: AbortSignal): Pro
     ['mkfs.ext4', '-q', '-F', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1', '-L', 'hpcha-lab', part],
     {signal},
   );
-  await rename(part, places.image);
+  await rename(part, paths.image);
   return true;
 }
 
 /** Repairs the image's file system if the host went down with it mounted; it must not be in use. */
-export async function checkDisk(places: MachinePlaces, signal?: AbortSignal): Promise<void> {
+export async function checkDisk(paths: MachinePaths, signal?: AbortSignal): Promise<void> {
   // e2fsck exits 1 when it has repaired something, which is its job here.
-  const checked = await attempt(['e2fsck', '-p', places.image], {signal, timeoutMs: 300_000});
-  if (checked.exitCode > 1) await run(['e2fsck', '-f', '-y', places.image], {signal, timeoutMs: 300_000});
+  const checked = await attempt(['e2fsck', '-p', paths.image], {signal, timeoutMs: 300_000});
+  if (checked.exitCode > 1) await run(['e2fsck', '-f', '-y', paths.image], {signal, timeoutMs: 300_000});
 }
 
 /** Waits until no loop device holds the image: the kernel releases it with the machine's mount namespace, a moment after its last process. */
-export async function diskReleased(places: MachinePlaces): Promise<void> {
-  await waitUntil(() => loopFree(places.image), {
-    what: `the loop device of ${places.image} to be released`,
+export async function diskReleased(paths: MachinePaths): Promise<void> {
+  await waitUntil(() => loopFree(paths.image), {
+    what: `the loop device of ${paths.image} to be released`,
     where: 'losetup',
     timeoutMs: 20_000,
     everyMs: 20,

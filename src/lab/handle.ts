@@ -1,7 +1,7 @@
 // The handle on a running lab that tests, drills and commands use: power, cables, ssh, copies.
 
 import {powerOn, sshBanner} from './boot.ts';
-import {isOn, type LabContext, labContext, machineOf, type Progress, placesOf} from './context.ts';
+import {isOn, type LabContext, labContext, locationsOf, machineOf, type Progress} from './context.ts';
 import {attempt, type Outcome} from './host-process.ts';
 import {portState, setPort} from './network.ts';
 import {type LabPaths, labRoot, withLock} from './paths.ts';
@@ -98,7 +98,7 @@ async function setLink(context: LabContext, host: string, link: 'up' | 'cut'): P
   const machine = machineOf(context, host);
   await context.store.changeMachine(host, (old) => ({...old, link}));
   if (await isOn(machine))
-    await setPort(context.store.get().index, placesOf(context, machine), link === 'up' ? 'up' : 'down');
+    await setPort(context.store.get().index, locationsOf(context, machine), link === 'up' ? 'up' : 'down');
 }
 
 /** What every machine is now, asked of the kernel and of its sshd; `lost` is one that should run and does not. */
@@ -107,7 +107,7 @@ export async function labStatus(context: LabContext): Promise<readonly MachineSt
   return Promise.all(
     machines.map(async (machine) => {
       const on = await isOn(machine);
-      const port = await portState(index, placesOf(context, machine));
+      const port = await portState(index, locationsOf(context, machine));
       return {
         name: machine.name,
         role: machine.role,

@@ -5,7 +5,7 @@ import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/pr
 import {dirname, join} from 'node:path';
 import {BASE_HOSTS, OPERATORS} from './base.ts';
 import {run} from './host-process.ts';
-import {MACHINE_INTERFACE, type MachinePlaces, type MachineSpec, machinePlaces} from './naming.ts';
+import {MACHINE_INTERFACE, type MachinePaths, type MachineSpec, machinePaths} from './naming.ts';
 import {fileExists, type LabPaths} from './paths.ts';
 import type {LabState} from './state.ts';
 import type {Trait} from './traits.ts';
@@ -27,11 +27,11 @@ export async function makeLabKeys(paths: LabPaths): Promise<void> {
 export async function makeIdentity(
   paths: LabPaths,
   spec: MachineSpec,
-  places: MachinePlaces,
+  locations: MachinePaths,
   traits: readonly Trait[],
 ): Promise<void> {
-  if (await fileExists(places.identity)) return;
-  const partial = `${places.identity}.part`;
+  if (await fileExists(locations.identity)) return;
+  const partial = `${locations.identity}.part`;
   await rm(partial, {recursive: true, force: true});
   await directory(partial, 0o755);
   for (const dir of ['etc', 'etc/ssh', 'home']) await directory(join(partial, dir), 0o755);
@@ -44,7 +44,7 @@ export async function makeIdentity(
   const publicKey = await readFile(`${paths.key}.pub`, 'utf8');
   await authorize(join(partial, 'root'), 0o700, publicKey);
   for (const user of OPERATORS) await authorize(join(partial, 'home', user), 0o755, publicKey);
-  await rename(partial, places.identity);
+  await rename(partial, locations.identity);
 }
 
 /** Before the first login, and never again. */
@@ -86,9 +86,9 @@ async function authorize(home: string, mode: number, publicKey: string): Promise
 }
 
 /** The public host keys of a machine as known_hosts lines; none for one that was interrupted before it had any. */
-async function hostKeyLines(spec: MachineSpec, places: MachinePlaces): Promise<string> {
-  if (!(await fileExists(places.identity))) return '';
-  const ssh = join(places.identity, 'etc/ssh');
+async function hostKeyLines(spec: MachineSpec, paths: MachinePaths): Promise<string> {
+  if (!(await fileExists(paths.identity))) return '';
+  const ssh = join(paths.identity, 'etc/ssh');
   const names = (await readdir(ssh)).filter((name) => /^ssh_host_.*_key\.pub$/.test(name)).sort();
   const keys = await Promise.all(names.map((name) => readFile(join(ssh, name), 'utf8')));
   return keys.map((key) => `${spec.address},${spec.name} ${key.split(' ').slice(0, 2).join(' ').trim()}\n`).join('');
@@ -96,7 +96,7 @@ async function hostKeyLines(spec: MachineSpec, places: MachinePlaces): Promise<s
 
 /** Writes the lab's known_hosts from the machines' own keys: nothing is ever learnt from the network. */
 export async function writeKnownHosts(paths: LabPaths, state: LabState): Promise<void> {
-  const places = (machine: MachineSpec): MachinePlaces => machinePlaces(paths, state.index, machine.name);
-  const known = await Promise.all(state.machines.map((machine) => hostKeyLines(machine, places(machine))));
+  const locations = (machine: MachineSpec): MachinePaths => machinePaths(paths, state.index, machine.name);
+  const known = await Promise.all(state.machines.map((machine) => hostKeyLines(machine, locations(machine))));
   await writeFile(paths.knownHosts, known.join(''), {mode: 0o600});
 }

@@ -67,7 +67,7 @@ function spec(index: number, name: string, role: Role, octet: number): MachineSp
 }
 
 /** Everything one machine occupies on the host. */
-export type MachinePlaces = {
+export type MachinePaths = {
   readonly netns: string;
   /** Its port on the lab's bridge, inside the switch namespace. */
   readonly port: string;
@@ -82,7 +82,7 @@ export type MachinePlaces = {
   readonly unit: string;
 };
 
-export function machinePlaces(paths: LabPaths, index: number, machine: string): MachinePlaces {
+export function machinePaths(paths: LabPaths, index: number, machine: string): MachinePaths {
   const dir = join(paths.machines, machine);
   return {
     netns: machineNamespace(index, machine),

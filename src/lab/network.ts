@@ -6,7 +6,7 @@ import {
   hostAddress,
   hostLink,
   MACHINE_INTERFACE,
-  type MachinePlaces,
+  type MachinePaths,
   type MachineSpec,
   switchNamespace,
 } from './naming.ts';
@@ -113,46 +113,46 @@ async function removeNamespace(name: string): Promise<void> {
 export async function plugIn(
   index: number,
   spec: MachineSpec,
-  places: MachinePlaces,
+  paths: MachinePaths,
   {up, address}: {readonly up: boolean; readonly address: boolean},
 ): Promise<void> {
   const space = switchNamespace(index);
-  await unplug(index, places);
-  await run(['ip', 'netns', 'add', places.netns]);
-  await run(['ip', '-n', places.netns, 'link', 'set', 'lo', 'up']);
+  await unplug(index, paths);
+  await run(['ip', 'netns', 'add', paths.netns]);
+  await run(['ip', '-n', paths.netns, 'link', 'set', 'lo', 'up']);
   await run([
-    ...['ip', '-n', space, 'link', 'add', places.port, 'type', 'veth'],
-    ...['peer', 'name', MACHINE_INTERFACE, 'address', spec.mac, 'netns', places.netns],
+    ...['ip', '-n', space, 'link', 'add', paths.port, 'type', 'veth'],
+    ...['peer', 'name', MACHINE_INTERFACE, 'address', spec.mac, 'netns', paths.netns],
   ]);
-  await run(['ip', '-n', space, 'link', 'set', places.port, 'master', BRIDGE]);
+  await run(['ip', '-n', space, 'link', 'set', paths.port, 'master', BRIDGE]);
   if (address) {
-    await run(['ip', '-n', places.netns, 'address', 'add', `${spec.address}/24`, 'dev', MACHINE_INTERFACE]);
-    await run(['ip', '-n', places.netns, 'link', 'set', MACHINE_INTERFACE, 'up']);
+    await run(['ip', '-n', paths.netns, 'address', 'add', `${spec.address}/24`, 'dev', MACHINE_INTERFACE]);
+    await run(['ip', '-n', paths.netns, 'link', 'set', MACHINE_INTERFACE, 'up']);
   }
-  if (up) await setPort(index, places, 'up');
+  if (up) await setPort(index, paths, 'up');
 }
 
 /** Removes a machine's port and namespace, so that no VIP, firewall table or connection of the last boot survives. */
-export async function unplug(index: number, places: MachinePlaces): Promise<void> {
+export async function unplug(index: number, paths: MachinePaths): Promise<void> {
   const space = switchNamespace(index);
-  if ((await namespaceNames()).includes(space)) await removeLink(['-n', space], places.port);
-  await removeNamespace(places.netns);
+  if ((await namespaceNames()).includes(space)) await removeLink(['-n', space], paths.port);
+  await removeNamespace(paths.netns);
 }
 
 /** Takes the switch's side of a machine's cable down or up, and waits until the kernel shows it. */
-export async function setPort(index: number, places: MachinePlaces, to: 'up' | 'down'): Promise<void> {
+export async function setPort(index: number, paths: MachinePaths, to: 'up' | 'down'): Promise<void> {
   const space = switchNamespace(index);
-  await run(['ip', '-n', space, 'link', 'set', places.port, to]);
-  await waitUntil(async () => (await portState(index, places)) === to, {
-    what: `port ${places.port} to be ${to}`,
+  await run(['ip', '-n', space, 'link', 'set', paths.port, to]);
+  await waitUntil(async () => (await portState(index, paths)) === to, {
+    what: `port ${paths.port} to be ${to}`,
     where: space,
     timeoutMs: 5000,
   });
 }
 
 /** Whether a machine's port is up; undefined when it has none. */
-export async function portState(index: number, places: MachinePlaces): Promise<'up' | 'down' | undefined> {
-  const outcome = await attempt(['ip', '-json', '-n', switchNamespace(index), 'link', 'show', 'dev', places.port]);
+export async function portState(index: number, paths: MachinePaths): Promise<'up' | 'down' | undefined> {
+  const outcome = await attempt(['ip', '-json', '-n', switchNamespace(index), 'link', 'show', 'dev', paths.port]);
   if (outcome.exitCode !== 0) return undefined;
   const rows: unknown = JSON.parse(outcome.stdout);
   const row: IpLink | undefined = Array.isArray(rows) ? rows[0] : undefined;

@@ -3,7 +3,7 @@
 import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
 import {removeGroups} from './cgroups.ts';
-import {type LabContext, labContext, machineOf, type Progress, placesOf, withoutMarks} from './context.ts';
+import {type LabContext, labContext, locationsOf, machineOf, type Progress, withoutMarks} from './context.ts';
 import {diskReleased, removeTree} from './disk.ts';
 import {assertRootOnLinux, restoreLimits} from './host-check.ts';
 import {findByArgument, findEntrants, findLeader, isRunning, signalProcess} from './host-process.ts';
@@ -23,10 +23,10 @@ const SIGNAL_POWEROFF = 34 + 4;
  */
 export async function powerOff(context: LabContext, name: string, onCut = (): void => undefined): Promise<void> {
   const machine = machineOf(context, name);
-  const places = placesOf(context, machine);
+  const paths = locationsOf(context, machine);
   await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
-  const plugged = (await portState(context.store.get().index, places)) === 'up';
-  if (plugged) await setPort(context.store.get().index, places, 'down');
+  const plugged = (await portState(context.store.get().index, paths)) === 'up';
+  if (plugged) await setPort(context.store.get().index, paths, 'down');
   onCut();
   await signalProcess(machine.leader, 'SIGKILL');
   await clearRemains(context, name);
@@ -41,8 +41,8 @@ export async function powerOffAll(context: LabContext, names: readonly string[])
   const machines = names.map((name) => machineOf(context, name));
   await Promise.all(
     machines.map(async (machine) => {
-      const places = placesOf(context, machine);
-      if ((await portState(index, places)) === 'up') await setPort(index, places, 'down');
+      const paths = locationsOf(context, machine);
+      if ((await portState(index, paths)) === 'up') await setPort(index, paths, 'down');
     }),
   );
   await Promise.all(machines.map((machine) => signalProcess(machine.leader, 'SIGKILL')));
@@ -88,9 +88,9 @@ async function ended(machine: MachineState): Promise<boolean> {
 /** Removes whatever a machine still has on the host: processes, groups, mounts, loop device, port and namespace. Harmless when there is nothing. */
 export async function clearRemains(context: LabContext, name: string): Promise<void> {
   const machine = machineOf(context, name);
-  const places = placesOf(context, machine);
+  const paths = locationsOf(context, machine);
   const launchers = [
-    ...(await findByArgument(`--directory=${places.root}`)),
+    ...(await findByArgument(`--directory=${paths.root}`)),
     ...(machine.nspawn === undefined ? [] : [machine.nspawn]),
   ];
   for (const launcher of launchers) {
@@ -101,11 +101,11 @@ export async function clearRemains(context: LabContext, name: string): Promise<v
   await removeGroups(machine.groups);
   for (const launcher of launchers) await signalProcess(launcher, 'SIGKILL');
   await waitUntil(() => ended(machine), {what: 'its processes to end', where: name, timeoutMs: 30_000, everyMs: 50});
-  await diskReleased(places);
-  await unplug(context.store.get().index, places);
+  await diskReleased(paths);
+  await unplug(context.store.get().index, paths);
   await Promise.all(
     ['propagate', 'unix-export'].map((kind) =>
-      rm(`/run/systemd/nspawn/${kind}/${places.unit}`, {recursive: true, force: true}),
+      rm(`/run/systemd/nspawn/${kind}/${paths.unit}`, {recursive: true, force: true}),
     ),
   );
   await context.store.changeMachine(name, (old) => ({...withoutMarks(old), groups: []}));

@@ -4,7 +4,7 @@ import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promise
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
-import {isOn, type LabContext, type Progress, placesOf} from './context.ts';
+import {isOn, type LabContext, locationsOf, type Progress} from './context.ts';
 import {removeTree} from './disk.ts';
 import {assertRoomFor} from './host-check.ts';
 import {run} from './host-process.ts';
@@ -62,7 +62,7 @@ async function copyOut(context: LabContext, tag: string): Promise<void> {
   const {machines, base} = context.store.get();
   await assertRoomFor(partial, `a copy of ${machines.length} disks`, await writtenBytes(context));
   for (const machine of machines) {
-    const {image} = placesOf(context, machine);
+    const {image} = locationsOf(context, machine);
     if (await fileExists(image)) await copy(image, join(partial, `${machine.name}.img`), context.signal);
   }
   await writeFile(join(partial, 'base'), base);
@@ -72,7 +72,7 @@ async function copyOut(context: LabContext, tag: string): Promise<void> {
 
 /** What the disks occupy; they are sparse, so this is far less than their size. */
 async function writtenBytes(context: LabContext): Promise<number> {
-  const images = context.store.get().machines.map((machine) => placesOf(context, machine).image);
+  const images = context.store.get().machines.map((machine) => locationsOf(context, machine).image);
   const present = await Promise.all(
     images.map(async (image) => ((await fileExists(image)) ? (await stat(image)).blocks * 512 : 0)),
   );
@@ -126,7 +126,7 @@ async function putBack(context: LabContext, name: string, source: string): Promi
   const machine = context.store.get().machines.find((one) => one.name === name);
   if (machine === undefined) return;
   const saved = join(source, `${name}.img`);
-  const {image} = placesOf(context, machine);
+  const {image} = locationsOf(context, machine);
   if (!(await fileExists(saved))) return;
   await mkdir(dirname(image), {recursive: true});
   // Copied beside and renamed, so that a restore that is killed leaves either the old disk or the saved one.

@@ -13,11 +13,11 @@ export type WaitOptions = {
 };
 
 /** Asks again until `look` is true. Throws `timeout` naming what was waited for, or `cancelled`. */
-export async function waitUntil(look: () => Promise<boolean>, options: WaitOptions): Promise<void> {
+export async function waitUntil(read: () => Promise<boolean>, options: WaitOptions): Promise<void> {
   const end = Date.now() + options.timeoutMs;
   for (;;) {
     throwIfCancelled(options.signal, options.where);
-    if (await look()) return;
+    if (await read()) return;
     if (Date.now() > end) {
       throw new HpchaError({
         code: 'timeout',

@@ -17,7 +17,7 @@ import {
   type ProbeId,
   type Snapshot,
 } from '../core/snapshot.ts';
-import {attempt, type ClusterProbeContext, lostReading, type OwnWords} from '../probes/probe.ts';
+import {attempt, type ClusterProbeContext, lostReading, type OwnReports} from '../probes/probe.ts';
 import {PeerPings, ReachGate, withPings} from '../probes/reach.ts';
 import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
 import {gatherUnits, withUnitNames} from '../probes/units.ts';
@@ -31,7 +31,7 @@ type SharedDeps = {
   readonly transport: Pick<Transport, 'connection'>;
   readonly now: () => Instant;
   readonly previous: Snapshot;
-  readonly ownWords: ClusterProbeContext['ownWords'];
+  readonly ownReports: ClusterProbeContext['ownReports'];
   readonly gate: ReachGate;
   readonly limit: (timeoutMs: number) => number;
   readonly signal: AbortSignal;
@@ -50,7 +50,7 @@ export async function collectShared<P extends PerClusterProbe>(
 ): Promise<Reading<PerClusterFacts[P]>> {
   const definition = perClusterProbes[id];
   const total = deps.limit(definition.timeoutMs);
-  const order = definition.vantages(deps.previous, deps.config);
+  const order = definition.observers(deps.previous, deps.config);
   if (order.length === 0) return {kind: 'none', why: 'not-enabled'};
   let last: Reading<PerClusterFacts[P]> | undefined;
   let partial: Reading<PerClusterFacts[P]> | undefined;
@@ -85,12 +85,12 @@ function readFrom<P extends PerClusterProbe>(
   timeoutMs: number,
   deps: SharedDeps,
 ): Promise<Reading<PerClusterFacts[P]>> {
-  const {config, ownWords, now, previous} = deps;
+  const {config, ownReports, now, previous} = deps;
   const known: Reading<PerClusterFacts[P]> = previous.shared[id];
   const before = known.kind === 'seen' ? known.value : null;
   return attempt<PerClusterFacts[P]>(
     async (signal) =>
-      perClusterProbes[id].read(deps.transport.connection(host).reader, {config, ownWords, now, before}, signal),
+      perClusterProbes[id].read(deps.transport.connection(host).reader, {config, ownReports, now, before}, signal),
     {where: host, timeoutMs, now: deps.now, signal: deps.gate.signalFor(host, 'shared')},
   );
 }
@@ -178,7 +178,7 @@ class Collection {
   readonly #gate: ReachGate;
   readonly #pings: PeerPings;
   readonly #readers = new Map<HostName, HostReader>();
-  #ownGluster: Promise<OwnWords> | undefined;
+  #ownGluster: Promise<OwnReports> | undefined;
 
   constructor(targets: readonly Target[], wanted: ReadonlySet<ProbeId>, deps: CollectDeps, signal: AbortSignal) {
     this.#wanted = wanted;
@@ -197,8 +197,8 @@ class Collection {
       patienceMs,
       lateAfterMs,
       afterLossUntilMs: deps.afterLossUntilMs,
-      onLate: (reached: readonly HostName[], silent: readonly HostName[]) => {
-        if (deps.askPeers !== false) this.#pings.ask(reached, silent);
+      onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => {
+        if (deps.askPeers !== false) this.#pings.ask(reached, unresponsive);
       },
     };
     this.#gate = new ReachGate(hosts, options, signal);
@@ -281,7 +281,7 @@ class Collection {
       config: this.#deps.config,
       transport: this.#deps.transport,
       now: this.#deps.now,
-      ownWords: () => this.#ownWords(),
+      ownReports: () => this.#ownWords(),
       previous: before ?? emptySnapshot(this.#deps.config.cluster.name, this.#deps.now()),
       gate: this.#gate,
       limit: (timeoutMs) => this.#limit(timeoutMs),
@@ -291,11 +291,11 @@ class Collection {
   }
 
   /** Gluster of each controller: this collection's own readings where it makes them, else what was seen before. */
-  async #ownWords(): Promise<OwnWords> {
+  async #ownWords(): Promise<OwnReports> {
     return this.#wanted.has('glusterfs') ? this.#glusterfs() : (this.#deps.previous?.hosts.glusterfs ?? {});
   }
 
-  #glusterfs(): Promise<OwnWords> {
+  #glusterfs(): Promise<OwnReports> {
     this.#ownGluster ??= this.#column('glusterfs');
     return this.#ownGluster;
   }

@@ -31,15 +31,15 @@ export function judgeCrossService(input: JudgeInput, services: Services): readon
 function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const reading = readingOf(input.snapshot, 'reach', host);
   if (reading.kind !== 'lost') return [];
-  const {standing, votes} = witnessOf(input, host);
+  const {presence, votes} = witnessOf(input, host);
   const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.says} (${vote.saw})`).join('\n');
   const params = {error: reading.error.what, peers: [...new Set(votes.map((vote) => vote.by))].join(', ')};
   const evidence = {command: `ssh ${host}`, raw: `${reading.error.what}\n${raw}`.trim(), at: reading.at};
   const of = (code: string, level: Finding['level']): readonly Finding[] => [
     {code, level, where: host, service: 'host', params, evidence},
   ];
-  if (standing === 'lost') return of('ControllerLost', 'warning');
-  if (standing === 'alive') return of('ManagementPathLost', 'warning');
+  if (presence === 'lost') return of('ControllerLost', 'warning');
+  if (presence === 'alive') return of('ManagementPathLost', 'warning');
   // Our own way in is wrong, and that says nothing at all about the controller.
   if (reading.error.code === 'auth' || reading.error.code === 'host-key') return of('ControllerRefusesUs', 'unknown');
   return of('ControllerUnreachable', 'unknown');

@@ -60,7 +60,7 @@ export class ExchangeLog {
         get writer() {
           return real.writer;
         },
-        follow: (look, sink, signal) => real.follow(look, sink, signal),
+        follow: (command, sink, signal) => real.follow(command, sink, signal),
         close: () => real.close(),
       };
     };
@@ -76,9 +76,16 @@ export class ExchangeLog {
 function writingReader(reader: HostReader, written: Exchange[], now: () => Instant, prefix = ''): HostReader {
   const write = (command: string, kind: Exchange['kind'], answer: string, at: Instant, tookMs?: number): void => {
     if (written.length >= exchangeLimit * 2) return;
-    const kept = answer.slice(0, answerLimit);
+    const retained = answer.slice(0, answerLimit);
     const took = tookMs ?? now() - at;
-    written.push({command: prefix + command, kind, answer: kept, at, tookMs: took, cut: answer.length - kept.length});
+    written.push({
+      command: prefix + command,
+      kind,
+      answer: retained,
+      at,
+      tookMs: took,
+      cut: answer.length - retained.length,
+    });
   };
   const asked = async <T>(command: string, ask: () => Promise<T>, text: (answer: T) => string): Promise<T> => {
     const at = now();
@@ -94,13 +101,13 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
   return {
     host: reader.host,
     address: reader.address,
-    look: (look, signal) => asked(lineOf(look), () => reader.look(look, signal), outputText),
-    async readAll(looks, signal) {
+    read: (command, signal) => asked(lineOf(command), () => reader.read(command, signal), outputText),
+    async readAll(commands, signal) {
       const at = now();
-      const results = await reader.readAll(looks, signal);
+      const results = await reader.readAll(commands, signal);
       for (const result of results) {
         const {kind, text, tookMs} = resultText(result);
-        write(lineOf(result.look), kind, text, at, tookMs);
+        write(lineOf(result.command), kind, text, at, tookMs);
       }
       return results;
     },
@@ -116,8 +123,8 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
   };
 }
 
-function lineOf(look: ReadCommand): string {
-  return quoteArgv(look.argv);
+function lineOf(command: ReadCommand): string {
+  return quoteArgv(command.argv);
 }
 
 function outputText({stdout, stderr, exitCode}: Output): string {

@@ -66,10 +66,10 @@ function unlessNowhere(input: JudgeInput, id: PerHostProbe & ServiceId, part: Ju
   }));
   const absent = readings.filter(({reading}) => reading.kind === 'none' && reading.why === 'not-deployed').length;
   const dark = readings.filter(({reading}) => reading.kind === 'lost').length;
-  const silent = readings.every(
+  const unresponsive = readings.every(
     ({reading, reach}) => reading.kind === 'none' || (reading.kind === 'lost' && reach.kind === 'lost'),
   );
-  if (absent === 0 || !silent) return part;
+  if (absent === 0 || !unresponsive) return part;
   if (absent <= dark) return {...part, verdict: {...part.verdict, level: rollUp([part.verdict.level, 'unknown'])}};
   const cells = Object.entries(part.verdict.controllers).map(([host, cell]): [HostName, Cell] => [
     host,
@@ -105,7 +105,7 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
     {
       address: controller.ip_address,
       reach: readingOf(input.snapshot, 'reach', controller.hostname).kind,
-      confirmedLost: witnessOf(input, controller.hostname).standing === 'lost',
+      confirmedLost: witnessOf(input, controller.hostname).presence === 'lost',
     },
   ]);
   return Object.fromEntries(entries);

@@ -170,7 +170,7 @@ export type ChangeWatchDeps = {
   /** Without keys: everything. */
   poke(keys: readonly string[] | undefined): void;
   /** Told whenever the streams of a controller begin or cease to be heard. */
-  told(host: HostName, open: boolean, why: Text | null): void;
+  reported(host: HostName, open: boolean, why: Text | null): void;
 };
 
 /** Of those who told of the change: behind the costly questions about everything else their answers would wait. */
@@ -194,28 +194,28 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
       deps.poke(undefined);
     }, headStartMs).unref();
   };
-  const follow = (host: HostName, ear: Ear, look: ReadCommand, wakeOf: (line: string) => Wake): void => {
+  const follow = (host: HostName, ear: Ear, command: ReadCommand, wakeOf: (line: string) => Wake): void => {
     const sink = {
       onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
-        if (state.kind === 'open') ear.open.add(look.name);
-        else ear.open.delete(look.name);
-        const heard = ear.open.size === looksOf.length;
-        if (heard === ear.heard) return;
-        ear.heard = heard;
-        deps.told(host, heard, state.error?.message ?? null);
+        if (state.kind === 'open') ear.open.add(command.name);
+        else ear.open.delete(command.name);
+        const received = ear.open.size === readsOf.length;
+        if (received === ear.heard) return;
+        ear.heard = received;
+        deps.reported(host, received, state.error?.message ?? null);
         // What happened before the first line, or while nothing was heard, is found by asking.
         deps.poke(undefined);
       },
     };
-    transport.connection(host).follow(look, sink, abort.signal);
+    transport.connection(host).follow(command, sink, abort.signal);
   };
 
-  const looksOf: readonly (readonly [ReadCommand, (line: string) => Wake])[] = [
+  const readsOf: readonly (readonly [ReadCommand, (line: string) => Wake])[] = [
     [addressChangesCommand, (line) => wakeOfAddress(line, config.network.vip)],
     [unitChangesCommand, wakeOfJournal],
   ];
-  for (const [host, ear] of ears) for (const [look, wakeOf] of looksOf) follow(host, ear, look, wakeOf);
+  for (const [host, ear] of ears) for (const [command, wakeOf] of readsOf) follow(host, ear, command, wakeOf);
 
   const isOpen = (host: HostName): boolean => ears.get(host)?.heard === true;
   return {

@@ -80,7 +80,7 @@ export type PollerOptions = {
    * Milliseconds after every round moment of the wall clock (`now`) at which what is watched is asked. For those of many pollers
    * on machines that share something: with a different one each, they do not all ask in the same second. Absent: from its start.
    */
-  readonly beatLateMs?: number;
+  readonly heartbeatLateMs?: number;
   /** A bug in a probe or judge. Polling goes on: a console for outages does not stop at one. */
   failed(thrown: unknown): void;
 };
@@ -117,8 +117,8 @@ type Round = {
  * Milliseconds to the next multiple of the interval, so that all that is watched is asked in one breath and judged once: an
  * idle console is woken, and judges, a few times a minute in place of twice a second.
  */
-function toNextBeat(everyMs: number, {beatLateMs, now}: PollerOptions): number {
-  const clock = beatLateMs === undefined ? performance.now() : now() - beatLateMs;
+function toNextHeartbeat(everyMs: number, {heartbeatLateMs, now}: PollerOptions): number {
+  const clock = heartbeatLateMs === undefined ? performance.now() : now() - heartbeatLateMs;
   return everyMs - (clock % everyMs);
 }
 
@@ -179,7 +179,7 @@ export function startPoller(options: PollerOptions): Poller {
     }
     // What was not answered is not watched either: the stream comes from the same place.
     const watched = round.answered && options.isWatched?.(task.key) === true;
-    return watched && task.watchedMs !== undefined ? toNextBeat(task.watchedMs, options) : task.intervalMs;
+    return watched && task.watchedMs !== undefined ? toNextHeartbeat(task.watchedMs, options) : task.intervalMs;
   };
 
   const poke = (task: PollTask, round: Round): void => {

@@ -117,9 +117,10 @@ function keepHearing(
   return Object.fromEntries(
     Object.entries(merged).map(([host, reading]) => {
       const before = first[host];
-      const hears = before?.kind === 'seen' ? before.value.hears : undefined;
-      if (reading.kind !== 'seen' || reading.value.hears !== undefined || hears === undefined) return [host, reading];
-      return [host, {...reading, value: {...reading.value, hears}}];
+      const receives = before?.kind === 'seen' ? before.value.hears : undefined;
+      if (reading.kind !== 'seen' || reading.value.hears !== undefined || receives === undefined)
+        return [host, reading];
+      return [host, {...reading, value: {...reading.value, hears: receives}}];
     }),
   );
 }

@@ -5,7 +5,7 @@ import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import {readSiteFiles} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput, ActionRequest} from '../core/action-offer.ts';
+import type {ActionInput, ActionRequest} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
 import {foldRunEvent, noProgress} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
@@ -54,19 +54,19 @@ const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
  */
 export function patienceFor(snapshot: Snapshot): number {
   const reach = Object.entries(snapshot.hosts.reach);
-  const heard = (host: HostName): readonly boolean[] =>
+  const received = (host: HostName): readonly boolean[] =>
     reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
   const each = reach.map(([host, reading]): keyof typeof patienceMs => {
     if (reading.kind !== 'lost') return 'there';
     if (reading.error.code !== 'timeout') return 'gone';
-    const pings = heard(host);
+    const pings = received(host);
     if (pings.includes(true)) return 'there';
     return pings.includes(false) ? 'gone' : 'unheard';
   });
   return Math.min(patienceMs.there, ...each.map((state) => patienceMs[state]));
 }
 
-export type {ActionRequest} from '../core/action-offer.ts';
+export type {ActionRequest} from '../core/action-form.ts';
 
 /** What the action said, and the evidence that it said it about. */
 export type Asked = {readonly answer: PlanResult; readonly snapshot: Snapshot};
@@ -102,20 +102,20 @@ export async function askWithEvidence(request: ActionRequest, deps: AskDeps, sig
   const soon = AbortSignal.any([signal, AbortSignal.timeout(pastMs)]);
   const remembered = pastOperations(state, config.cluster.name, controllers, soon);
   const run = await namedRun(request.input, state);
-  for (let looks = 1; ; looks += 1) {
+  for (let reads = 1; ; reads += 1) {
     const snapshot = {
-      ...(await withBundle(await look(request, deps, signal), config.packages?.offline)),
+      ...(await withBundle(await read(request, deps, signal), config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
     };
     const past = await remembered;
     const answer = planOf(request, snapshot, config, {past, ...run});
     if (answer.kind !== 'refusal' || !hasHoles(snapshot) || signal.aborted) return {answer, snapshot};
-    if (looks > 1 && performance.now() - since > patienceFor(snapshot)) return {answer, snapshot};
+    if (reads > 1 && performance.now() - since > patienceFor(snapshot)) return {answer, snapshot};
     await pauseUnlessAborted(pauseMs, signal);
   }
 }
 
-function look(request: ActionRequest, {config, transport, progress}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
+function read(request: ActionRequest, {config, transport, progress}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
   return collect(
     plannerOf(request.action).needs,
     {config: narrowed(config, request), transport, now: () => Date.now(), progress},

@@ -34,8 +34,11 @@ const programFolders = ['/usr/sbin', '/usr/bin'];
  */
 export function sudoersFor(config: ClusterConfig, user: string): string {
   const lines = patterns(config)
-    .filter((look) => look.privileged)
-    .flatMap((look) => [`# ${look.name}`, ...programFolders.map((folder) => sudoersLine(user, folder, look.argv))]);
+    .filter((command) => command.privileged)
+    .flatMap((command) => [
+      `# ${command.name}`,
+      ...programFolders.map((folder) => sudoersLine(user, folder, command.argv)),
+    ]);
   return [
     '# What hpcha-tui may look at as root on a controller. Generated: hpcha-tui config sudoers; visudo -cf checks it.',
     '# Looks are asked every few seconds: those that are allowed are not logged, refused ones are.',

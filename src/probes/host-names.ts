@@ -20,7 +20,7 @@ export function parseResolved(text: string): readonly string[] {
 }
 
 /** A name server is not asked every two seconds, least of all one that does not answer. */
-const keptMs = 60_000;
+const cachedMs = 60_000;
 const resolved = new WeakMap<
   ClusterConfig,
   Map<string, {readonly at: number; readonly addresses: readonly string[]}>
@@ -43,7 +43,7 @@ export async function withAliases(
   const cache = resolved.get(config) ?? new Map();
   resolved.set(config, cache);
   const key = (name: string): string => `${reader.host} ${name}`;
-  const due = strange.filter((name) => Date.now() - (cache.get(key(name))?.at ?? 0) > keptMs);
+  const due = strange.filter((name) => Date.now() - (cache.get(key(name))?.at ?? 0) > cachedMs);
   const results = due.length === 0 ? [] : await reader.readAll(due.map(resolveCommand), signal);
   for (const [index, result] of results.entries()) {
     const addresses = result.kind === 'output' ? parseResolved(result.output.stdout) : [];

@@ -41,8 +41,8 @@ export function settingsCommand(targets: readonly string[]): ReadCommand {
 }
 
 /** Rejects where the answer is cut off or was denied: half an inventory would hide what a takeover loses. */
-export async function readWhole(reader: HostReader, look: ReadCommand, signal: AbortSignal): Promise<string> {
-  return whole(reader, wholeText({kind: 'output', look, output: await reader.look(look, signal)}));
+export async function readWhole(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
+  return whole(reader, wholeText({kind: 'output', command, output: await reader.read(command, signal)}));
 }
 
 function whole<T>(reader: HostReader, read: T | null): T {
@@ -74,11 +74,11 @@ export async function readInventory(
   const units = parseUnitCommands(
     await ask('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
   );
-  const sockets = wordsByLine(await ask('sockets', 'ss', '-Htan', '--cgroup'));
+  const sockets = fieldsByLine(await ask('sockets', 'ss', '-Htan', '--cgroup'));
   const keepalived = await withIncludes(
     reader,
     await readWhole(reader, keepalivedConfCommand(), signal),
-    {includeOf: keepalivedInclude, look: keepalivedConfCommand},
+    {includeOf: keepalivedInclude, read: keepalivedConfCommand},
     signal,
   );
   const redisFile = async (program: RegExp): Promise<RedisFile | null> => {
@@ -88,7 +88,7 @@ export async function readInventory(
     return {unit, path, directives: (await readRedisConf(reader, path, signal)).map(withoutPassword)};
   };
   return {
-    files: wordsByLine(await ask('files', 'find', ...folders, '-maxdepth', '1', '-type', 'f'))
+    files: fieldsByLine(await ask('files', 'find', ...folders, '-maxdepth', '1', '-type', 'f'))
       .map((words) => words.join(' '))
       .sort(),
     units,
@@ -103,11 +103,11 @@ export async function readInventory(
       .filter(([state]) => state === 'ESTAB')
       .map(([, , , own, other]) => ({port: endOf(own).port, peer: endOf(other).address, peerPort: endOf(other).port})),
     accounts: await readAccounts(reader, signal),
-    hosts: wordsByLine(await ask('hosts', 'sed', 's/#.*//', '/etc/hosts')),
+    hosts: fieldsByLine(await ask('hosts', 'sed', 's/#.*//', '/etc/hosts')),
   };
 }
 
-export function wordsByLine(text: string): readonly (readonly string[])[] {
+export function fieldsByLine(text: string): readonly (readonly string[])[] {
   return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
 }
 
@@ -168,7 +168,7 @@ export async function readRedisConf(
   const files = await withIncludes(
     reader,
     await readWhole(reader, settingsCommand([path]), signal),
-    {includeOf, look: settingsCommand},
+    {includeOf, read: settingsCommand},
     signal,
   );
   return inReadingOrder(whole(reader, files), path, includeOf).map(({text}) => redisWords(text));

@@ -76,7 +76,7 @@ export type LostReading = Extract<Reading<unknown>, {kind: 'lost'}>;
 export type LostCell = {
   readonly cell: Cell;
   /** How the controller itself stands; `reached`: it is there, only this reading failed. */
-  readonly standing: Presence;
+  readonly presence: Presence;
   /** Only where the controller is reached: an unreachable controller has one finding for itself, not one a service. */
   readonly findings: readonly Finding[];
 };
@@ -86,11 +86,11 @@ export type LostCell = {
  * to critical where redundancy is gone); everything else that cannot be seen is unknown.
  */
 export function lostCell(input: JudgeInput, service: ServiceId, host: HostName, reading: LostReading): LostCell {
-  const {standing} = witnessOf(input, host);
+  const {presence} = witnessOf(input, host);
   const at: Instant | null = reading.last?.at ?? null;
-  if (standing === 'lost') return {cell: cellOf('warning', word('lost'), at), standing, findings: []};
-  if (standing !== 'reached') return {cell: cellOf('unknown', word('unreachable'), at), standing, findings: []};
-  return {cell: cellOf('unknown', word('no-answer'), at), standing, findings: [lostFinding(service, host, reading)]};
+  if (presence === 'lost') return {cell: cellOf('warning', word('lost'), at), presence, findings: []};
+  if (presence !== 'reached') return {cell: cellOf('unknown', word('unreachable'), at), presence, findings: []};
+  return {cell: cellOf('unknown', word('no-answer'), at), presence, findings: [lostFinding(service, host, reading)]};
 }
 
 /** The cell of a service that is not enabled, not deployed or was not asked on this controller. */
@@ -99,8 +99,8 @@ export function noneCell(why: 'not-asked' | 'not-enabled' | 'not-deployed'): Cel
   return {reading: 'none', level: 'none', word: word(id), at: null, facts: {}};
 }
 
-function cellOf(level: 'warning' | 'unknown', said: Message, at: Instant | null): Cell {
-  return {reading: 'lost', level, word: said, at, facts: {}};
+function cellOf(level: 'warning' | 'unknown', output: Message, at: Instant | null): Cell {
+  return {reading: 'lost', level, word: output, at, facts: {}};
 }
 
 function lostFinding(service: ServiceId, host: HostName, reading: LostReading): Finding {
@@ -139,7 +139,7 @@ export function serviceCells<T, Host>(
     else if (reading.kind === 'lost') {
       const judged = lostCell(input, service, host.host, reading);
       cells[host.host] = judged.cell;
-      lost.push(...judged.findings, ...(judged.standing === 'lost' ? [gone(host)] : []));
+      lost.push(...judged.findings, ...(judged.presence === 'lost' ? [gone(host)] : []));
     } else cells[host.host] = seenCell(host.host, reading.at, seen, shown(host, reading.value));
   }
   return {cells, lost};

@@ -46,7 +46,7 @@ export function grepTargets(pattern: string): readonly string[] {
 type Fetching = {
   readonly includeOf: IncludeOf;
   /** The command that prints `file:line` for those words of grep. */
-  look(targets: readonly string[]): ReadCommand;
+  read(targets: readonly string[]): ReadCommand;
   /** Folders that `first` holds whole. */
   readonly covered?: readonly string[];
 };
@@ -55,7 +55,7 @@ type Fetching = {
 export async function withIncludes(
   reader: HostReader,
   first: string,
-  {includeOf, look, covered = []}: Fetching,
+  {includeOf, read, covered = []}: Fetching,
   signal: AbortSignal,
 ): Promise<OptionFiles | null> {
   const files = new Map(linesByFile(first));
@@ -68,7 +68,7 @@ export async function withIncludes(
     if (due.length === 0) break;
     for (const path of due) asked.add(path);
     for (const result of await reader.readAll(
-      due.map((path) => look(grepTargets(path))),
+      due.map((path) => read(grepTargets(path))),
       signal,
     )) {
       const text = wholeText(result);

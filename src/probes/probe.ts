@@ -43,13 +43,13 @@ export type PerHostProbeDefinition<P extends PerHostProbe> = ProbeTiming & {
 };
 
 /** What the controllers say of their own part of Gluster, at about the same moment. */
-export type OwnWords = Readonly<Record<HostName, Reading<GlusterFacts>>>;
+export type OwnReports = Readonly<Record<HostName, Reading<GlusterFacts>>>;
 
 export type ClusterProbeContext<P extends PerClusterProbe = PerClusterProbe> = {
   readonly config: ClusterConfig;
   readonly now: () => Instant;
   /** A question about the whole may be answered by what its parts say; that is then asked of nobody twice. */
-  ownWords(): Promise<OwnWords>;
+  ownReports(): Promise<OwnReports>;
   /** What this question was last answered, for parts of it that need not be asked every time; null where it never was. */
   readonly before: PerClusterFacts[P] | null;
 };
@@ -59,7 +59,7 @@ export type PerClusterProbeDefinition<P extends PerClusterProbe> = ProbeTiming &
   readonly id: P;
   readonly service: ServiceId;
   /** Controllers in the order in which to ask; the first that answers is the vantage (rotating on failure). */
-  vantages(snapshot: Snapshot, config: ClusterConfig): readonly string[];
+  observers(snapshot: Snapshot, config: ClusterConfig): readonly string[];
   /** false: an answer from the edge of the cluster; another vantage is asked, and this one only kept for want of a better. */
   isWhole?(value: PerClusterFacts[P]): boolean;
   read(

@@ -27,7 +27,7 @@ export type GateOptions = {
   /** Once a host is lost, everything else ends this long after the start; undefined: as its own timeouts allow. */
   readonly afterLossUntilMs: number | undefined;
   /** Called once, `lateAfterMs` after the first host was reached, if others still are not. */
-  readonly onLate: (reached: readonly HostName[], silent: readonly HostName[]) => void;
+  readonly onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => void;
   readonly lateAfterMs: number;
 };
 
@@ -111,8 +111,8 @@ export class ReachGate {
   #tellLate(): void {
     const hosts = (state: Gate['state']) =>
       [...this.#gates].filter(([, gate]) => gate.state === state).map(([host]) => host);
-    const silent = hosts('open');
-    if (silent.length > 0) this.#options.onLate(hosts('reached'), silent);
+    const unresponsive = hosts('open');
+    if (unresponsive.length > 0) this.#options.onLate(hosts('reached'), unresponsive);
   }
 
   #startHurry(): void {
@@ -154,7 +154,7 @@ function asError(where: HostName, {code, what, hint}: ReadError): HpchaError {
 // While one controller cannot be reached, the others are asked whether its network still answers them (docs/services.md#peers-as-witnesses).
 
 /** Two vantages are enough to tell, and more would only cost time. */
-const vantages = 2;
+const observers = 2;
 
 export class PeerPings {
   readonly #config: ClusterConfig;
@@ -168,21 +168,21 @@ export class PeerPings {
   constructor(
     config: ClusterConfig,
     readerOf: (host: HostName) => HostReader,
-    onSilent: (host: HostName) => void,
+    onUnresponsive: (host: HostName) => void,
     signal: AbortSignal,
   ) {
     this.#config = config;
     this.#readerOf = readerOf;
-    this.#onSilent = onSilent;
+    this.#onSilent = onUnresponsive;
     this.#signal = signal;
   }
 
   /** Starts asking; what cannot be asked (no ping there, a lost connection) is simply not heard. */
-  ask(reached: readonly HostName[], silent: readonly HostName[]): void {
-    for (const to of silent) {
+  ask(reached: readonly HostName[], unresponsive: readonly HostName[]): void {
+    for (const to of unresponsive) {
       const address = this.#config.nodes.controllers.find((each) => each.hostname === to)?.ip_address;
       if (address === undefined) continue;
-      const asked = reached.slice(0, vantages).map((from) => this.#askOne(from, to, address));
+      const asked = reached.slice(0, observers).map((from) => this.#askOne(from, to, address));
       this.#pending.push(this.#conclude(to, asked));
     }
   }
@@ -214,14 +214,14 @@ export class PeerPings {
 /** The readings of `reach` with what each controller heard of the silent ones. */
 export function withPings(
   readings: Readonly<Record<HostName, Reading<ReachFacts>>>,
-  heard: ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>,
+  received: ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>,
 ): Readonly<Record<HostName, Reading<ReachFacts>>> {
-  const told = Object.entries(readings).map(([host, reading]): readonly [HostName, Reading<ReachFacts>] => {
-    const hears = heard.get(host);
-    if (reading.kind !== 'seen' || hears === undefined) return [host, reading];
-    return [host, {...reading, value: {...reading.value, hears: Object.fromEntries(hears)}}];
+  const reported = Object.entries(readings).map(([host, reading]): readonly [HostName, Reading<ReachFacts>] => {
+    const receives = received.get(host);
+    if (reading.kind !== 'seen' || receives === undefined) return [host, reading];
+    return [host, {...reading, value: {...reading.value, hears: Object.fromEntries(receives)}}];
   });
-  return Object.fromEntries(told);
+  return Object.fromEntries(reported);
 }
 
 // Asks whether a host can be reached at all, and who we are there.

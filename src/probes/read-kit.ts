@@ -35,30 +35,30 @@ export type Answers = ReadonlyMap<string, ReadResult>;
 
 /** Answers of `readAll` by the looks' names. */
 export function answersOf(results: readonly ReadResult[]): Answers {
-  return new Map(results.map((result) => [result.look.name, result]));
+  return new Map(results.map((result) => [result.command.name, result]));
 }
 
 /** The output of a look without which there are no facts. Throws its own error: silence is never an empty list. */
-export function mustHave(answers: Answers, look: Pick<ReadCommand, 'name'>, where: string): Output {
-  const result = answers.get(look.name);
+export function mustHave(answers: Answers, command: Pick<ReadCommand, 'name'>, where: string): Output {
+  const result = answers.get(command.name);
   if (result === undefined)
-    throw new Failure({code: 'bug', where, what: t('{command} was not asked', {command: look.name})});
+    throw new Failure({code: 'bug', where, what: t('{command} was not asked', {command: command.name})});
   if (result.kind === 'error') throw result.error;
   if (result.output.truncated) {
     throw new Failure({
       code: 'parse',
       where,
-      what: t('the answer of {name} is too long and was cut', {name: look.name}),
+      what: t('the answer of {name} is too long and was cut', {name: command.name}),
     });
   }
   return result.output;
 }
 
 /** The output, or null where the program is not installed there. Every other failure is thrown. */
-export function mayLack(answers: Answers, look: Pick<ReadCommand, 'name'>, where: string): Output | null {
-  const result = answers.get(look.name);
+export function mayLack(answers: Answers, command: Pick<ReadCommand, 'name'>, where: string): Output | null {
+  const result = answers.get(command.name);
   if (result?.kind === 'error' && isAbsence(result.error)) return null;
-  return mustHave(answers, look, where);
+  return mustHave(answers, command, where);
 }
 
 /** Exit 127 is a shell's word for "no such program"; transports that notice it themselves say `missing`. */

@@ -31,7 +31,7 @@ export const watchedUnits: readonly string[] = [
  * What systemd says when a unit starts, stops or dies; keepalived's transitions; Galera's membership and state. The filter runs
  * on the controller, so that a busy slurmctld's log is never sent. Upper case in it makes journalctl heed case.
  */
-const tellingWords = [
+const reportingPattern = [
   'Started ',
   'Stopp(ed|ing) ',
   'Reload',
@@ -60,7 +60,7 @@ export const unitChangesCommand: ReadCommand = defineCommand(
     'json',
     fields,
     ...watchedUnits.flatMap((unit) => ['-u', unit]),
-    `--grep=${tellingWords}`,
+    `--grep=${reportingPattern}`,
   ],
   {privileged: true},
 );
@@ -140,8 +140,8 @@ const lineSchema = z.looseObject({
 
 /** A line of `unit-changes`. What cannot be read calls for a look at everything: it is a change that nobody understands. */
 export function wakeOfJournal(line: string): Wake {
-  const told = jsonOrUndefined(line);
-  const read = lineSchema.safeParse(told);
+  const reported = jsonOrUndefined(line);
+  const read = lineSchema.safeParse(reported);
   if (!read.success) return everything;
   const {MESSAGE, UNIT, _SYSTEMD_UNIT: own} = read.data;
   const message = typeof MESSAGE === 'string' ? MESSAGE : '';
@@ -191,19 +191,19 @@ export type ReadLogLine = {readonly line: LogLine; readonly micros: number; read
 export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
   const read = schema.safeParse(jsonOrUndefined(text));
   if (!read.success) return null;
-  const told = read.data;
-  const micros = Number(told.__REALTIME_TIMESTAMP);
+  const reported = read.data;
+  const micros = Number(reported.__REALTIME_TIMESTAMP);
   if (!Number.isFinite(micros)) return null;
-  const priority = Number(told.PRIORITY ?? '6');
-  const unit = told.UNIT ?? (told._SYSTEMD_UNIT === 'init.scope' ? undefined : told._SYSTEMD_UNIT);
+  const priority = Number(reported.PRIORITY ?? '6');
+  const unit = reported.UNIT ?? (reported._SYSTEMD_UNIT === 'init.scope' ? undefined : reported._SYSTEMD_UNIT);
   const line: LogLine = {
     at: Math.floor(micros / 1000),
     host,
-    unit: unit ?? told.SYSLOG_IDENTIFIER ?? '?',
+    unit: unit ?? reported.SYSLOG_IDENTIFIER ?? '?',
     priority: priority >= 0 && priority <= 7 ? priority : 6,
-    text: textOf(told.MESSAGE),
+    text: textOf(reported.MESSAGE),
   };
-  return {line, micros, cursor: told.__CURSOR ?? ''};
+  return {line, micros, cursor: reported.__CURSOR ?? ''};
 }
 
 /** journald writes a message that is no clean text as a list of bytes; control characters have no place on a screen. */

@@ -70,10 +70,10 @@ const separator = '--';
 const showArgs = unitShowCommand('', ['']).argv.slice(0, -1);
 
 /** Units that a look asks for, or undefined where it is another kind of look. */
-export function unitsOf(look: ReadCommand): readonly string[] | undefined {
-  const cut = look.argv.indexOf(separator);
-  const words = look.argv.slice(0, cut + 1);
-  return cut > 0 && words.join('\0') === showArgs.join('\0') ? look.argv.slice(cut + 1) : undefined;
+export function unitsOf(command: ReadCommand): readonly string[] | undefined {
+  const cut = command.argv.indexOf(separator);
+  const words = command.argv.slice(0, cut + 1);
+  return cut > 0 && words.join('\0') === showArgs.join('\0') ? command.argv.slice(cut + 1) : undefined;
 }
 
 /**
@@ -84,16 +84,18 @@ export function gatherUnits(inner: HostReader, signal: AbortSignal): HostReader 
   const gathering = new UnitGathering(inner, signal);
   return {
     ...inner,
-    look: async (look, own) =>
-      unitsOf(look) === undefined ? inner.look(look, own) : outputOf(await gathering.ask(look)),
-    readAll: async (looks, own) => {
-      const others = looks.filter((look) => unitsOf(look) === undefined);
+    read: async (command, own) =>
+      unitsOf(command) === undefined ? inner.read(command, own) : outputOf(await gathering.ask(command)),
+    readAll: async (commands, own) => {
+      const others = commands.filter((command) => unitsOf(command) === undefined);
       const [units, rest] = await Promise.all([
-        Promise.all(looks.filter((look) => unitsOf(look) !== undefined).map((look) => gathering.ask(look))),
+        Promise.all(
+          commands.filter((command) => unitsOf(command) !== undefined).map((command) => gathering.ask(command)),
+        ),
         others.length === 0 ? [] : inner.readAll(others, own),
       ]);
-      const results = new Map([...units, ...rest].map((result) => [result.look, result]));
-      return looks.map((look) => results.get(look) ?? missing(look, inner.host));
+      const results = new Map([...units, ...rest].map((result) => [result.command, result]));
+      return commands.map((command) => results.get(command) ?? missing(command, inner.host));
     },
   };
 }
@@ -103,11 +105,11 @@ function outputOf(result: ReadResult) {
   return result.output;
 }
 
-function missing(look: ReadCommand, where: string): ReadResult {
+function missing(command: ReadCommand, where: string): ReadResult {
   return {
     kind: 'error',
-    look,
-    error: new HpchaError({code: 'bug', where, what: t('{command} has no answer', {command: look.name})}),
+    command,
+    error: new HpchaError({code: 'bug', where, what: t('{command} has no answer', {command: command.name})}),
   };
 }
 
@@ -121,11 +123,11 @@ class UnitGathering {
     this.#signal = signal;
   }
 
-  async ask(look: ReadCommand): Promise<ReadResult> {
+  async ask(command: ReadCommand): Promise<ReadResult> {
     this.#pending ??= this.#open();
     const {units, answer} = this.#pending;
-    for (const unit of unitsOf(look) ?? []) units.add(unit);
-    return share(look, await answer, [...units], this.#inner.host);
+    for (const unit of unitsOf(command) ?? []) units.add(unit);
+    return share(command, await answer, [...units], this.#inner.host);
   }
 
   #open(): {readonly units: Set<string>; readonly answer: Promise<ReadResult>} {
@@ -133,24 +135,24 @@ class UnitGathering {
     // All probes of a collection start in one synchronous turn, so the end of that turn is when all have asked.
     const answer = Promise.resolve().then(async () => {
       this.#pending = undefined;
-      const look = unitShowCommand('units', [...units]);
-      const [result] = await this.#inner.readAll([look], this.#signal);
-      return result ?? missing(look, this.#inner.host);
+      const command = unitShowCommand('units', [...units]);
+      const [result] = await this.#inner.readAll([command], this.#signal);
+      return result ?? missing(command, this.#inner.host);
     });
     return {units, answer};
   }
 }
 
 /** The blocks of one look's units, in its own order, cut from the common answer. */
-function share(look: ReadCommand, common: ReadResult, order: readonly string[], where: string): ReadResult {
-  if (common.kind === 'error') return {kind: 'error', look, error: common.error};
+function share(command: ReadCommand, common: ReadResult, order: readonly string[], where: string): ReadResult {
+  if (common.kind === 'error') return {kind: 'error', command, error: common.error};
   const blocks = common.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
   if (blocks.length !== order.length) {
     const what = `systemctl show answered for ${blocks.length} of ${order.length} units`;
-    return {kind: 'error', look, error: new HpchaError({code: 'parse', where, what})};
+    return {kind: 'error', command, error: new HpchaError({code: 'parse', where, what})};
   }
-  const own = (unitsOf(look) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
-  return {kind: 'output', look, output: {...common.output, stdout: `${own.join('\n\n')}\n`}};
+  const own = (unitsOf(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
+  return {kind: 'output', command, output: {...common.output, stdout: `${own.join('\n\n')}\n`}};
 }
 
 /** A reader for machines whose units have other names (`units` of the configuration). Answers are matched by position, so nobody else notices. */
@@ -159,17 +161,17 @@ export function withUnitNames(inner: HostReader, {units}: ClusterConfig): HostRe
   const names = new Map(
     Object.entries(units).map(([ours, theirs]) => [`${ours}.service`, `${theirs.replace(/\.service$/, '')}.service`]),
   );
-  const theirs = (look: ReadCommand): ReadCommand => {
-    const [first, ...more] = unitsOf(look)?.map((unit) => names.get(unit) ?? unit) ?? [];
-    return first === undefined ? look : unitShowCommand(look.name, [first, ...more]);
+  const theirs = (command: ReadCommand): ReadCommand => {
+    const [first, ...more] = unitsOf(command)?.map((unit) => names.get(unit) ?? unit) ?? [];
+    return first === undefined ? command : unitShowCommand(command.name, [first, ...more]);
   };
   return {
     ...inner,
-    look: (look, signal) => inner.look(theirs(look), signal),
-    readAll: async (looks, signal) =>
-      (await inner.readAll(looks.map(theirs), signal)).map((result, index) => ({
+    read: (command, signal) => inner.read(theirs(command), signal),
+    readAll: async (commands, signal) =>
+      (await inner.readAll(commands.map(theirs), signal)).map((result, index) => ({
         ...result,
-        look: looks[index] ?? result.look,
+        command: commands[index] ?? result.command,
       })),
   };
 }

@@ -80,14 +80,14 @@ export async function waitForChecks(
   signal: AbortSignal,
 ): Promise<ChecksSeen> {
   const start = deps.clock.now();
-  let said = start;
+  let reportedAt = start;
   let pause = firstPauseMs;
   for (;;) {
     const seen = await askChecks(checks, home, deps, signal);
     const now = deps.clock.now();
     if (seen.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.isEnough()) return seen;
-    if (now - said >= progressEveryMs) {
-      said = now;
+    if (now - reportedAt >= progressEveryMs) {
+      reportedAt = now;
       const times = {passed: seconds(now - start), limit: seconds(options.timeoutMs)};
       options.progress(
         t('waiting for {checks}, {passed} s of {limit} s: {saw}', {
@@ -225,13 +225,13 @@ class StepRun {
   private async apply(context: ApplyContext): Promise<Applied> {
     const {operation, receives, timeoutMs} = this.step;
     if (receives === undefined) return applyOperation(operation, context, this.signal);
-    const tell = (): void => {
+    const report = (): void => {
       context.inspector.inspect(['du', '-sh', receives], {timeoutMs: askTimeoutMs}, this.signal).then(
         ({stdout}) => this.progress(t('{size} received so far', {size: stdout.split('\t')[0] ?? ''})),
         (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).text),
       );
     };
-    const timer = setInterval(tell, 30_000);
+    const timer = setInterval(report, 30_000);
     try {
       return await applyOperation(operation, {...context, timeoutMs: longestTransferMs}, this.signal);
     } finally {

@@ -77,8 +77,8 @@ export async function seeGenerated(
   const found = new Map<string, Secret>();
   const lacking: {host: HostName; name: string}[] = [];
   for (const name of names) {
-    const kept = await Promise.all(inspectors.map((inspector) => readKept(name, inspector, signal)));
-    const keepers = kept.filter((each) => each.kind === 'kept');
+    const stored = await Promise.all(inspectors.map((inspector) => readStored(name, inspector, signal)));
+    const keepers = stored.filter((each) => each.kind === 'kept');
     const [first] = keepers;
     if (new Set(keepers.map(({value}) => value)).size > 1)
       throw conflict(
@@ -86,7 +86,7 @@ export async function seeGenerated(
         keepers.map(({host}) => host),
       );
     if (first !== undefined) found.set(name, new Secret(first.value));
-    for (const each of kept) if (each.kind === 'lacking') lacking.push({host: each.host, name});
+    for (const each of stored) if (each.kind === 'lacking') lacking.push({host: each.host, name});
   }
   return {found, lacking, absent: names.filter((name) => !found.has(name))};
 }
@@ -123,11 +123,11 @@ export function makeSecret(name: string): Secret {
   return new Secret(randomBytes(bytes).toString('base64url'));
 }
 
-type Kept =
+type Stored =
   | {readonly kind: 'kept'; readonly host: HostName; readonly value: string}
   | {readonly kind: 'lacking' | 'lost'; readonly host: HostName};
 
-async function readKept(name: string, inspector: HostInspector, signal: AbortSignal): Promise<Kept> {
+async function readStored(name: string, inspector: HostInspector, signal: AbortSignal): Promise<Stored> {
   const {host} = inspector;
   try {
     const file = await inspector.readFile(fileOf(name), signal);

@@ -126,8 +126,8 @@ function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redac
       if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
       const step = stepOf(plan, event.step);
       if (step === undefined) return [];
-      const tells = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
-      return tells
+      const reports = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
+      return reports
         ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, longestLine)}`]
         : [];
     })

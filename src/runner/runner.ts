@@ -221,8 +221,8 @@ function notAudited(copy: string): Finding {
 
 function stopOf(thrown: unknown): RunStop {
   const {code, text, what, where, hint} = toHpchaError(thrown, 'runner');
-  const said = code === 'locked' || where === '' ? what : text;
-  return hint === undefined ? {code, what: said} : {code, what: said, hint};
+  const sentence = code === 'locked' || where === '' ? what : text;
+  return hint === undefined ? {code, what: sentence} : {code, what: sentence, hint};
 }
 
 // Between confirmation and lock the cluster may have changed: then the plan that was confirmed is not the one that fits.

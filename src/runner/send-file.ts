@@ -123,10 +123,10 @@ export async function sendFile(
 
 /** Tells how far a copy of `total` bytes is, at most every five seconds. */
 export function copyProgress(total: number, {progress}: ApplyContext): (done: number) => void {
-  let told = performance.now();
+  let reported = performance.now();
   return (done) => {
-    if (performance.now() - told < 5_000) return;
-    told = performance.now();
+    if (performance.now() - reported < 5_000) return;
+    reported = performance.now();
     progress(byteProgress(done, total));
   };
 }
@@ -166,13 +166,13 @@ export const uploadKind: OperationKind<UploadOperation> = {
   },
   async apply(upload, context, signal) {
     const items = await changed(upload, context, signal);
-    const tell = copyProgress(
+    const report = copyProgress(
       items.reduce((sum, {size}) => sum + size, 0),
       context,
     );
     let done = 0;
     for (const {local, path, size, seconds} of items) {
-      await sendFile(local, {path, mode: upload.mode}, context, (sent) => tell(done + sent), signal);
+      await sendFile(local, {path, mode: upload.mode}, context, (sent) => report(done + sent), signal);
       await mustRun(context, ['touch', '-d', `@${seconds}`, path], signal);
       done += size;
     }

@@ -1,6 +1,6 @@
 // What the console is handed by its composition (src/cli/console.ts): the only ways in which it reaches the world.
 
-import type {ActionForm, ActionRequest} from '../core/action-offer.ts';
+import type {ActionForm, ActionRequest} from '../core/action-form.ts';
 import type {Exchange} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
 import type {LogLine} from '../core/facts/host.ts';
@@ -104,7 +104,7 @@ export type ConsoleDeps = {
   watch(
     listener: (judgement: Judgement, snapshot?: Snapshot) => void,
     failed: (thrown: unknown) => void,
-    heard: (host: HostName, open: boolean, why: Text | null) => void,
+    received: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
   /** What was last asked for that reading, as sent, with the raw answers; [] where nothing is kept of it. */
   recall(probe: ProbeId, host: HostName | 'cluster'): readonly Exchange[];

@@ -1,6 +1,6 @@
 // The console's state, the events that change it, and what a reducer returns.
 
-import type {ActionRequest} from '../core/action-offer.ts';
+import type {ActionRequest} from '../core/action-form.ts';
 import type {Exchange} from '../core/argv.ts';
 import type {CommandId} from '../core/command.ts';
 import type {LogLine} from '../core/facts/host.ts';
@@ -12,7 +12,7 @@ import type {Instant, ReadError} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import type {Judgement, VipPlace} from '../core/verdict.ts';
+import type {Judgement, VipLocation} from '../core/verdict.ts';
 import type {UiTextId} from '../text/console.ts';
 import type {Alert, AlertRecord, Rung} from './alerts.ts';
 import type {ActionPlan, ConsoleSummary, PlanStage, RunSummary} from './console-deps.ts';
@@ -165,7 +165,7 @@ export type SiteSummary = {
   readonly level: CellLevel | null;
   readonly tolerance: number | null;
   /** null until its first answers. */
-  readonly vip: VipPlace | null;
+  readonly vip: VipLocation | null;
   /** When it was last judged; null: not yet. */
   readonly at: Instant | null;
   readonly openAlerts: number;

@@ -6,14 +6,14 @@ import {currentStage, isOrdered} from '../core/incident.ts';
 import type {Message, Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
-import {type Cell, type Judgement, type VipPlace, vipPlaceOf} from '../core/verdict.ts';
+import {type Cell, type Judgement, type VipLocation, vipLocationOf} from '../core/verdict.ts';
 import type {RunState, RunSummary} from './console-deps.ts';
 
 export type CellSummary = {readonly level: CellLevel; readonly reading: Cell['reading']; readonly word: Message};
 
 export type FeedEntry = {readonly at: Instant; readonly level: CellLevel} & (
   | {readonly kind: 'verdict'; readonly from: CellLevel; readonly to: CellLevel}
-  | {readonly kind: 'vip'; readonly from: VipPlace; readonly to: VipPlace}
+  | {readonly kind: 'vip'; readonly from: VipLocation; readonly to: VipLocation}
   | {readonly kind: 'reach'; readonly host: HostName; readonly answers: boolean}
   | {
       readonly kind: 'cell';
@@ -36,7 +36,7 @@ export function feedOfJudgements(before: Judgement | null, after: Judgement): re
   if (before.level !== after.level) {
     entries.push({at, level: after.level, kind: 'verdict', from: before.level, to: after.level});
   }
-  entries.push(...feedOfVip(vipPlaceOf(before), vipPlaceOf(after), at));
+  entries.push(...feedOfVip(vipLocationOf(before), vipLocationOf(after), at));
   for (const host of Object.keys(after.controllers)) entries.push(...feedOfHost(host, before, after));
   for (const incident of after.incidents ?? []) {
     const {id, level, confirmed, cause} = incident;
@@ -49,7 +49,7 @@ export function feedOfJudgements(before: Judgement | null, after: Judgement): re
 }
 
 /** That we cannot see who holds it is no outage: nobody has taken it from its owner. */
-function feedOfVip(from: VipPlace, to: VipPlace, at: Instant): readonly FeedEntry[] {
+function feedOfVip(from: VipLocation, to: VipLocation, at: Instant): readonly FeedEntry[] {
   // An address that is only being set up has no news until somebody holds it.
   if (String(from) === String(to) || (from === 'unused' && typeof to === 'string')) return [];
   const levels = {nowhere: 'critical', unknown: 'unknown', unused: 'none'} as const;

@@ -11,7 +11,7 @@ export function wordKey(service: ServiceId, host: HostName): string {
 }
 
 /** The words so far with those of the cells that are seen now. */
-export function rememberWords(
+export function rememberCells(
   words: Readonly<Record<string, Message>>,
   judgement: Judgement,
 ): Readonly<Record<string, Message>> {

@@ -1,6 +1,6 @@
 // Layers: what is on the screen, as a stack. The top one is drawn and gets the keys; below is what Esc goes back to.
 
-import type {ActionRequest} from '../core/action-offer.ts';
+import type {ActionRequest} from '../core/action-form.ts';
 import type {LogLine} from '../core/facts/host.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Instant, ReadError} from '../core/reading.ts';

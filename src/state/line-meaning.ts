@@ -1,7 +1,7 @@
 // What a typed command line means to the console. The words are the command line's own; reading them is the composition's
 // business (src/cli/console/command-line.ts), doing what they say is the reducer's.
 
-import type {ActionRequest} from '../core/action-offer.ts';
+import type {ActionRequest} from '../core/action-form.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {type ConsoleState, notify, type Reduction, settled, withEffect} from './console-state.ts';

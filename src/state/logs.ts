@@ -78,7 +78,7 @@ export type LogFilter = {
 export const allLines: LogFilter = {priority: 7, host: null, unit: null, words: ''};
 
 export function matcherOf(filter: LogFilter): (line: LogLine) => boolean {
-  const holds = holdsWords(filter.words);
+  const holds = holdsTerms(filter.words);
   return (line) =>
     line.priority <= filter.priority &&
     (filter.host === null || line.host === filter.host) &&
@@ -91,7 +91,7 @@ export function sameUnit(unit: string, wanted: string): boolean {
   return unit === wanted || unit === `${wanted}.service`;
 }
 
-function holdsWords(words: string): (line: LogLine) => boolean {
+function holdsTerms(words: string): (line: LogLine) => boolean {
   const inverse = words.startsWith('!');
   const needle = inverse ? words.slice(1) : words;
   if (needle === '') return () => true;

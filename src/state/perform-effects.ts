@@ -43,8 +43,8 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
   };
 
   /** What cannot be kept is said; it stops nothing. */
-  const keep = (kept: Promise<void>): void => {
-    kept.catch((thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}));
+  const keep = (retained: Promise<void>): void => {
+    retained.catch((thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}));
   };
 
   const perform = (effect: Effect): void => {

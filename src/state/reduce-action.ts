@@ -1,12 +1,6 @@
 // From wanting something done to asking for its plan: the menu of actions, the questions for its input, remedies, overrides.
 
-import {
-  type ActionField,
-  type ActionForm,
-  type ActionRequest,
-  type ActionValue,
-  isAsked,
-} from '../core/action-offer.ts';
+import {type ActionField, type ActionForm, type ActionRequest, type ActionValue, isAsked} from '../core/action-form.ts';
 import type {Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import type {PhaseRange} from './console-deps.ts';
@@ -71,19 +65,18 @@ function contextOf(state: ConsoleState, item: string | null, finding: Finding | 
 }
 
 /** The offers in the order of the menu: about this service, about the whole cluster, about other services. */
-export function menuOf(offers: readonly ActionForm[], service: ServiceId | null): readonly ActionForm[] {
-  if (service === null) return offers;
-  const rank = (offer: ActionForm): number =>
-    offer.services.includes(service) ? 0 : offer.services.length === 0 ? 1 : 2;
-  return [...offers].sort((a, b) => rank(a) - rank(b));
+export function menuOf(forms: readonly ActionForm[], service: ServiceId | null): readonly ActionForm[] {
+  if (service === null) return forms;
+  const rank = (form: ActionForm): number => (form.services.includes(service) ? 0 : form.services.length === 0 ? 1 : 2);
+  return [...forms].sort((a, b) => rank(a) - rank(b));
 }
 
 /** Enter on an offer: its phases dialog, its first question, or its plan at once. */
 export function beginAction(state: ConsoleState, id: string, context: ActionContext): Reduction {
-  const offer = state.summary.actions.find((one) => one.id === id);
-  if (offer === undefined) return settled(notify(state, 'notice.no-action', {action: id}));
-  if (offer.id === 'phases') return settled(openPhases(withoutMenu(state)));
-  return askNext(state, offer, {action: id, input: prefilled(offer, context), overrides: []}, 0);
+  const form = state.summary.actions.find((one) => one.id === id);
+  if (form === undefined) return settled(notify(state, 'notice.no-action', {action: id}));
+  if (form.id === 'phases') return settled(openPhases(withoutMenu(state)));
+  return askNext(state, form, {action: id, input: prefilled(form, context), overrides: []}, 0);
 }
 
 function withoutMenu(state: ConsoleState): ConsoleState {
@@ -91,8 +84,8 @@ function withoutMenu(state: ConsoleState): ConsoleState {
 }
 
 /** What the place from which it was asked says already: a service under the cursor. A host is chosen by hand, always. */
-function prefilled(offer: ActionForm, {service}: ActionContext): ActionRequest['input'] {
-  const field = offer.fields.find(
+function prefilled(form: ActionForm, {service}: ActionContext): ActionRequest['input'] {
+  const field = form.fields.find(
     ({kind, name, choices}) =>
       service !== null && name === 'service' && (kind === 'service' || choices?.includes(service)),
   );
@@ -100,11 +93,11 @@ function prefilled(offer: ActionForm, {service}: ActionContext): ActionRequest['
 }
 
 /** The next question from field `from` on whose answer is not known yet; after the last one the plan is asked for. */
-function askNext(state: ConsoleState, offer: ActionForm, request: ActionRequest, from: number): Reduction {
-  const index = offer.fields.findIndex(
+function askNext(state: ConsoleState, form: ActionForm, request: ActionRequest, from: number): Reduction {
+  const index = form.fields.findIndex(
     (field, at) => at >= from && isAsked(field, request.input) && request.input[field.name] === undefined,
   );
-  const field = offer.fields[index];
+  const field = form.fields[index];
   if (field === undefined) return askForPlan(state, request);
   if (choicesOf(state, field).length > 0) {
     return settled(pushLayer(state, {kind: 'choose', cursor: atStart, request, field: index}));
@@ -138,10 +131,10 @@ export function choiceItems(state: ConsoleState, field: ActionField): readonly s
 }
 
 export function fieldOf(state: ConsoleState, layer: LayerOf<'choose' | 'field'>): ActionField | undefined {
-  return offerOfRequest(state, layer.request)?.fields[layer.field];
+  return formOfRequest(state, layer.request)?.fields[layer.field];
 }
 
-export function offerOfRequest({summary}: ConsoleState, {action}: ActionRequest): ActionForm | undefined {
+export function formOfRequest({summary}: ConsoleState, {action}: ActionRequest): ActionForm | undefined {
   return summary.actions.find(({id}) => id === action);
 }
 
@@ -173,11 +166,11 @@ function answered(
   field: ActionField,
   value: ActionValue,
 ): Reduction {
-  const offer = offerOfRequest(state, layer.request);
-  if (offer === undefined) return settled(state);
+  const form = formOfRequest(state, layer.request);
+  if (form === undefined) return settled(state);
   const given = value === '' || value === false ? {} : {[field.name]: value};
   const request = {...layer.request, input: {...layer.request.input, ...given}};
-  return askNext(state, offer, request, layer.field + 1);
+  return askNext(state, form, request, layer.field + 1);
 }
 
 /** The key of a remedy: the plan that a finding says would help. */

@@ -65,11 +65,11 @@ export function moveInLog(state: ConsoleState, layer: LogsLayer, cursor: Cursor,
 }
 
 /** What a typed character does to the words of the filter: it is used at once. */
-export function filterWords(state: ConsoleState): string | undefined {
+export function filterTerms(state: ConsoleState): string | undefined {
   return topLayer(state).kind === 'log-filter' ? (logsBeneath(state)?.filter.words ?? '') : undefined;
 }
 
-export function withFilterWords(state: ConsoleState, words: string): ConsoleState {
+export function withFilterTerms(state: ConsoleState, words: string): ConsoleState {
   const layers = state.layers.map((layer) => (layer.kind === 'logs' ? filtered(layer, {words}) : layer));
   return {...state, layers};
 }
@@ -102,7 +102,7 @@ function logsBeneath(state: ConsoleState): LogsLayer | undefined {
 
 function reduceFilter(state: ConsoleState, layer: LayerOf<'log-filter'>, id: CommandId): Reduction | undefined {
   if (id === 'accept') return settled(popLayer(state));
-  if (id === 'back') return settled(withFilterWords(popLayer(state), layer.before));
+  if (id === 'back') return settled(withFilterTerms(popLayer(state), layer.before));
   return undefined;
 }
 

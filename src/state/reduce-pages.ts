@@ -15,7 +15,7 @@ import {withFilter} from './reduce-text.ts';
 import {isGoingOn} from './run-view.ts';
 
 /** Pages that have a word of their own after `:`. */
-export const pageWords = [
+export const pageNames = [
   'overview',
   'runs',
   'events',
@@ -27,7 +27,7 @@ export const pageWords = [
   'logs',
   'drill',
 ] as const;
-export type PageWord = (typeof pageWords)[number];
+export type PageWord = (typeof pageNames)[number];
 
 export function openPageByWord(state: ConsoleState, page: PageWord): Reduction {
   const layer = topLayer(state);
@@ -90,7 +90,7 @@ export function openItem(state: ConsoleState, item: string | null): Reduction {
   const name = item.slice(item.indexOf(':') + 1);
   if (item.startsWith('ask:')) return openReading(state, readingOfItem(state, item));
   if (item.startsWith('service:')) return openFromMatrix(state, item, name);
-  if (item.startsWith('action:')) return openOffer(state, name);
+  if (item.startsWith('action:')) return openForm(state, name);
   if (item.startsWith('alert:')) return settled(openAcknowledge(state, name));
   if (item.startsWith('site:')) return enterSite(state, name);
   if (item.startsWith('choice:')) return choose(state, name);
@@ -128,7 +128,7 @@ function enterSite(state: ConsoleState, name: string): Reduction {
   return name === state.summary.cluster ? settled(closed) : withEffect(closed, {type: 'enter-site', name});
 }
 
-function openOffer(state: ConsoleState, id: string): Reduction {
+function openForm(state: ConsoleState, id: string): Reduction {
   const layer = topLayer(state);
   return layer.kind === 'actions' ? beginAction(state, id, layer) : settled(state);
 }
@@ -151,13 +151,13 @@ export function readingItem(service: ServiceId, host: HostName | 'cluster' | typ
 
 /** Reads the key back; undefined where it is none of a reading. */
 export function readingOfItem(state: ConsoleState, item: string): ReadingRef | undefined {
-  const [, name, place] = /^ask:(\w+)@([^#]+)#/.exec(item) ?? /^service:(\w+)()$/.exec(item) ?? [];
+  const [, name, location] = /^ask:(\w+)@([^#]+)#/.exec(item) ?? /^service:(\w+)()$/.exec(item) ?? [];
   const service = services.find((one) => one === name);
-  if (service === undefined || place === undefined) return undefined;
-  if (place === 'cluster') return {service, host: 'cluster', probe: serviceTable[service].clusterProbe ?? service};
+  if (service === undefined || location === undefined) return undefined;
+  if (location === 'cluster') return {service, host: 'cluster', probe: serviceTable[service].clusterProbe ?? service};
   const layer = topLayer(state);
   const here = layer.kind === 'controller' ? layer.host : undefined;
-  const host = place !== anyHost && place !== '' ? place : (here ?? chosenHost(state, service));
+  const host = location !== anyHost && location !== '' ? location : (here ?? chosenHost(state, service));
   return host === undefined ? undefined : {service, host, probe: service};
 }
 

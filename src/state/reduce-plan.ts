@@ -1,6 +1,6 @@
 // Plans: asking for one, what came back, and handing a confirmed one to the Runner.
 
-import type {ActionRequest} from '../core/action-offer.ts';
+import type {ActionRequest} from '../core/action-form.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
 import type {RunResult} from '../core/run-event.ts';
@@ -270,7 +270,7 @@ export function askToCancel(state: ConsoleState): ConsoleState {
 /** An orphan of long ago is in the history; it is no news every time that a console opens. */
 const recentMs = 24 * 60 * 60 * 1000;
 
-export function offerRuns(state: ConsoleState, runs: readonly RunSummary[]): ConsoleState {
+export function chooseRun(state: ConsoleState, runs: readonly RunSummary[]): ConsoleState {
   const newest = [...runs].sort((a, b) => b.startedAt - a.startedAt);
   const running = newest.find((run) => run.state === 'running');
   const free = topLayer(state).kind === 'overview' && state.prompt === null && state.replay === null;

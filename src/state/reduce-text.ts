@@ -4,7 +4,7 @@ import type {CommandId} from '../core/command.ts';
 import type {Text} from '../core/message.ts';
 import {type ConsoleState, type Reduction, settled, topLayer, withEffect} from './console-state.ts';
 import {type Layer, replaceTop} from './layers.ts';
-import {filterWords, withFilterWords} from './reduce-logs.ts';
+import {filterTerms, withFilterTerms} from './reduce-logs.ts';
 import {withField} from './reduce-plan.ts';
 
 // The line at the bottom in which something is typed: a command after `:`, a filter after `/`. The page above stays.
@@ -110,8 +110,8 @@ type CaretMove = 'caret-left' | 'caret-right' | 'caret-start' | 'caret-end';
 /** What stands before and after the caret; characters are what a reader counts as one. */
 export function aroundCaret(text: string, afterCaret: number): {readonly left: string; readonly right: string} {
   const graphemes = graphemesOf(text);
-  const place = Math.max(0, graphemes.length - afterCaret);
-  return {left: graphemes.slice(0, place).join(''), right: graphemes.slice(place).join('')};
+  const index = Math.max(0, graphemes.length - afterCaret);
+  return {left: graphemes.slice(0, index).join(''), right: graphemes.slice(index).join('')};
 }
 
 export function typeText(state: ConsoleState, text: string): ConsoleState {
@@ -137,21 +137,21 @@ function eraseText(state: ConsoleState, how: 'erase' | 'erase-word' | 'erase-all
   if (now === null) return state;
   if (how === 'erase-all') return withText(state, '', 0);
   const {left, right} = aroundCaret(now, state.afterCaret);
-  const kept = how === 'erase-word' ? left.trimEnd().replace(/\S+$/, '') : graphemesOf(left).slice(0, -1).join('');
-  return withText(state, `${kept}${right}`, state.afterCaret);
+  const retained = how === 'erase-word' ? left.trimEnd().replace(/\S+$/, '') : graphemesOf(left).slice(0, -1).join('');
+  return withText(state, `${retained}${right}`, state.afterCaret);
 }
 
 function moveCaret(state: ConsoleState, move: CaretMove): ConsoleState {
   const now = textOf(state);
   if (now === null) return state;
   const {length} = graphemesOf(now);
-  const places = {
+  const locations = {
     'caret-left': Math.min(length, state.afterCaret + 1),
     'caret-right': Math.max(0, state.afterCaret - 1),
     'caret-start': length,
     'caret-end': 0,
   } as const;
-  return {...state, afterCaret: places[move]};
+  return {...state, afterCaret: locations[move]};
 }
 
 /** What a key of text editing makes of the state; undefined for every other command. */
@@ -192,7 +192,7 @@ function textOf(state: ConsoleState): string | null {
   if (state.prompt !== null) return state.prompt.text;
   const layer = topLayer(state);
   if (layer.kind === 'confirm') return layer[layer.field];
-  return layer.kind === 'field' || layer.kind === 'acknowledge' ? layer.text : (filterWords(state) ?? null);
+  return layer.kind === 'field' || layer.kind === 'acknowledge' ? layer.text : (filterTerms(state) ?? null);
 }
 
 function graphemesOf(text: string): readonly string[] {
@@ -207,7 +207,7 @@ function withText(before: ConsoleState, text: string, afterCaret: number): Conso
   if (layer.kind === 'field' || layer.kind === 'acknowledge') {
     return replaceTop(state, {...layer, text, fault: false});
   }
-  return layer.kind === 'log-filter' ? withFilterWords(state, text) : state;
+  return layer.kind === 'log-filter' ? withFilterTerms(state, text) : state;
 }
 
 // Keys while something is typed at the bottom: they are about that and about nothing else.

@@ -20,7 +20,7 @@ import {
   withFeed,
 } from './console-state.ts';
 import {feedOfJudgements, feedOfRuns} from './feed.ts';
-import {rememberWords} from './last-seen.ts';
+import {rememberCells} from './last-seen.ts';
 import {replaceTop} from './layers.ts';
 import {lineRead} from './line-meaning.ts';
 import {reduceCommand} from './reduce-command.ts';
@@ -28,8 +28,8 @@ import {closeUnreadLogs, logged} from './reduce-logs.ts';
 import {ticked, touched} from './reduce-mode.ts';
 import {
   askAgain,
+  chooseRun,
   followShownRun,
-  offerRuns,
   planArrived,
   planFailed,
   planProgress,
@@ -73,7 +73,7 @@ function reduceEvent(state: ConsoleState, event: ConsoleEvent): Reduction {
     case 'tick':
       return withEffect(ticked(state, event.at, event.zoneOffsetMinutes), {type: 'list-runs'});
     case 'heard':
-      return settled(heard(state, event));
+      return settled(received(state, event));
     case 'logged':
     case 'log-source':
       return settled(logged(state, event));
@@ -122,12 +122,12 @@ function judged(state: ConsoleState, {judgement, snapshot}: Extract<ConsoleEvent
     judgement,
     snapshot: snapshot ?? null,
     calm: calmOf(state, judgement, snapshot ?? null),
-    lastWords: rememberWords(state.lastWords, judgement),
+    lastWords: rememberCells(state.lastWords, judgement),
     series: recordSeries(state.series, judgement),
     incidents: withIncidents(state.incidents, judgement.incidents ?? []),
   };
-  const told = withFeed(next, feedOfJudgements(state.judgement, judgement));
-  const {state: alerted, effects} = raiseAlerts(told, state.judgement, judgement);
+  const reported = withFeed(next, feedOfJudgements(state.judgement, judgement));
+  const {state: alerted, effects} = raiseAlerts(reported, state.judgement, judgement);
   const turned = (judgement.incidents ?? []).filter(
     (now) => now.confirmed && !state.incidents.some((old) => turnOf(old) === turnOf(now)),
   );
@@ -145,7 +145,7 @@ function calmOf({calm, judgement: before}: ConsoleState, judgement: Judgement, n
 }
 
 /** A stream that is lost together with its controller is no news of its own; the feed tells of the controller. */
-function heard(state: ConsoleState, {at, host, open, why}: Extract<ConsoleEvent, {type: 'heard'}>): ConsoleState {
+function received(state: ConsoleState, {at, host, open, why}: Extract<ConsoleEvent, {type: 'heard'}>): ConsoleState {
   const {[host]: before, ...others} = state.unheard;
   if (open) {
     const back = {...state, unheard: others};
@@ -157,7 +157,7 @@ function heard(state: ConsoleState, {at, host, open, why}: Extract<ConsoleEvent,
 
 function runsListed(state: ConsoleState, runs: readonly RunSummary[]): ConsoleState {
   const listed = withFeed({...state, runs}, feedOfRuns(state.runs, runs, state.now));
-  return state.runs === null ? offerRuns(listed, runs) : listed;
+  return state.runs === null ? chooseRun(listed, runs) : listed;
 }
 
 /** Its journal cannot be followed any more: what it told so far stays, and why it ended is said. */

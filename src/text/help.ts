@@ -1,4 +1,4 @@
-// `--help` in Korean, by its English words. Actions bring their own (offers.ts).
+// `--help` in Korean, by its English words. Actions bring their own (action-forms.ts).
 
 import {defineTexts} from '../core/message.ts';
 

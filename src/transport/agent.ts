@@ -5,8 +5,8 @@ import {programText} from '../assets.ts';
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
-import {lookTimeout, withEnvironment} from './command.ts';
-import {abortError, lastWords, lostError, timeoutError} from './errors.ts';
+import {readTimeout, withEnvironment} from './command.ts';
+import {abortError, lastOutput, lostError, timeoutError} from './errors.ts';
 import {type Link, outputLimitBytes, type RawOutput} from './link.ts';
 import {BoundedBytes, cleanBytes} from './output.ts';
 import {sudoRefusal} from './root-rights.ts';
@@ -46,10 +46,10 @@ export type AskedResult =
   | {readonly kind: 'no-perl'};
 
 /** A look with the words that its host is to run (sudo's included). */
-export type CommandArgs = {readonly look: ReadCommand; readonly argv: Argv};
+export type CommandArgs = {readonly command: ReadCommand; readonly argv: Argv};
 
 export class PendingRead {
-  readonly look: ReadCommand;
+  readonly command: ReadCommand;
   readonly argv: Argv;
   readonly stdout = new BoundedBytes();
   readonly stderr = new BoundedBytes();
@@ -61,8 +61,8 @@ export class PendingRead {
   readonly #result = Promise.withResolvers<AskedResult>();
   readonly #gone = Promise.withResolvers<void>();
 
-  constructor({look, argv}: CommandArgs) {
-    this.look = look;
+  constructor({command, argv}: CommandArgs) {
+    this.command = command;
     this.argv = argv;
   }
 
@@ -183,10 +183,10 @@ export class ReadAgent {
   }
 
   /** Sends the looks. Aborting the signal ends their commands on the host too. */
-  ask(looks: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
+  ask(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
     if (this.#running === undefined || !this.#running.isUsable)
       this.#running = new RunningAgent(this.#link, this.#open);
-    return this.#running.ask(looks, signal);
+    return this.#running.ask(reads, signal);
   }
 }
 
@@ -209,12 +209,12 @@ class RunningAgent {
     return this.#isUsable;
   }
 
-  ask(looks: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
-    const asked = looks.map((look) => new PendingRead(look));
+  ask(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
+    const asked = reads.map((inspection) => new PendingRead(inspection));
     const ids = asked.map((each) => {
       const id = this.#nextId++;
       this.#asked.set(id, each);
-      each.limit(each.look.timeoutMs + startMs, () => this.#neverStarted(id, each));
+      each.limit(each.command.timeoutMs + startMs, () => this.#neverStarted(id, each));
       return id;
     });
     const cancel = (): void => {
@@ -261,14 +261,14 @@ class RunningAgent {
       const asked = this.#asked.get(id);
       if (asked === undefined || asked.isSettled || asked.sentAt > 0) return [];
       asked.sentAt = performance.now();
-      asked.limit(asked.look.timeoutMs + graceMs, () => this.#overdue(asked));
-      return [agentRequest(id, asked.argv, asked.look.timeoutMs)];
+      asked.limit(asked.command.timeoutMs + graceMs, () => this.#overdue(asked));
+      return [agentRequest(id, asked.argv, asked.command.timeoutMs)];
     });
     if (requests.length > 0) this.#stdin.write(Buffer.concat(requests));
   }
 
   #neverStarted(id: number, asked: PendingRead): void {
-    const ms = asked.look.timeoutMs + startMs;
+    const ms = asked.command.timeoutMs + startMs;
     asked.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free channel'), ms)});
     asked.leave();
     this.#asked.delete(id);
@@ -289,7 +289,7 @@ class RunningAgent {
 
   /** Our own clock says that it is over. A program that has said nothing at all since is itself stuck: the next look gets another. */
   #overdue(asked: PendingRead): void {
-    asked.settle({kind: 'error', error: lookTimeout(asked.look, this.#link.host)});
+    asked.settle({kind: 'error', error: readTimeout(asked.command, this.#link.host)});
     if (this.#lastFrameAt < asked.sentAt) this.#giveUp();
   }
 
@@ -313,7 +313,7 @@ class RunningAgent {
     if (asked === undefined) return;
     if (frame.kind === 'stdout') asked.stdout.add(frame.bytes);
     if (frame.kind === 'stderr') asked.stderr.add(frame.bytes);
-    if (frame.kind === 'deadline') asked.settle({kind: 'error', error: lookTimeout(asked.look, this.#link.host)});
+    if (frame.kind === 'deadline') asked.settle({kind: 'error', error: readTimeout(asked.command, this.#link.host)});
     if (frame.kind === 'exit') {
       asked.exit(frame.code);
       this.#asked.delete(frame.id);
@@ -323,9 +323,9 @@ class RunningAgent {
   #howItEnded(raw: RawOutput): AskedResult {
     // A restricted account may ask its own list of questions, one by one, and run no program as root.
     if (raw.exitCode === 127 || sudoRefusal(raw)?.kind === 'denied') return {kind: 'no-perl'};
-    const said = lastWords(cleanBytes(raw.stderr));
+    const output = lastOutput(cleanBytes(raw.stderr));
     const what = t('the program that answers looks ended (exit {how})', {
-      how: `${raw.exitCode}${said === '' ? '' : `: ${said}`}`,
+      how: `${raw.exitCode}${output === '' ? '' : `: ${output}`}`,
     });
     return {kind: 'error', error: lostError(this.#link.host, what)};
   }

@@ -4,7 +4,7 @@ import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
-import {inSeconds, lastWords} from './errors.ts';
+import {inSeconds, lastOutput} from './errors.ts';
 import type {Output} from './host.ts';
 import type {RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
@@ -41,18 +41,18 @@ export function toOutput(raw: RawOutput): Output {
 }
 
 /** The look's output, or the error that it is. An exit code that is no answer must never read as an empty answer. */
-export function answerOf(look: ReadCommand, raw: RawOutput, where: string): Output {
+export function answerOf(command: ReadCommand, raw: RawOutput, where: string): Output {
   const output = toOutput(raw);
-  if ((look.answers ?? [0]).includes(output.exitCode)) return output;
-  throw lookFailure(look, output, where);
+  if ((command.answers ?? [0]).includes(output.exitCode)) return output;
+  throw readFailure(command, output, where);
 }
 
-export function lookFailure(look: ReadCommand, output: Output, where: string): HpchaError {
-  const command = look.argv.join(' ').slice(0, 200);
-  const program = look.argv[0];
-  const said = lastWords(output.stderr);
-  const tail = said === '' ? '' : `: ${said}`;
-  if (isTimeoutExit(look, output)) return lookTimeout(look, where);
+export function readFailure(readCommand: ReadCommand, output: Output, where: string): HpchaError {
+  const command = readCommand.argv.join(' ').slice(0, 200);
+  const program = readCommand.argv[0];
+  const printed = lastOutput(output.stderr);
+  const tail = printed === '' ? '' : `: ${printed}`;
+  if (isTimeoutExit(readCommand, output)) return readTimeout(readCommand, where);
   if (output.exitCode === 127 || (output.exitCode === 1 && /^sudo: .*command not found/m.test(output.stderr))) {
     return new HpchaError({
       code: 'missing',
@@ -67,19 +67,19 @@ export function lookFailure(look: ReadCommand, output: Output, where: string): H
   });
 }
 
-export function lookTimeout(look: ReadCommand, where: string): HpchaError {
+export function readTimeout(command: ReadCommand, where: string): HpchaError {
   return new HpchaError({
     code: 'timeout',
     where,
     what: t('{place} did not answer within {seconds} s', {
-      place: look.argv.join(' ').slice(0, 200),
-      seconds: inSeconds(look.timeoutMs),
+      place: command.argv.join(' ').slice(0, 200),
+      seconds: inSeconds(command.timeoutMs),
     }),
   });
 }
 
 /** timeout(1) exits 124, or 137 when it had to kill; a command's own 124 comes earlier than the deadline. */
-function isTimeoutExit(look: ReadCommand, output: Output): boolean {
+function isTimeoutExit(command: ReadCommand, output: Output): boolean {
   const isOurs = output.exitCode === 124 || output.exitCode === 137 || output.exitCode === 143;
-  return isOurs && output.tookMs >= look.timeoutMs * 0.95;
+  return isOurs && output.tookMs >= command.timeoutMs * 0.95;
 }

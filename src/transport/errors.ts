@@ -55,7 +55,7 @@ export function seconds(ms: number): string {
 }
 
 /** The last lines of what a command said, for an error's sentence. */
-export function lastWords(text: string): string {
+export function lastOutput(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return lines.slice(-3).join(' | ').slice(0, 400);
 }

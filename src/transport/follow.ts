@@ -3,7 +3,7 @@
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {checkArgv, withEnvironment} from './command.ts';
-import {lastWords, lostError, pauseUnlessAborted} from './errors.ts';
+import {lastOutput, lostError, pauseUnlessAborted} from './errors.ts';
 import type {StreamSink} from './host.ts';
 import type {Flow, Link, RawOutput} from './link.ts';
 import {cleanBytes, LineSplitter} from './output.ts';
@@ -34,21 +34,21 @@ export function guardedArgs(argv: Argv): Argv {
 export type FollowWay = {readonly link: Link; readonly rights: Pick<RootRights, 'words' | 'kind' | 'denied'>};
 
 /** Follows until the signal aborts. What happens is told to the sink alone; nothing is thrown. */
-export function followCommand(way: FollowWay, look: ReadCommand, sink: StreamSink, signal: AbortSignal): void {
-  checkArgv(look.argv, way.link.host);
-  void new Following(way, look, sink, signal).run();
+export function followCommand(way: FollowWay, command: ReadCommand, sink: StreamSink, signal: AbortSignal): void {
+  checkArgv(command.argv, way.link.host);
+  void new Following(way, command, sink, signal).run();
 }
 
 class Following {
   readonly #way: FollowWay;
-  readonly #look: ReadCommand;
+  readonly #command: ReadCommand;
   readonly #sink: StreamSink;
   readonly #signal: AbortSignal;
   #broken = 0;
 
-  constructor(way: FollowWay, look: ReadCommand, sink: StreamSink, signal: AbortSignal) {
+  constructor(way: FollowWay, command: ReadCommand, sink: StreamSink, signal: AbortSignal) {
     this.#way = way;
-    this.#look = look;
+    this.#command = command;
     this.#sink = sink;
     this.#signal = signal;
   }
@@ -69,7 +69,7 @@ class Following {
   /** Resolves with why it is over. A stream that ends with exit code 0 has been lost all the same. */
   async #once(): Promise<HpchaError> {
     const {link, rights} = this.#way;
-    const {argv, privileged, name} = this.#look;
+    const {argv, privileged, name} = this.#command;
     const tap = new Tap((line) => this.#sink.onLine(line));
     try {
       const output = await link.exec(
@@ -94,10 +94,10 @@ class Following {
 
   #whyEnded(output: RawOutput, name: string): HpchaError {
     const {link, rights} = this.#way;
-    const refusal = this.#look.privileged && rights.kind === 'sudo' ? sudoRefusal(output) : undefined;
-    if (refusal !== undefined) return rights.denied(this.#look.argv, refusal.said);
-    const said = lastWords(cleanBytes(output.stderr));
-    return lostError(link.host, `${name} ended (exit ${output.exitCode}${said === '' ? '' : `: ${said}`})`);
+    const refusal = this.#command.privileged && rights.kind === 'sudo' ? sudoRefusal(output) : undefined;
+    if (refusal !== undefined) return rights.denied(this.#command.argv, refusal.output);
+    const printed = lastOutput(cleanBytes(output.stderr));
+    return lostError(link.host, `${name} ended (exit ${output.exitCode}${printed === '' ? '' : `: ${printed}`})`);
   }
 }
 

@@ -24,10 +24,10 @@ const account: ReadCommand = {name: 'ping-account', argv: ['id', '-un'], privile
 /** `clockOffsetMs` is remote minus local, corrected by half the round trip; good to a few milliseconds. */
 export async function measurePing(
   host: string,
-  looks: Pick<Reads, 'all'>,
+  reads: Pick<Reads, 'all'>,
   signal: AbortSignal,
 ): Promise<{readonly rttMs: number; readonly clockOffsetMs: number; readonly user: string}> {
-  const [time, name] = await looks.all([clock, account], signal);
+  const [time, name] = await reads.all([clock, account], signal);
   const answer = answerOf(time);
   const user = answerOf(name).stdout.trim();
   const now = Date.now();
@@ -50,12 +50,12 @@ const changeGraceSeconds = 10;
 
 /** Everything that a host offers, on one link. */
 export function openFaces(link: Link, rights: RootRights, secrets: SecretValues): HostConnection {
-  const looks = new Reads(link, rights);
-  const services = new HostServices(link, rights, looks, secrets);
+  const reads = new Reads(link, rights);
+  const services = new HostServices(link, rights, reads, secrets);
   return {
     host: link.host,
-    reader: readerOn(link, looks, services),
-    follow: (look, sink, signal) => followCommand({link, rights}, look, sink, signal),
+    reader: readerOn(link, reads, services),
+    follow: (command, sink, signal) => followCommand({link, rights}, command, sink, signal),
     inspector: inspectorOn(link, rights, services),
     writer: writerOn(link, rights, services),
     close: async () => {
@@ -65,16 +65,16 @@ export function openFaces(link: Link, rights: RootRights, secrets: SecretValues)
   };
 }
 
-function readerOn(link: Link, looks: Reads, services: HostServices): HostReader {
+function readerOn(link: Link, reads: Reads, services: HostServices): HostReader {
   return {
     host: link.host,
     address: link.address,
-    look: (look, signal) => looks.one(look, signal),
-    readAll: (all, signal) => looks.all(all, signal),
+    read: (command, signal) => reads.one(command, signal),
+    readAll: (all, signal) => reads.all(all, signal),
     query: async (sql, signal, options) => services.query(sql, options?.timeoutMs ?? queryMs, signal),
     redis: async (port, command, signal, options) =>
       services.redis(port, command, options?.timeoutMs ?? queryMs, signal),
-    ping: (signal) => measurePing(link.host, looks, signal),
+    ping: (signal) => measurePing(link.host, reads, signal),
   };
 }
 
@@ -141,7 +141,7 @@ async function runAsRoot(
       ...(lines === undefined ? {} : {onChunk: (stream, chunk) => lines[stream].add(chunk)}),
     },
     signal,
-    (words) => withEnvironment(withDeadline(words, timeoutMs, changeGraceSeconds)),
+    (args) => withEnvironment(withDeadline(args, timeoutMs, changeGraceSeconds)),
   );
   lines?.stdout.end();
   lines?.stderr.end();

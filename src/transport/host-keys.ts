@@ -212,7 +212,7 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
         policy,
         t('HOST KEY CHANGED: it offers {offered}, but {file} holds {known}', {
           offered: describe(offered),
-          file: place(verdict.known),
+          file: location(verdict.known),
           known: describe(verdict.known.key),
         }),
         t('someone may be listening in between. If the machine was reinstalled: {command}', {
@@ -224,7 +224,7 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
         policy,
         t('it offers {offered}, but only {known} is known', {
           offered: describe(offered),
-          known: verdict.known.map((one) => `${one.type} (${place(one)})`).join(', '),
+          known: verdict.known.map((one) => `${one.type} (${location(one)})`).join(', '),
         }),
         t('compare the fingerprint on its console (ssh-keygen -lf /etc/ssh/ssh_host_*.pub), then: {command}', {
           command: scanCommand(policy),
@@ -233,7 +233,7 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
     case 'revoked':
       throw refusal(
         policy,
-        t('its host key {key} is marked @revoked in {file}', {key: describe(offered), file: place(verdict.by)}),
+        t('its host key {key} is marked @revoked in {file}', {key: describe(offered), file: location(verdict.by)}),
         t('give the host a new key (ssh-keygen -A after removing /etc/ssh/ssh_host_*); never remove the mark'),
       );
   }
@@ -255,7 +255,7 @@ function describe(key: Buffer): string {
   return `${keyType(key) ?? 'an unreadable key'} ${fingerprint(key)}`;
 }
 
-function place(key: KnownKey): string {
+function location(key: KnownKey): string {
   return `${key.file}:${key.line}`;
 }
 

@@ -4,7 +4,7 @@ import {HpchaError, isHpchaError} from '../core/error.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
-import {lastWords} from './errors.ts';
+import {lastOutput} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';
 import type {Link} from './link.ts';
 import type {Reads} from './read-commands.ts';
@@ -19,7 +19,7 @@ export const queryMs = 5000;
 const monitorUser = 'hpcha_monitor';
 const monitorSecretFile = '/etc/hpcha/secrets/monitor';
 
-type RedisWords = readonly [string, ...string[]];
+type RedisArgs = readonly [string, ...string[]];
 
 export class HostServices {
   readonly #link: Link;
@@ -29,7 +29,7 @@ export class HostServices {
   readonly #changingSql: SqlClient;
   readonly #redis = new Map<string, RedisClient>();
 
-  constructor(link: Link, rights: RootRights, looks: Reads, secrets: SecretValues) {
+  constructor(link: Link, rights: RootRights, reads: Reads, secrets: SecretValues) {
     this.#link = link;
     this.#rights = rights;
     this.#secrets = secrets;
@@ -42,7 +42,7 @@ export class HostServices {
       password === undefined ? {} : {otherwise: {...rootLogin, account: async () => ({user: 'root', password})}};
     this.#readingSql = new SqlClient(
       link,
-      {...(this.#isRootLogin() ? rootLogin : monitorLogin(looks)), ...byPassword, prepare},
+      {...(this.#isRootLogin() ? rootLogin : monitorLogin(reads)), ...byPassword, prepare},
       redact,
     );
     this.#changingSql = new SqlClient(link, {...rootLogin, ...byPassword, prepare: []}, redact);
@@ -75,12 +75,12 @@ export class HostServices {
       : this.#throughSudo(sql, timeoutMs, signal);
   }
 
-  redis(port: number, command: RedisWords, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
+  redis(port: number, command: RedisArgs, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
     assertReadingRedis(command, this.#link.host);
     return this.#redisOn(port, 'look').command(command, timeoutMs, signal);
   }
 
-  changeRedis(port: number, command: RedisWords, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
+  changeRedis(port: number, command: RedisArgs, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
     return this.#redisOn(port, 'change').command(command, timeoutMs, signal);
   }
 
@@ -129,11 +129,11 @@ export class HostServices {
     );
     const output = toOutput(raw);
     if (output.exitCode === 0 && !output.truncated) return parseSqlXml(output.stdout, where);
-    throw clientFailure(output.exitCode, redactor(this.#secrets)(lastWords(output.stderr)), where);
+    throw clientFailure(output.exitCode, redactor(this.#secrets)(lastOutput(output.stderr)), where);
   }
 }
 
-function clientFailure(exitCode: number, said: string, where: string): HpchaError {
+function clientFailure(exitCode: number, output: string, where: string): HpchaError {
   if (exitCode === 0)
     return new HpchaError({
       code: 'parse',
@@ -144,9 +144,9 @@ function clientFailure(exitCode: number, said: string, where: string): HpchaErro
     return new HpchaError({code: 'timeout', where, what: t('the SQL server did not answer in time')});
   if (exitCode === 127)
     return new HpchaError({code: 'missing', where, what: t('there is no program {name}', {name: 'mariadb'})});
-  if (/ERROR 2002|Can't connect/.test(said))
-    return new HpchaError({code: 'missing', where, what: t('the SQL server does not listen: {said}', {said})});
-  return new HpchaError({code: 'command', where, what: t('the SQL server answered: {said}', {said})});
+  if (/ERROR 2002|Can't connect/.test(output))
+    return new HpchaError({code: 'missing', where, what: t('the SQL server does not listen: {said}', {said: output})});
+  return new HpchaError({code: 'command', where, what: t('the SQL server answered: {said}', {said: output})});
 }
 
 const rootLogin: Omit<SqlLogin, 'prepare'> = {
@@ -154,17 +154,17 @@ const rootLogin: Omit<SqlLogin, 'prepare'> = {
   account: async () => ({user: 'root'}),
 };
 
-function monitorLogin(looks: Reads): Omit<SqlLogin, 'prepare'> {
+function monitorLogin(reads: Reads): Omit<SqlLogin, 'prepare'> {
   return {
     target: {kind: 'tcp', port: mariadbPort},
     account: async (signal) => {
-      const look = {
+      const inspection = {
         name: 'monitor-secret',
         argv: ['cat', monitorSecretFile],
         privileged: true,
         timeoutMs: queryMs,
       } as const;
-      const {stdout} = await looks.one(look, signal);
+      const {stdout} = await reads.one(inspection, signal);
       return {user: monitorUser, password: new Secret(stdout.trim())};
     },
   };

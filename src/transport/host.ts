@@ -35,12 +35,12 @@ export type RedisReply = string | number | null | readonly RedisReply[];
 export type HostReader = {
   readonly host: HostName;
   readonly address: string;
-  look(look: ReadCommand, signal: AbortSignal): Promise<Output>;
+  read(command: ReadCommand, signal: AbortSignal): Promise<Output>;
   /**
    * Several looks over one channel, each under its own timeout, run side by side on the host; one that fails or hangs does
    * not delay or fail the others. Answers in the order of the looks; an error stands in its look's place.
    */
-  readAll(looks: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]>;
+  readAll(commands: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]>;
   /** Read-only queries (SHOW, SELECT) over one warm connection. */
   query(sql: string, signal: AbortSignal, options?: {readonly timeoutMs?: number}): Promise<readonly SqlRow[]>;
   /** Read commands to the Redis instance or sentinel on that port of the host, over one warm connection. */
@@ -67,8 +67,8 @@ export type StreamState =
   | {readonly kind: 'lost'; readonly error: import('../core/error.ts').HpchaError; readonly retryMs: number};
 
 export type ReadResult =
-  | {readonly kind: 'output'; readonly look: ReadCommand; readonly output: Output}
-  | {readonly kind: 'error'; readonly look: ReadCommand; readonly error: import('../core/error.ts').HpchaError};
+  | {readonly kind: 'output'; readonly command: ReadCommand; readonly output: Output}
+  | {readonly kind: 'error'; readonly command: ReadCommand; readonly error: import('../core/error.ts').HpchaError};
 
 export type ChangeOptions = {
   readonly stdin?: string;
@@ -127,7 +127,7 @@ export type HostConnection = {
    * Follows a look that does not end by itself, until the signal aborts: begun again with backoff whenever it ends or the
    * connection is lost, which the sink is told each time. Never throws.
    */
-  follow(look: ReadCommand, sink: StreamSink, signal: AbortSignal): void;
+  follow(command: ReadCommand, sink: StreamSink, signal: AbortSignal): void;
   readonly inspector: HostInspector;
   readonly writer: HostWriter;
   close(): Promise<void>;

@@ -90,9 +90,9 @@ export class BoundedBytes {
     const room = this.#limit - this.#size;
     if (chunk.length > room) this.#truncated = true;
     if (room <= 0) return;
-    const kept = chunk.length > room ? chunk.subarray(0, room) : chunk;
-    this.#chunks.push(kept);
-    this.#size += kept.length;
+    const retained = chunk.length > room ? chunk.subarray(0, room) : chunk;
+    this.#chunks.push(retained);
+    this.#size += retained.length;
   }
 
   get truncated(): boolean {

@@ -50,9 +50,9 @@ export class PeerLine {
     });
   }
 
-  onLost(tell: () => void): void {
-    this.#onLost = tell;
-    if (this.#socket.destroyed) tell();
+  onLost(report: () => void): void {
+    this.#onLost = report;
+    if (this.#socket.destroyed) report();
   }
 
   begin(handler: Handler): number {
@@ -151,8 +151,9 @@ export class PeerCommand {
   }
 
   #output(frame: PeerFrame): RawOutput {
-    const told = peerJson(frame);
-    const exitCode: unknown = typeof told === 'object' && told !== null ? Reflect.get(told, 'exitCode') : undefined;
+    const reported = peerJson(frame);
+    const exitCode: unknown =
+      typeof reported === 'object' && reported !== null ? Reflect.get(reported, 'exitCode') : undefined;
     return {
       exitCode: typeof exitCode === 'number' ? exitCode : 255,
       stdout: this.#stdout.bytes(),

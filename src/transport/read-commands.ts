@@ -14,7 +14,7 @@ import {type RootRights, sudoRefusal} from './root-rights.ts';
 
 /** Sends looks to the host; one promise a look. */
 type StartBatch = (
-  looks: readonly ReadCommand[],
+  commands: readonly ReadCommand[],
   signal: AbortSignal,
 ) => {readonly results: readonly Promise<AskedResult>[]};
 
@@ -38,37 +38,37 @@ export class BatchedReads {
   }
 
   /** One promise a look, in their order. An aborted asker stops waiting; the batch is stopped when nobody waits any more. */
-  ask(looks: readonly ReadCommand[], signal: AbortSignal): readonly Promise<AskedResult>[] {
-    if (looks.length === 0) return [];
+  ask(commands: readonly ReadCommand[], signal: AbortSignal): readonly Promise<AskedResult>[] {
+    if (commands.length === 0) return [];
     if (signal.aborted)
-      return looks.map(async (): Promise<AskedResult> => ({kind: 'error', error: abortError(signal, this.#host)}));
+      return commands.map(async (): Promise<AskedResult> => ({kind: 'error', error: abortError(signal, this.#host)}));
     this.#open ??= this.#gather();
     const gathering = this.#open;
-    for (const look of looks)
-      gathering.looks.set(batchKeyOf(look), longer(look, gathering.looks.get(batchKeyOf(look))));
+    for (const command of commands)
+      gathering.looks.set(batchKeyOf(command), longer(command, gathering.looks.get(batchKeyOf(command))));
     gathering.askers += 1;
     const left = this.#leaving(gathering, signal);
-    const answers = looks.map((look) =>
-      gathering.started.then((started) => started.get(batchKeyOf(look)) ?? this.#unasked(look)),
+    const answers = commands.map((command) =>
+      gathering.started.then((started) => started.get(batchKeyOf(command)) ?? this.#unasked(command)),
     );
     void Promise.allSettled(answers).then(() => left.done());
     return answers.map((answer) => Promise.race([answer, left.promise]));
   }
 
   #gather(): Gathering {
-    const looks = new Map<string, ReadCommand>();
+    const commands = new Map<string, ReadCommand>();
     const stop = new AbortController();
     const started = new Promise<void>((resolve) => setImmediate(resolve)).then(() => {
       if (this.#open === gathering) this.#open = undefined;
-      const {results} = this.#start([...looks.values()], stop.signal);
+      const {results} = this.#start([...commands.values()], stop.signal);
       return new Map(
-        [...looks.keys()].flatMap((key, index) => {
+        [...commands.keys()].flatMap((key, index) => {
           const result = results[index];
           return result === undefined ? [] : [[key, result] as const];
         }),
       );
     });
-    const gathering: Gathering = {looks, stop, askers: 0, started};
+    const gathering: Gathering = {looks: commands, stop, askers: 0, started};
     return gathering;
   }
 
@@ -90,21 +90,25 @@ export class BatchedReads {
     return {promise, done};
   }
 
-  async #unasked(look: ReadCommand): Promise<AskedResult> {
+  async #unasked(command: ReadCommand): Promise<AskedResult> {
     return {
       kind: 'error',
-      error: new HpchaError({code: 'bug', where: this.#host, what: t('{command} was not sent', {command: look.name})}),
+      error: new HpchaError({
+        code: 'bug',
+        where: this.#host,
+        what: t('{command} was not sent', {command: command.name}),
+      }),
     };
   }
 }
 
-function batchKeyOf(look: ReadCommand): string {
-  return `${look.privileged ? 'root' : ''}\0${look.argv.join('\0')}`;
+function batchKeyOf(command: ReadCommand): string {
+  return `${command.privileged ? 'root' : ''}\0${command.argv.join('\0')}`;
 }
 
 /** Two askers of the same question: the more patient one decides how long it may take. */
-function longer(look: ReadCommand, other: ReadCommand | undefined): ReadCommand {
-  return other === undefined || other.timeoutMs < look.timeoutMs ? look : other;
+function longer(command: ReadCommand, other: ReadCommand | undefined): ReadCommand {
+  return other === undefined || other.timeoutMs < command.timeoutMs ? command : other;
 }
 
 export class Reads {
@@ -123,72 +127,73 @@ export class Reads {
     this.#link = link;
     this.#rights = rights;
     this.#agent = new ReadAgent(link);
-    this.#gathered = new BatchedReads(link.host, (looks, signal) =>
-      this.#start(this.#agent, looks, (look) => this.#words(look), signal),
+    this.#gathered = new BatchedReads(link.host, (commands, signal) =>
+      this.#start(this.#agent, commands, (command) => this.#words(command), signal),
     );
     const rootAgent = new ReadAgent(link, (argv, signal) => rights.opening(argv, signal));
-    this.#asRoot = new BatchedReads(link.host, (looks, signal) =>
-      this.#start(rootAgent, looks, ({argv}) => argv, signal),
+    this.#asRoot = new BatchedReads(link.host, (commands, signal) =>
+      this.#start(rootAgent, commands, ({argv}) => argv, signal),
     );
   }
 
-  async one(look: ReadCommand, signal: AbortSignal): Promise<Output> {
-    const [result] = await this.all([look], signal);
+  async one(command: ReadCommand, signal: AbortSignal): Promise<Output> {
+    const [result] = await this.all([command], signal);
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
     if (result.kind === 'error') throw result.error;
     return result.output;
   }
 
-  async all(looks: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]> {
+  async all(commands: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]> {
     const results = new Map<number, ReadResult>();
     const batch: number[] = [];
     const alone: number[] = [];
-    looks.forEach((look, index) => {
-      const stuck = this.#stuck(look);
-      if (stuck !== undefined) results.set(index, {kind: 'error', look, error: stuck});
-      else if (this.#canBatch(look)) batch.push(index);
+    commands.forEach((command, index) => {
+      const stuck = this.#stuck(command);
+      if (stuck !== undefined) results.set(index, {kind: 'error', command, error: stuck});
+      else if (this.#canBatch(command)) batch.push(index);
       else alone.push(index);
     });
-    const settle = (index: number, look: ReadCommand, work: Promise<Output>): Promise<void> =>
+    const settle = (index: number, command: ReadCommand, work: Promise<Output>): Promise<void> =>
       work.then(
-        (output) => void results.set(index, {kind: 'output', look, output}),
-        (error: unknown) => void results.set(index, {kind: 'error', look, error: toHpchaError(error, this.#link.host)}),
+        (output) => void results.set(index, {kind: 'output', command, output}),
+        (error: unknown) =>
+          void results.set(index, {kind: 'error', command, error: toHpchaError(error, this.#link.host)}),
       );
-    const pick = (index: number): {index: number; look: ReadCommand}[] => {
-      const look = looks[index];
-      return look === undefined ? [] : [{index, look}];
+    const pick = (index: number): {index: number; command: ReadCommand}[] => {
+      const command = commands[index];
+      return command === undefined ? [] : [{index, command}];
     };
     const batched = batch.flatMap(pick);
-    for (const {look} of batched) checkArgv(look.argv, this.#link.host);
+    for (const {command} of batched) checkArgv(command.argv, this.#link.host);
     const answers = this.#gathered.ask(
-      batched.map(({look}) => look),
+      batched.map(({command}) => command),
       signal,
     );
     await Promise.all([
-      ...batched.map(({index, look}, position) =>
-        settle(index, look, this.#fromBatch(look, answers[position], signal)),
+      ...batched.map(({index, command}, position) =>
+        settle(index, command, this.#fromBatch(command, answers[position], signal)),
       ),
-      ...alone.flatMap(pick).map(({index, look}) => settle(index, look, this.#withPassword(look, signal))),
+      ...alone.flatMap(pick).map(({index, command}) => settle(index, command, this.#withPassword(command, signal))),
     ]);
     return [...results].sort(([a], [b]) => a - b).map(([, result]) => result);
   }
 
-  #canBatch(look: ReadCommand): boolean {
+  #canBatch(command: ReadCommand): boolean {
     if (!this.#hasPerl || this.#link.kind === 'local') return false;
-    if (!look.privileged || this.#rights.kind === 'direct') return true;
-    return this.#rootAgent !== 'works' && !this.#rights.needsPassword(look.argv);
+    if (!command.privileged || this.#rights.kind === 'direct') return true;
+    return this.#rootAgent !== 'works' && !this.#rights.needsPassword(command.argv);
   }
 
-  #stuck(look: ReadCommand): HpchaError | undefined {
-    const mark = this.#hanging.get(keyOf(look));
+  #stuck(command: ReadCommand): HpchaError | undefined {
+    const mark = this.#hanging.get(keyOf(command));
     if (mark === undefined) return undefined;
     const age = Math.round((performance.now() - mark.since) / 1000);
     return new HpchaError({
       code: 'timeout',
       where: this.#link.host,
       what: t('{name} has been hanging for {seconds} s; it is not asked again until it ends', {
-        name: look.argv.join(' ').slice(0, 200),
+        name: command.argv.join(' ').slice(0, 200),
         seconds: age,
       }),
       hint: t('a command that cannot even be killed usually waits for a dead mount or disk: look for state D in ps'),
@@ -197,26 +202,26 @@ export class Reads {
 
   #start(
     agent: ReadAgent,
-    looks: readonly ReadCommand[],
-    words: (look: ReadCommand) => Argv,
+    commands: readonly ReadCommand[],
+    words: (command: ReadCommand) => Argv,
     signal: AbortSignal,
   ): {readonly results: readonly Promise<AskedResult>[]} {
     const asked = agent.ask(
-      looks.map((look) => ({look, argv: words(look)})),
+      commands.map((command) => ({command, argv: words(command)})),
       signal,
     );
     for (const each of asked) void each.result.then(() => this.#noteHanging(each));
     return {results: asked.map(({result}) => result)};
   }
 
-  #words(look: ReadCommand): Argv {
-    return look.privileged ? this.#rights.words(look.argv) : look.argv;
+  #words(command: ReadCommand): Argv {
+    return command.privileged ? this.#rights.words(command.argv) : command.argv;
   }
 
   /** What was given up and still runs on the host is not asked again until it ends, so that a poller does not pile up hopeless commands. */
   #noteHanging(asked: PendingRead): void {
     if (asked.isGone) return;
-    const key = keyOf(asked.look);
+    const key = keyOf(asked.command);
     const mark = {since: performance.now()};
     this.#hanging.set(key, mark);
     void asked.gone.then(() => {
@@ -224,51 +229,55 @@ export class Reads {
     });
   }
 
-  async #fromBatch(look: ReadCommand, answer: Promise<AskedResult> | undefined, signal: AbortSignal): Promise<Output> {
+  async #fromBatch(
+    command: ReadCommand,
+    answer: Promise<AskedResult> | undefined,
+    signal: AbortSignal,
+  ): Promise<Output> {
     const result = await answer;
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
     if (result.kind === 'error') throw result.error;
     if (result.kind === 'no-perl') {
       this.#hasPerl = false;
-      return this.#alone(look, signal);
+      return this.#alone(command, signal);
     }
-    const refusal = look.privileged && this.#rights.kind === 'sudo' ? sudoRefusal(result.raw) : undefined;
-    if (refusal?.kind === 'denied') throw this.#rights.denied(look.argv, refusal.said);
-    if (refusal?.kind === 'password') return this.#withPassword(look, signal);
-    return answerOf(look, result.raw, this.#link.host);
+    const refusal = command.privileged && this.#rights.kind === 'sudo' ? sudoRefusal(result.raw) : undefined;
+    if (refusal?.kind === 'denied') throw this.#rights.denied(command.argv, refusal.output);
+    if (refusal?.kind === 'password') return this.#withPassword(command, signal);
+    return answerOf(command, result.raw, this.#link.host);
   }
 
   /** By the program that runs as root; one by one where that may not be, and for what needs no rights at all. */
-  async #withPassword(look: ReadCommand, signal: AbortSignal): Promise<Output> {
-    const may = look.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
-    if (!may || this.#rootAgent === 'refused') return this.#alone(look, signal);
-    checkArgv(look.argv, this.#link.host);
+  async #withPassword(command: ReadCommand, signal: AbortSignal): Promise<Output> {
+    const may = command.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
+    if (!may || this.#rootAgent === 'refused') return this.#alone(command, signal);
+    checkArgv(command.argv, this.#link.host);
     // Typing it is none of the look's own time.
     await this.#rights.ready(signal);
-    const [answer] = this.#asRoot.ask([look], signal);
+    const [answer] = this.#asRoot.ask([command], signal);
     const result = await answer;
     if (result === undefined || result.kind === 'no-perl') {
       this.#rootAgent = 'refused';
-      return this.#alone(look, signal);
+      return this.#alone(command, signal);
     }
     if (result.kind === 'error') throw result.error;
     this.#rootAgent = 'works';
-    return answerOf(look, result.raw, this.#link.host);
+    return answerOf(command, result.raw, this.#link.host);
   }
 
   /** On a channel of its own; sudo's password goes in by stdin. */
-  async #alone(look: ReadCommand, signal: AbortSignal): Promise<Output> {
-    checkArgv(look.argv, this.#link.host);
-    const wrap = (argv: Argv): Argv => withEnvironment(withDeadline(argv, look.timeoutMs));
-    const request = {argv: look.argv, as: 'listed', timeoutMs: look.timeoutMs + channelGraceMs} as const;
-    const raw = look.privileged
+  async #alone(command: ReadCommand, signal: AbortSignal): Promise<Output> {
+    checkArgv(command.argv, this.#link.host);
+    const wrap = (argv: Argv): Argv => withEnvironment(withDeadline(argv, command.timeoutMs));
+    const request = {argv: command.argv, as: 'listed', timeoutMs: command.timeoutMs + channelGraceMs} as const;
+    const raw = command.privileged
       ? await this.#rights.run(request, signal, wrap)
-      : await this.#link.exec({...request, argv: wrap(look.argv)}, signal);
-    return answerOf(look, raw, this.#link.host);
+      : await this.#link.exec({...request, argv: wrap(command.argv)}, signal);
+    return answerOf(command, raw, this.#link.host);
   }
 }
 
-function keyOf(look: ReadCommand): string {
-  return look.argv.join('\0');
+function keyOf(command: ReadCommand): string {
+  return command.argv.join('\0');
 }

@@ -30,8 +30,8 @@ export class RedisClient {
   }
 
   /** Rejects with `missing` (nothing listens), `auth`, `command` (the server's own error), `timeout`, `unreachable`. */
-  command(words: readonly [string, ...string[]], timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
-    const [name, ...args] = words;
+  command(argv: readonly [string, ...string[]], timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
+    const [name, ...args] = argv;
     return this.#warm.use(timeoutMs, signal, (redis, resolve, reject) => {
       redis.call(name, ...args).then(
         (reply) => resolve(toReply(reply)),
@@ -82,19 +82,23 @@ export class RedisClient {
   #failure(error: unknown): HpchaError {
     const where = this.#link.host;
     if (isHpchaError(error)) return error;
-    const said = messageOf(error);
-    if (/^(NOAUTH|WRONGPASS|NOPERM|ERR invalid password)/.test(said)) {
+    const message = messageOf(error);
+    if (/^(NOAUTH|WRONGPASS|NOPERM|ERR invalid password)/.test(message)) {
       return new HpchaError({
         code: 'auth',
         where,
-        what: t('{address} does not let {user} in: {tried}', {address: this.#name(), user: 'us', tried: said}),
+        what: t('{address} does not let {user} in: {tried}', {address: this.#name(), user: 'us', tried: message}),
         hint: t('is redis.password the one that the server was set up with?'),
       });
     }
     if (error instanceof Error && error.name === 'ReplyError') {
-      return new HpchaError({code: 'command', where, what: t('{name} answered: {said}', {name: this.#name(), said})});
+      return new HpchaError({
+        code: 'command',
+        where,
+        what: t('{name} answered: {said}', {name: this.#name(), said: message}),
+      });
     }
-    return lostError(where, `${this.#name()}: ${said}`);
+    return lostError(where, `${this.#name()}: ${message}`);
   }
 }
 

@@ -8,7 +8,7 @@ import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
-import {lastWords} from './errors.ts';
+import {lastOutput} from './errors.ts';
 import {outputLimitBytes, type RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 import type {RootRights} from './root-rights.ts';
@@ -109,7 +109,7 @@ function readFailure(output: RawOutput, paths: readonly string[], where: string)
   };
   const what =
     reasons[output.exitCode] ??
-    t('{path} cannot be read: {why}', {path: paths.join(', '), why: lastWords(cleanBytes(output.stderr))});
+    t('{path} cannot be read: {why}', {path: paths.join(', '), why: lastOutput(cleanBytes(output.stderr))});
   return new HpchaError({code, where, what});
 }
 
@@ -136,13 +136,13 @@ export async function writeRootFiles(
   signal: AbortSignal,
 ): Promise<void> {
   const nonce = randomBytes(9).toString('hex');
-  const words = files.flatMap(({path, mode, owner, group, content}) => [
+  const args = files.flatMap(({path, mode, owner, group, content}) => [
     ...[absolute(path, where), mode, owner, group],
     String(bytesOfText(content).length),
   ]);
   const output = await rights.run(
     {
-      argv: ['sh', '-c', writeScript, 'sh', nonce, ...words],
+      argv: ['sh', '-c', writeScript, 'sh', nonce, ...args],
       as: 'any',
       stdin: bytesOfText(`${files.map(({content}) => content).join('')}${nonce}\n`),
       timeoutMs: writeMs + channelGraceMs,
@@ -151,19 +151,19 @@ export async function writeRootFiles(
     (argv) => withEnvironment(withDeadline(argv, writeMs)),
   );
   if (output.exitCode === 0) return;
-  const said = lastWords(cleanBytes(output.stderr));
-  const otherwise = said === '' ? `exit ${output.exitCode}` : said;
+  const printed = lastOutput(cleanBytes(output.stderr));
+  const otherwise = printed === '' ? `exit ${output.exitCode}` : printed;
   const why = output.exitCode === scriptCodes.cutOff ? 'only a part of the content arrived' : otherwise;
   throw new HpchaError({
     code: output.exitCode === 124 ? 'timeout' : 'command',
     where,
     what: t('{path} not written: {why}', {path: files.map(({path}) => path).join(', '), why}),
-    ...diskHint(said),
+    ...diskHint(printed),
   });
 }
 
-function diskHint(said: string): {hint?: Text} {
-  return /No space left/i.test(said) ? {hint: t('the disk is full: df -h and df -i on that host')} : {};
+function diskHint(output: string): {hint?: Text} {
+  return /No space left/i.test(output) ? {hint: t('the disk is full: df -h and df -i on that host')} : {};
 }
 
 /** Lines that are no UTF-8 (a comment in CP949) keep each high byte as a lone surrogate, which no text has: written back, they are as they were. */

@@ -8,7 +8,7 @@ import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {withEnvironment} from './command.ts';
-import {lastWords, messageOf, timeoutError, waitFor} from './errors.ts';
+import {lastOutput, messageOf, timeoutError, waitFor} from './errors.ts';
 import type {ExecRequest, Link, RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 
@@ -69,7 +69,7 @@ export class RootRights {
       const output = await this.#link.exec({...request, argv: wrap(this.words(argv, user))}, signal);
       const refusal = sudoRefusal(output);
       if (refusal === undefined) return output;
-      if (refusal.kind === 'denied') throw this.denied(argv, refusal.said);
+      if (refusal.kind === 'denied') throw this.denied(argv, refusal.output);
       this.#withPassword.add(key);
     }
     return this.#runWithPassword(request, signal, wrap);
@@ -91,14 +91,14 @@ export class RootRights {
   }
 
   /** sudo's rules do not let this account run that command. */
-  denied(argv: Argv, said: string): HpchaError {
+  denied(argv: Argv, output: string): HpchaError {
     return new HpchaError({
       code: 'auth',
       where: this.#link.host,
       what: t('sudo does not let {user} run {command}: {said}', {
         user: this.#link.user,
         command: argv.join(' ').slice(0, 200),
-        said,
+        said: output,
       }),
       hint: t('add it to the sudoers file of the account'),
     });
@@ -109,10 +109,10 @@ export class RootRights {
     const {argv, user, stdin} = request;
     const account = user === undefined ? [] : ['-u', user];
     if (request.as === 'listed') {
-      const words: Argv = ['sudo', ...askForPassword, ...account, '--', ...argv];
+      const args: Argv = ['sudo', ...askForPassword, ...account, '--', ...argv];
       return this.#checked(
         argv,
-        await this.#link.exec({...request, argv: wrap(words), stdin: `${password.reveal()}\n`}, signal),
+        await this.#link.exec({...request, argv: wrap(args), stdin: `${password.reveal()}\n`}, signal),
       );
     }
     const nonce = randomBytes(12).toString('hex');
@@ -124,7 +124,7 @@ export class RootRights {
 
   #checked(argv: Argv, output: RawOutput): RawOutput {
     const refusal = sudoRefusal(output);
-    if (refusal !== undefined) throw this.denied(argv, refusal.said);
+    if (refusal !== undefined) throw this.denied(argv, refusal.output);
     if (output.exitCode !== notTaken || !cleanBytes(output.stderr).includes(guardArgs)) return output;
     throw new HpchaError({
       code: 'auth',
@@ -201,18 +201,18 @@ function guarded(account: readonly string[], nonce: string, argv: Argv): Argv {
   return ['sudo', ...askForPassword, ...account, '--', 'sh', '-c', payloadGuard, 'sh', nonce, ...argv];
 }
 
-type SudoRefusal = {readonly kind: 'password' | 'denied'; readonly said: string};
+type SudoRefusal = {readonly kind: 'password' | 'denied'; readonly output: string};
 
 /** Tells sudo's own refusal from an exit 1 of the command it ran. Messages are in English because LC_ALL is set. */
 export function sudoRefusal(output: RawOutput): SudoRefusal | undefined {
   if (output.exitCode !== 1) return undefined;
-  const said = cleanBytes(output.stderr);
-  if (/^sudo: (a password is required|a terminal is required|interactive authentication is required)/im.test(said)) {
-    return {kind: 'password', said: lastWords(said)};
+  const printed = cleanBytes(output.stderr);
+  if (/^sudo: (a password is required|a terminal is required|interactive authentication is required)/im.test(printed)) {
+    return {kind: 'password', output: lastOutput(printed)};
   }
   const denied =
     /^(Sorry, (user|try again)|sudo: .*(not allowed|may not run|no valid sudoers|incorrect password|unable to initialize)|\S+ is not (in the sudoers file|allowed to))/im;
-  return denied.test(said) ? {kind: 'denied', said: lastWords(said)} : undefined;
+  return denied.test(printed) ? {kind: 'denied', output: lastOutput(printed)} : undefined;
 }
 
 function keyOf(argv: Argv): string {

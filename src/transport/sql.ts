@@ -98,9 +98,9 @@ export class SqlClient {
 
   #failure(error: QueryError): HpchaError {
     const where = this.#link.host;
-    const said = this.#redact(messageOf(error));
+    const message = this.#redact(messageOf(error));
     if (error.errno === 1045 || error.errno === 1698) {
-      return new HpchaError({code: 'auth', where, what: t('the SQL server does not let us in: {why}', {why: said})});
+      return new HpchaError({code: 'auth', where, what: t('the SQL server does not let us in: {why}', {why: message})});
     }
     // The message alone: the driver's error object carries the whole statement, which may hold a password.
     if (error.errno !== undefined && error.sqlState !== undefined) {
@@ -110,11 +110,11 @@ export class SqlClient {
         what: t('the SQL server answered {code} ({name}): {what}', {
           code: error.errno,
           name: cleanText(error.sqlState),
-          what: said,
+          what: message,
         }),
       });
     }
-    return lostError(where, `SQL: ${said}`);
+    return lostError(where, `SQL: ${message}`);
   }
 }
 
@@ -160,7 +160,7 @@ function toRows(rows: unknown): readonly SqlRow[] {
 
 // Lets only single statements that read pass to a reader's SQL connection. Defence in depth: the session is read-only as well.
 
-const readingWords = ['select', 'show', 'describe', 'desc', 'explain', 'with'] as const;
+const readingKeywords = ['select', 'show', 'describe', 'desc', 'explain', 'with'] as const;
 
 /** Words that make a reading statement write, lock, wait or reach for files. */
 const forbidden =
@@ -179,7 +179,7 @@ function objection(sql: string): string | undefined {
   if (/;\s*\S/.test(bare)) return 'more than one statement';
   if (/--|#|\/\*/.test(bare)) return 'it holds a comment';
   const first = /^[\s(]*([a-z]+)\b/i.exec(bare)?.[1]?.toLowerCase();
-  if (!readingWords.some((word) => word === first)) return 'it does not begin with SELECT or SHOW';
+  if (!readingKeywords.some((word) => word === first)) return 'it does not begin with SELECT or SHOW';
   if (/:=/.test(bare)) return 'it assigns a variable';
   const found = forbidden.exec(bare)?.[0];
   return found === undefined ? undefined : `it says ${found}`;

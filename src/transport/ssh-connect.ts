@@ -20,7 +20,7 @@ export type ConnectStage = 'tcp' | 'banner' | 'handshake' | 'login';
 /** Written by the attempt, read by those who stop waiting for it. */
 export type ConnectProgress = {stage: ConnectStage};
 
-export type ConnectPlace = {
+export type ConnectTarget = {
   readonly host: string;
   readonly address: string;
   readonly port: number;
@@ -60,8 +60,8 @@ const tcpFailures: Readonly<Record<string, {readonly what: PhraseId; readonly hi
 };
 
 /** The deadline passed. A hung sshd accepts TCP and then says nothing, which must not read like a powered-off machine. */
-export function connectTimeout(place: ConnectPlace, stage: ConnectStage, ms: number): HpchaError {
-  const name = `${place.address}:${place.port}`;
+export function connectTimeout(target: ConnectTarget, stage: ConnectStage, ms: number): HpchaError {
+  const name = `${target.address}:${target.port}`;
   const words: Readonly<Record<ConnectStage, readonly [Text, Text]>> = {
     tcp: [
       t('{place} did not answer within {seconds} s', {place: name, seconds: inSeconds(ms)}),
@@ -81,24 +81,24 @@ export function connectTimeout(place: ConnectPlace, stage: ConnectStage, ms: num
     login: [
       t('{place} did not finish the login of {user} within {seconds} s', {
         place: name,
-        user: place.user,
+        user: target.user,
         seconds: inSeconds(ms),
       }),
       t('sshd may wait for PAM, DNS (UseDNS) or a full disk'),
     ],
   };
   const [what, hint] = words[stage];
-  return new HpchaError({code: 'unreachable', where: place.host, what, hint});
+  return new HpchaError({code: 'unreachable', where: target.host, what, hint});
 }
 
-export function connectFailure(place: ConnectPlace, stage: ConnectStage, thrown: unknown): HpchaError {
+export function connectFailure(target: ConnectTarget, stage: ConnectStage, thrown: unknown): HpchaError {
   if (isHpchaError(thrown)) return thrown;
-  const name = `${place.address}:${place.port}`;
+  const name = `${target.address}:${target.port}`;
   const known = tcpFailures[systemCode(thrown) ?? ''];
   if (known !== undefined) {
     return new HpchaError({
       code: 'unreachable',
-      where: place.host,
+      where: target.host,
       what: phraseOf(known.what, {name}),
       hint: known.hint,
       cause: thrown,
@@ -110,7 +110,7 @@ export function connectFailure(place: ConnectPlace, stage: ConnectStage, thrown:
       : t('{place} ended the connection ({why})', {place: name, why: messageOf(thrown)});
   return new HpchaError({
     code: 'unreachable',
-    where: place.host,
+    where: target.host,
     what: closed,
     hint: t('look at its sshd: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)'),
   });
@@ -120,17 +120,17 @@ export function connectFailure(place: ConnectPlace, stage: ConnectStage, thrown:
 export type Refusal = {readonly notes: readonly string[]; readonly taken: readonly string[]};
 
 /** Nothing was accepted: what was tried, what could not be, and what to do. */
-export function authFailure(place: ConnectPlace, identities: Identities, {notes, taken}: Refusal): HpchaError {
-  const copy = `ssh-copy-id ${place.port === 22 ? '' : `-p ${place.port} `}${place.user}@${place.address}`;
-  if (identities.methods.some(({type}) => type === 'password')) return passwordFailure(place, taken, copy);
+export function authFailure(target: ConnectTarget, identities: Identities, {notes, taken}: Refusal): HpchaError {
+  const copy = `ssh-copy-id ${target.port === 22 ? '' : `-p ${target.port} `}${target.user}@${target.address}`;
+  if (identities.methods.some(({type}) => type === 'password')) return passwordFailure(target, taken, copy);
   const tried =
     identities.tried.length === 0 ? t('nothing to try') : t('tried {keys}', {keys: identities.tried.join(', ')});
   return new HpchaError({
     code: 'auth',
-    where: place.host,
+    where: target.host,
     what: t('{address} does not let {user} in: {tried}', {
-      address: place.address,
-      user: place.user,
+      address: target.address,
+      user: target.user,
       tried: joinTexts([tried, ...identities.skipped, ...notes], '; '),
     }),
     hint: t(
@@ -148,8 +148,8 @@ export function takesNoPassword(error: HpchaError): boolean {
   return error.cause === noPasswords;
 }
 
-function passwordFailure(place: ConnectPlace, taken: readonly string[], copy: string): HpchaError {
-  const {host: where, address, user} = place;
+function passwordFailure(target: ConnectTarget, taken: readonly string[], copy: string): HpchaError {
+  const {host: where, address, user} = target;
   if (taken.includes('password') || taken.includes('keyboard-interactive')) {
     const hint = t('is {user} the right account (ssh.user), and may it log in there? Try: {command}', {
       user,

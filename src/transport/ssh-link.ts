@@ -100,9 +100,9 @@ export class SshSession {
     const listeners = new Set<(error: HpchaError) => void>();
     const lose = (why: Text): void => {
       if (this.#state.kind === 'up' && this.#state.live === live) this.#state = {kind: 'idle'};
-      const told = [...listeners];
+      const reported = [...listeners];
       listeners.clear();
-      for (const tell of told) tell(lostError(this.settings.host, why));
+      for (const report of reported) report(lostError(this.settings.host, why));
     };
     const live: LiveSsh = {
       client,

@@ -1,12 +1,12 @@
 // The menu of actions, and the questions for what an action needs: one of a list, a text, a range of phases.
 
-import type {ActionField, ActionForm} from '../core/action-offer.ts';
+import type {ActionField, ActionForm} from '../core/action-form.ts';
 import type {Message} from '../core/message.ts';
 import type {Danger} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FieldLayer, LayerOf} from '../state/layers.ts';
 import {indexOfItem} from '../state/lists.ts';
-import {choiceItems, fieldOf, menuOf, offerOfRequest} from '../state/reduce-action.ts';
+import {choiceItems, fieldOf, formOfRequest, menuOf} from '../state/reduce-action.ts';
 import {typedText} from './hints.ts';
 import {filteredList, type ListEntry, windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span, spread} from './kit/row.ts';
@@ -24,26 +24,28 @@ export function dangerTone(danger: Danger): Tone {
 }
 
 export function actionsPage({state, style, size}: PageContext, layer: LayerOf<'actions'>): Page {
-  const offers = menuOf(state.summary.actions, layer.service);
+  const forms = menuOf(state.summary.actions, layer.service);
   const width = Math.min(size.width, 110);
   const inner = width - frameCost.columns;
-  const nameWidth = Math.min(24, Math.max(8, ...offers.map(({id}) => widthOf(id))) + 2);
+  const nameWidth = Math.min(24, Math.max(8, ...forms.map(({id}) => widthOf(id))) + 2);
   const intro: readonly Row[] =
-    size.height >= 16 ? [...wrap(style.say('actions.explain'), inner).map((line): Row => [span(line, 'dim')]), []] : [];
-  const entries = offers.map(
-    (offer): ListEntry => ({
-      key: `action:${offer.id}`,
-      rows: (selected) => offerRows(offer, {selected, style, inner, nameWidth}),
+    size.height >= 16
+      ? [...wrap(style.text('actions.explain'), inner).map((line): Row => [span(line, 'dim')]), []]
+      : [];
+  const entries = forms.map(
+    (form): ListEntry => ({
+      key: `action:${form.id}`,
+      rows: (selected) => formRows(form, {selected, style, inner, nameWidth}),
     }),
   );
   const room = Math.max(2, size.height - frameCost.rows - intro.length);
   const {rows: list, items} = filteredList(entries, layer.cursor, room);
   const {service} = layer;
-  const left = service === null ? style.say('actions.title') : style.say('actions.title-about', {service});
+  const left = service === null ? style.text('actions.title') : style.text('actions.title-about', {service});
   return {rows: frameRows({left, tone: 'accent'}, [...intro, ...list], width, style), items, last: 0};
 }
 
-type OfferOptions = {
+type FormOptions = {
   readonly selected: boolean;
   readonly style: Style;
   readonly inner: number;
@@ -51,19 +53,19 @@ type OfferOptions = {
 };
 
 /** The name as it is typed after `:`, what it is in words, and under the cursor what it does and leaves alone. */
-function offerRows(offer: ActionForm, {selected, style, inner, nameWidth}: OfferOptions): readonly Row[] {
+function formRows(form: ActionForm, {selected, style, inner, nameWidth}: FormOptions): readonly Row[] {
   const head: Row = [
     span(selected ? `${style.glyphs.cursor} ` : '  ', 'accent'),
-    cell(offer.id, nameWidth, style, selected ? 'strong' : 'plain'),
-    span(said(offer.title, style)),
+    cell(form.id, nameWidth, style, selected ? 'strong' : 'plain'),
+    span(textOf(form.title, style)),
   ];
-  const danger: Row = [span(style.say(`danger.${offer.danger}`), dangerTone(offer.danger))];
-  const explained = selected ? wrap(said(offer.explain, style), inner - 4) : [];
+  const danger: Row = [span(style.text(`danger.${form.danger}`), dangerTone(form.danger))];
+  const explained = selected ? wrap(textOf(form.explain, style), inner - 4) : [];
   return [spread(head, danger, inner, style), ...explained.map((line): Row => [span(`    ${line}`, 'dim')])];
 }
 
 /** A message of an action, in the language of the screen; without UTF-8 in ASCII. */
-export function said(message: Message, style: Style): string {
+export function textOf(message: Message, style: Style): string {
   return style.glyphs.name === 'ascii' ? toAscii(message.en) : message[style.language];
 }
 
@@ -71,8 +73,8 @@ export function said(message: Message, style: Style): string {
 
 export function choosePage({state, style, size}: PageContext, layer: LayerOf<'choose'>): Page {
   const field = fieldOf(state, layer);
-  const offer = offerOfRequest(state, layer.request);
-  if (field === undefined || offer === undefined) return {rows: [], items: [], last: 0};
+  const form = formOfRequest(state, layer.request);
+  if (field === undefined || form === undefined) return {rows: [], items: [], last: 0};
   const choices = choiceItems(state, field);
   const width = Math.min(size.width, 84);
   const nameWidth = Math.min(30, Math.max(10, ...choices.map((item) => widthOf(item) - 7)) + 2);
@@ -81,35 +83,35 @@ export function choosePage({state, style, size}: PageContext, layer: LayerOf<'ch
     return [
       span(selected ? `${style.glyphs.cursor} ` : '  ', 'accent'),
       cell(wordOf(value, field, style), value === '' ? 40 : nameWidth, style, selected ? 'strong' : 'plain'),
-      ...(field.kind === 'controller' && value !== '' ? hostWords(state, value, offer, style) : []),
+      ...(field.kind === 'controller' && value !== '' ? hostText(state, value, form, style) : []),
     ];
   };
   const entries = choices.map((key): ListEntry => ({key, rows: (selected) => [rowOf(key, selected)]}));
   const {rows: list, items} = filteredList(entries, layer.cursor, size.height - frameCost.rows - 2);
-  const body: readonly Row[] = [...list, [], [span(style.say('choose.explain'), 'dim')]];
-  return {rows: frameRows({left: titleOf(offer, field, style), tone: 'accent'}, body, width, style), items, last: 0};
+  const body: readonly Row[] = [...list, [], [span(style.text('choose.explain'), 'dim')]];
+  return {rows: frameRows({left: titleOf(form, field, style), tone: 'accent'}, body, width, style), items, last: 0};
 }
 
-export function titleOf(offer: ActionForm, field: ActionField, style: Style): string {
-  return `${offer.id}: ${said(field.title, style)}`;
+export function titleOf(form: ActionForm, field: ActionField, style: Style): string {
+  return `${form.id}: ${textOf(field.title, style)}`;
 }
 
 function wordOf(value: string, field: ActionField, style: Style): string {
-  if (value === '') return style.say('choose.decide');
-  return field.kind === 'flag' ? style.say(value === 'yes' ? 'choose.yes' : 'choose.no') : value;
+  if (value === '') return style.text('choose.decide');
+  return field.kind === 'flag' ? style.text(value === 'yes' ? 'choose.yes' : 'choose.no') : value;
 }
 
 /** How that controller is, above all in the services that the action is about: nobody should choose a dead one unknowing. */
-function hostWords(state: ConsoleState, host: string, offer: ActionForm, style: Style): Row {
+function hostText(state: ConsoleState, host: string, form: ActionForm, style: Style): Row {
   const {judgement} = state;
   if (judgement === null) return [];
   if (judgement.controllers[host]?.reach === 'lost') {
-    return [span(`${style.glyphs.level.critical} ${style.say('feed.reach-lost')}`, 'critical')];
+    return [span(`${style.glyphs.level.critical} ${style.text('feed.reach-lost')}`, 'critical')];
   }
-  return offer.services.flatMap((service): Row => {
+  return form.services.flatMap((service): Row => {
     const seen = judgement.services[service].controllers[host];
     if (seen === undefined || seen.level === 'none') return [];
-    const word = seen.reading === 'lost' ? style.say('cell.lost-never') : seen.word;
+    const word = seen.reading === 'lost' ? style.text('cell.lost-never') : seen.word;
     return [span(`${style.glyphs.level[seen.level]} ${word}  `, toneOfLevel(seen.level))];
   });
 }
@@ -118,20 +120,20 @@ function hostWords(state: ConsoleState, host: string, offer: ActionForm, style: 
 
 export function fieldPage({state, style, size}: PageContext, layer: FieldLayer): Page {
   const field = fieldOf(state, layer);
-  const offer = offerOfRequest(state, layer.request);
-  if (field === undefined || offer === undefined) return {rows: [], items: [], last: 0};
+  const form = formOfRequest(state, layer.request);
+  if (field === undefined || form === undefined) return {rows: [], items: [], last: 0};
   const width = Math.min(size.width, 84);
-  const fault = field.kind === 'number' ? style.say('field.number') : style.say('field.needed');
+  const fault = field.kind === 'number' ? style.text('field.number') : style.text('field.needed');
   const below: Row = layer.fault
     ? [span(fault, 'critical')]
-    : [span(field.required ? style.say('choose.explain') : style.say('field.optional'), 'dim')];
+    : [span(field.required ? style.text('choose.explain') : style.text('field.optional'), 'dim')];
   const rows: readonly Row[] = [
     [span(`${style.glyphs.cursor} `, 'accent'), ...typedText(layer.text, state.afterCaret, style)],
     [],
     below,
   ];
   return {
-    rows: frameRows({left: titleOf(offer, field, style), tone: 'accent'}, rows, width, style),
+    rows: frameRows({left: titleOf(form, field, style), tone: 'accent'}, rows, width, style),
     items: [],
     last: 0,
   };
@@ -159,10 +161,10 @@ export function phasesPage({state, style, size}: PageContext, layer: LayerOf<'ph
   });
   const summary =
     from === to
-      ? style.say('phases.range-one', {from: named(from)})
-      : style.say('phases.range', {from: named(from), to: named(to), count: to - from + 1});
+      ? style.text('phases.range-one', {from: named(from)})
+      : style.text('phases.range', {from: named(from), to: named(to), count: to - from + 1});
   const roomy = size.height >= phases.length + 7;
-  const intro = roomy ? [...wrap(style.say('phases.intro'), inner).map((line): Row => [span(line, 'dim')]), []] : [];
+  const intro = roomy ? [...wrap(style.text('phases.intro'), inner).map((line): Row => [span(line, 'dim')]), []] : [];
   const room = size.height - frameCost.rows - intro.length - (roomy ? 2 : 1);
   const rows: readonly Row[] = [
     ...intro,
@@ -174,5 +176,5 @@ export function phasesPage({state, style, size}: PageContext, layer: LayerOf<'ph
     ...(roomy ? [[]] : []),
     [span(summary)],
   ];
-  return {rows: frameRows({left: style.say('phases.title'), tone: 'accent'}, rows, width, style), items, last: 0};
+  return {rows: frameRows({left: style.text('phases.title'), tone: 'accent'}, rows, width, style), items, last: 0};
 }

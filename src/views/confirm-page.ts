@@ -19,12 +19,12 @@ export function confirmPage({state, style, size}: PageContext, layer: ConfirmLay
   const target = nameToType(state, plan);
   const inner = width - frameCost.columns;
   const fields = plan.danger === 'destructive' ? (['name', 'reason'] as const) : (['name'] as const);
-  const labels = {name: style.say('confirm.name', {target}), reason: style.say('confirm.reason')};
+  const labels = {name: style.text('confirm.name', {target}), reason: style.text('confirm.reason')};
   const labelWidth = Math.min(Math.floor(inner / 2), Math.max(...fields.map((field) => widthOf(labels[field]))) + 3);
   const tone = plan.danger === 'destructive' ? 'critical' : 'warning';
   const rows: readonly Row[] = [
     ...wrap(
-      `${style.read(plan.title)} ${style.glyphs.dash} ${style.say('plan.may-lose')}: ${style.read(plan.mayLose)}`,
+      `${style.read(plan.title)} ${style.glyphs.dash} ${style.text('plan.may-lose')}: ${style.read(plan.mayLose)}`,
       inner,
     )
       .slice(0, 4)
@@ -33,9 +33,9 @@ export function confirmPage({state, style, size}: PageContext, layer: ConfirmLay
     ...fields.map((field) => fieldRow(layer, field, labels[field], labelWidth, state.afterCaret, style)),
     [],
     faultRow(layer, target, style),
-    [span(style.say('confirm.explain'), 'dim')],
+    [span(style.text('confirm.explain'), 'dim')],
   ];
-  const title = {left: style.say('confirm.title'), right: style.say(`danger.${plan.danger}`), tone} as const;
+  const title = {left: style.text('confirm.title'), right: style.text(`danger.${plan.danger}`), tone} as const;
   return {rows: frameRows(title, rows, width, style), items: [], last: 0};
 }
 
@@ -61,8 +61,8 @@ function fieldRow(
 }
 
 function faultRow(layer: ConfirmLayer, target: string, style: Style): Row {
-  if (layer.fault === 'name') return [span(style.say('confirm.wrong', {target}), 'critical')];
-  return layer.fault === 'reason' ? [span(style.say('confirm.no-reason'), 'critical')] : [];
+  if (layer.fault === 'name') return [span(style.text('confirm.wrong', {target}), 'critical')];
+  return layer.fault === 'reason' ? [span(style.text('confirm.no-reason'), 'critical')] : [];
 }
 
 // Questions that y or esc answer: entering operate mode, cancelling a run, leaving while one is going on.
@@ -96,10 +96,10 @@ export function questionPage(
   const rows: readonly Row[] = [
     [],
     ...lines
-      .flatMap((line) => wrap(style.say(line, params), width - frameCost.columns))
+      .flatMap((line) => wrap(style.text(line, params), width - frameCost.columns))
       .map((line): Row => [span(line)]),
     [],
-    [span(style.say(keys), 'strong')],
+    [span(style.text(keys), 'strong')],
   ];
-  return {rows: frameRows({left: style.say(title), tone}, rows, width, style), items: [], last: 0};
+  return {rows: frameRows({left: style.text(title), tone}, rows, width, style), items: [], last: 0};
 }

@@ -42,7 +42,7 @@ export function controllerPage({state, style, size}: PageContext, {host, cursor}
     titleRow(state, style, host, size.width),
     ...(findings.length > 0 ? [ruleRow(size.width, style), ...windowRows(findings, findingHeight, at)] : []),
     // A filter that hides everything must not read as a screen that knows nothing.
-    ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.say('filter.nothing')}`, 'dim')]] : []),
+    ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.text('filter.nothing')}`, 'dim')]] : []),
   ];
   const room = {width: size.width, height: Math.max(0, size.height - above.length)};
   return {rows: [...above, ...sectionRows(sections, room, selected, style)], items, last: 0};
@@ -57,10 +57,10 @@ function titleRow(state: ConsoleState, style: Style, host: HostName, width: numb
   if (controller?.reach === 'lost') {
     const level = controller.confirmedLost ? 'critical' : 'unknown';
     const id = controller.confirmedLost ? 'controller.gone' : 'controller.silent';
-    return spread([...head, span(`${style.glyphs.level[level]} ${style.say(id)}`, level)], holds, width, style);
+    return spread([...head, span(`${style.glyphs.level[level]} ${style.text(id)}`, level)], holds, width, style);
   }
   const user = reach?.kind === 'seen' ? reach.value.user : '';
-  const way: Row = user === '' ? [] : [span(style.say('controller.as', {user}), 'dim')];
+  const way: Row = user === '' ? [] : [span(style.text('controller.as', {user}), 'dim')];
   return spread([...head, ...way], holds, width, style);
 }
 
@@ -76,7 +76,7 @@ function controllerSections(state: ConsoleState, style: Style, host: HostName): 
     ['keepalived', vipSections(context)],
   ];
   const first: Section = {
-    title: style.say('controller.services'),
+    title: style.text('controller.services'),
     lines: services.map((service) => serviceLine(state, style, service, host)),
   };
   return [

@@ -19,9 +19,9 @@ export function drillHead(run: RunView, drill: LiveDrill, style: Style, width: n
   const state = run.finished?.result ?? (run.fault === null ? 'running' : 'orphaned');
   const title: Row = [
     span(` ${spec.drill} ${style.read(spec.title)}`, 'strong'),
-    span(`  ${style.say('drill.on', {target: spec.target})}`),
+    span(`  ${style.text('drill.on', {target: spec.target})}`),
   ];
-  const right: Row = [span(`${runSign(state, style)} ${style.say(`run.state.${state}`)} `, runTone(state))];
+  const right: Row = [span(`${runSign(state, style)} ${style.text(`run.state.${state}`)} `, runTone(state))];
   const line = run.steps[run.plan?.steps[0]?.id ?? '']?.line ?? '';
   return [
     spread(title, right, width, style),
@@ -43,7 +43,7 @@ function pathRow(drill: LiveDrill, goingOn: boolean, style: Style, width: number
 
 function stateSpan(state: DrillState, distance: number, goingOn: boolean, style: Style): Span {
   const {level, running, waiting} = style.glyphs;
-  const word = style.say(`drill.state.${state}`);
+  const word = style.text(`drill.state.${state}`);
   if (distance > 0) return span(`${waiting} ${word}`, 'dim');
   if (distance < 0 || (!goingOn && state === 'reported')) return span(`${level.ok} ${word}`, 'ok');
   // It ended there, before its time.
@@ -57,31 +57,31 @@ function faultRow(run: RunView, drill: LiveDrill, style: Style): Row {
   const now = Math.max(drill.ticks.at(-1)?.at ?? 0, drill.states.at(-1)?.at ?? 0);
   const [faultAt, restoredAt, armedAt] = [at('inject'), at('restore'), at('armed')];
   if (restoredAt !== null)
-    return [span(` ${style.say('drill.restored', {since: formatSeconds(now - restoredAt)})}`, 'ok')];
-  if (faultAt === null) return [span(` ${style.say('drill.before')}`, 'dim')];
-  const broken = span(` ${style.say('drill.broken', {since: formatSeconds(now - faultAt)})}  `, 'warning');
+    return [span(` ${style.text('drill.restored', {since: formatSeconds(now - restoredAt)})}`, 'ok')];
+  if (faultAt === null) return [span(` ${style.text('drill.before')}`, 'dim')];
+  const broken = span(` ${style.text('drill.broken', {since: formatSeconds(now - faultAt)})}  `, 'warning');
   if (armedAt === null || spec.injections.length === 0) return [broken];
   // Without its Runner the journal stands still: what is left is not known then, only that the target does it by itself.
-  if (!isGoingOn(run)) return [broken, span(style.say('drill.overdue'), 'warning')];
+  if (!isGoingOn(run)) return [broken, span(style.text('drill.overdue'), 'warning')];
   const power = spec.injections.some(({via}) => via === 'power');
   const left = formatSeconds(spec.ttlSeconds * 1000 - (now - armedAt));
   const params = {target: spec.target, left};
-  return [broken, span(style.say(power ? 'drill.dead-man-power' : 'drill.dead-man', params), 'dim')];
+  return [broken, span(style.text(power ? 'drill.dead-man-power' : 'drill.dead-man', params), 'dim')];
 }
 
 /** How it ended, in the Runner's own words, and where the report is. */
 export function drillTail(run: RunView, style: Style, width: number): readonly Row[] {
   if (isGoingOn(run)) return [];
-  const result = style.say(`run.state.${run.finished?.result ?? 'orphaned'}`);
+  const result = style.text(`run.state.${run.finished?.result ?? 'orphaned'}`);
   const seen = Object.values(run.steps).map(({saw}) => saw);
-  const said = [run.fault ?? '', ...seen, run.finished?.account ?? ''].filter((text) => text !== '');
-  const lines = said
+  const texts = [run.fault ?? '', ...seen, run.finished?.account ?? ''].filter((text) => text !== '');
+  const lines = texts
     .flatMap((text) => style.read(text).split('\n'))
     .flatMap((text) => wrap(text, Math.max(20, width - 3)));
   return [
-    [span(` ${style.say('drill.ended', {result})}`, runTone(run.finished?.result ?? 'orphaned'))],
+    [span(` ${style.text('drill.ended', {result})}`, runTone(run.finished?.result ?? 'orphaned'))],
     ...lines.slice(0, 8).map((line): Row => [span(`   ${line}`)]),
-    [span(` ${style.say('drill.report', {run: run.runId})}`, 'dim')],
+    [span(` ${style.text('drill.report', {run: run.runId})}`, 'dim')],
   ];
 }
 
@@ -104,21 +104,21 @@ export function timelineWidth(width: number): number {
 }
 
 export function headRow(style: Style, width: number): Row {
-  const say = (id: 'service' | 'through' | 'from' | 'now' | 'gap' | 'predicted'): string =>
-    style.say(`drill.column.${id}`);
+  const translate = (id: 'service' | 'through' | 'from' | 'now' | 'gap' | 'predicted'): string =>
+    style.text(`drill.column.${id}`);
   return [
     span(' '),
-    cell(say('service'), label.service, style, 'dim'),
-    cell(say('through'), label.through, style, 'dim'),
-    ...(width < narrow ? [] : [cell(say('from'), label.from, style, 'dim')]),
+    cell(translate('service'), label.service, style, 'dim'),
+    cell(translate('through'), label.through, style, 'dim'),
+    ...(width < narrow ? [] : [cell(translate('from'), label.from, style, 'dim')]),
     cell('', timelineWidth(width) + 1, style),
-    cell(say('now'), right.now, style, 'dim'),
-    cell(say('gap'), right.gap, style, 'dim', 'right'),
-    cell(say('predicted'), right.predicted, style, 'dim', 'right'),
+    cell(translate('now'), right.now, style, 'dim'),
+    cell(translate('gap'), right.gap, style, 'dim', 'right'),
+    cell(translate('predicted'), right.predicted, style, 'dim', 'right'),
   ];
 }
 
-type RowPlace = {
+type RowPosition = {
   readonly spec: DrillSpec;
   /** The first line of its service, which carries the service's name and what is expected of it. */
   readonly first: boolean;
@@ -126,18 +126,18 @@ type RowPlace = {
   readonly goingOn: boolean;
 };
 
-export function timelineRow(row: LiveRow, {spec, first, goingOn}: RowPlace, style: Style, width: number): Row {
+export function timelineRow(row: LiveRow, {spec, first, goingOn}: RowPosition, style: Style, width: number): Row {
   const predicted = spec.predicted[row.service] ?? null;
   const from =
     row.vantage === null
-      ? style.say('drill.both')
+      ? style.text('drill.both')
       : row.vantage === 'console'
-        ? style.say('drill.here')
+        ? style.text('drill.here')
         : (spec.vantage ?? '');
   return [
     span(' '),
     cell(first ? row.service : '', label.service, style, 'strong'),
-    cell(row.through ?? style.say('drill.both'), label.through, style),
+    cell(row.through ?? style.text('drill.both'), label.through, style),
     ...(width < narrow ? [] : [cell(from, label.from, style, 'dim')]),
     ...slices(row.slices, timelineWidth(width), style),
     span(' '),
@@ -156,12 +156,12 @@ function predictedText(predicted: number | null, style: Style): string {
 function nowCell({silentMs, slices: kinds}: LiveRow, style: Style): Span {
   if (silentMs !== null) {
     const since = formatSeconds(silentMs);
-    return cell(`${style.glyphs.level.critical} ${style.say('drill.silent', {since})}`, right.now, style, 'critical');
+    return cell(`${style.glyphs.level.critical} ${style.text('drill.silent', {since})}`, right.now, style, 'critical');
   }
   const last = kinds.at(-1) ?? 'idle';
   const tone = toneOf(last);
   return cell(
-    `${last === 'ok' ? style.glyphs.level.ok : style.glyphs.level.warning} ${style.say('drill.acks')}`,
+    `${last === 'ok' ? style.glyphs.level.ok : style.glyphs.level.warning} ${style.text('drill.acks')}`,
     right.now,
     style,
     tone,
@@ -215,14 +215,14 @@ export function legendRow({secondsPerColumn}: LiveTimeline, style: Style): Row {
     some: signOf('some', style),
     none: signOf('none', style),
   };
-  return [span(` ${style.say('drill.legend', params)}`, 'dim')];
+  return [span(` ${style.text('drill.legend', params)}`, 'dim')];
 }
 
 export function drillPage({state, style, size}: PageContext, layer: LayerOf<'drill'>): Page {
   const {run} = state;
   const drill = run?.runId === layer.runId ? run.drill : null;
   if (run === null || drill === null) {
-    const what = span(` ${style.say('run.title', {run: layer.runId})}  ${style.say('run.waiting')}`, 'dim');
+    const what = span(` ${style.text('run.title', {run: layer.runId})}  ${style.text('run.waiting')}`, 'dim');
     return {rows: [[what]], items: null, last: 0};
   }
   const head = [...drillHead(run, drill, style, size.width), ruleRow(size.width, style)];
@@ -236,7 +236,7 @@ export function drillPage({state, style, size}: PageContext, layer: LayerOf<'dri
 function timeline(drill: LiveDrill, goingOn: boolean, style: Style, {width, height}: Size): readonly Row[] {
   const columns = timelineWidth(width);
   const streams = liveTimeline(drill, columns, 'stream');
-  if (streams.rows.length === 0) return [[span(` ${style.say('drill.waiting')}`, 'dim')]];
+  if (streams.rows.length === 0) return [[span(` ${style.text('drill.waiting')}`, 'dim')]];
   const fixed = 3;
   const shown = streams.rows.length + fixed <= height ? streams : liveTimeline(drill, columns, 'service');
   return rowsOf(shown, drill, goingOn, style, width);

@@ -17,18 +17,18 @@ import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
 
 export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'events'>): Page {
-  const told = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));
-  const entries = [...told.filter(({open}) => open), ...told.filter(({open}) => !open)];
+  const reported = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));
+  const entries = [...reported.filter(({open}) => open), ...reported.filter(({open}) => !open)];
   const {rows, items} = filteredList(entries, layer.cursor, size.height - 2);
   const waitingCount = openAlerts(state);
-  const title: Row = [span(` ${style.say('feed.title')}`, 'strong')];
+  const title: Row = [span(` ${style.text('feed.title')}`, 'strong')];
   const waiting: Row =
     waitingCount === 0
-      ? [span(style.say('alerts.none'), 'dim')]
-      : [span(style.say('alerts.waiting', {count: waitingCount}), 'warning')];
+      ? [span(style.text('alerts.none'), 'dim')]
+      : [span(style.text('alerts.waiting', {count: waitingCount}), 'warning')];
   const clock = formatClock(state.startedAt, state.zoneOffsetMinutes);
   const quiet: readonly Row[] =
-    entries.length === 0 ? [[span(`   ${style.say('feed.quiet', {clock})}`, 'dim')]] : nothingLeft(rows, style);
+    entries.length === 0 ? [[span(`   ${style.text('feed.quiet', {clock})}`, 'dim')]] : nothingLeft(rows, style);
   return {
     rows: [spread(title, [...waiting, span(' ')], size.width, style), ruleRow(size.width, style), ...quiet, ...rows],
     items,
@@ -37,7 +37,7 @@ export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'ev
 }
 
 function nothingLeft(rows: readonly Row[], style: Style): readonly Row[] {
-  return rows.length > 0 ? [] : [[span(`   ${style.say('filter.nothing')}`, 'dim')]];
+  return rows.length > 0 ? [] : [[span(`   ${style.text('filter.nothing')}`, 'dim')]];
 }
 
 /** An entry with what it is sorted by. An alert that waits for somebody stands above everything else. */
@@ -70,13 +70,13 @@ function feedEntries(state: ConsoleState, style: Style): readonly Event[] {
     key: `event:${state.feed.length - index}`,
     at: entry.at,
     level: entry.level === 'none' ? 'info' : entry.level,
-    place: placeOf(entry),
+    place: locationOf(entry),
     open: false,
     rows: (selected) => [marked(feedRow(entry, state, style), selected, style)],
   }));
 }
 
-function placeOf(entry: FeedEntry): string {
+function locationOf(entry: FeedEntry): string {
   return 'host' in entry ? entry.host : '';
 }
 
@@ -90,14 +90,14 @@ function marked(row: Row, selected: boolean, style: Style): Row {
 function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: number): ListEntry {
   const {subject, level, from, finding, acknowledged} = alert;
   const open = isOpen(alert);
-  const name = subject === 'cluster' ? style.say('feed.cluster') : subject;
+  const name = subject === 'cluster' ? style.text('feed.cluster') : subject;
   const sign = open ? style.glyphs.level[level] : style.glyphs.level.ok;
-  const change = `${style.say(`level.${from}`)} ${style.glyphs.arrow} ${style.say(`level.${level}`)}`;
-  const often = alert.times > 1 ? `, ${style.say('alerts.times', {count: alert.times})}` : '';
+  const change = `${style.text(`level.${from}`)} ${style.glyphs.arrow} ${style.text(`level.${level}`)}`;
+  const often = alert.times > 1 ? `, ${style.text('alerts.times', {count: alert.times})}` : '';
   const now = open ? `, ${nowText(alert, state, style)}` : '';
-  const said = finding === null ? '' : style.tell(finding);
+  const text = finding === null ? '' : style.finding(finding);
   const tone = open ? level : 'dim';
-  const detail = acknowledged === null ? said : acknowledgedText(alert, state, style);
+  const detail = acknowledged === null ? text : acknowledgedText(alert, state, style);
   return {
     key: `alert:${alert.id}`,
     rows: (selected) => [
@@ -107,7 +107,7 @@ function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: numb
         span(`${sign} `, tone),
         cell(name, 12, style, open ? 'strong' : 'dim'),
         span(`${change}${often}${now}`, tone),
-        ...(selected && open ? [span(`  ${style.say('alerts.key')}`, 'accent')] : []),
+        ...(selected && open ? [span(`  ${style.text('alerts.key')}`, 'accent')] : []),
       ],
       ...wrap(detail, width - 16)
         .filter((line) => line !== '')
@@ -120,13 +120,13 @@ function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: numb
 /** What was bad may be well again; it still waits for somebody. */
 function nowText({subject}: Alert, {judgement}: ConsoleState, style: Style): string {
   const level = subject === 'cluster' ? judgement?.level : judgement?.services[subject].level;
-  return style.say('alerts.now', {level: style.say(`level.${level ?? 'unknown'}`)});
+  return style.text('alerts.now', {level: style.text(`level.${level ?? 'unknown'}`)});
 }
 
 function acknowledgedText({acknowledged}: Alert, state: ConsoleState, style: Style): string {
   if (acknowledged === null) return '';
   const {by, at, comment} = acknowledged;
-  return style.say('alerts.acknowledged', {by, clock: formatClock(at, state.zoneOffsetMinutes), comment});
+  return style.text('alerts.acknowledged', {by, clock: formatClock(at, state.zoneOffsetMinutes), comment});
 }
 
 // Acknowledging an alert: what it was, and the comment that whoever comes next will read.
@@ -135,30 +135,30 @@ export function acknowledgePage({state, style, size}: PageContext, layer: Acknow
   const alert = state.alerts.find((one) => one.id === layer.alert);
   const width = Math.min(size.width, 84);
   const inner = width - frameCost.columns;
-  const said = alert === undefined || alert.finding === null ? '' : style.tell(alert.finding);
+  const text = alert === undefined || alert.finding === null ? '' : style.finding(alert.finding);
   const together = alert === undefined ? [] : sameMoment(state, alert).map(({subject}) => subject);
   const others: readonly Row[] =
     together.length < 2
       ? []
-      : wrap(style.say('alerts.together', {subjects: together.join(', ')}), inner).map(
+      : wrap(style.text('alerts.together', {subjects: together.join(', ')}), inner).map(
           (line): Row => [span(line, 'dim')],
         );
   const rows: readonly Row[] = [
-    ...wrap(said, inner)
+    ...wrap(text, inner)
       .filter((line) => line !== '')
       .slice(0, 3)
       .map((line): Row => [span(line)]),
     ...others,
     [],
-    [span(style.say('alerts.comment'), 'strong')],
+    [span(style.text('alerts.comment'), 'strong')],
     [span(`${style.glyphs.cursor} `, 'accent'), ...typedText(layer.text, state.afterCaret, style)],
     [],
     layer.fault
-      ? [span(style.say('alerts.comment-needed'), 'critical')]
-      : [span(style.say('alerts.explain', {by: state.summary.actor}), 'dim')],
+      ? [span(style.text('alerts.comment-needed'), 'critical')]
+      : [span(style.text('alerts.explain', {by: state.summary.actor}), 'dim')],
   ];
   return {
-    rows: frameRows({left: style.say('crumb.acknowledge'), tone: 'accent'}, rows, width, style),
+    rows: frameRows({left: style.text('crumb.acknowledge'), tone: 'accent'}, rows, width, style),
     items: [],
     last: 0,
   };

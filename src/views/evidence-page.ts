@@ -34,7 +34,7 @@ export function exchangeRows(
 
 /** `$ gluster peer status`, and at its right when it was sent and how long the answer took. */
 function commandRows(exchange: Exchange, state: ConsoleState, style: Style, width: number): readonly Row[] {
-  const when = style.say('evidence.sent', {
+  const when = style.text('evidence.sent', {
     clock: formatClock(exchange.at, state.zoneOffsetMinutes),
     age: formatAge(Math.max(0, state.now - exchange.at)),
     took: formatDuration(exchange.tookMs),
@@ -51,7 +51,7 @@ function commandRows(exchange: Exchange, state: ConsoleState, style: Style, widt
 
 /** Lines that are too long are broken, never cut: the last word may be the one that matters. */
 export function rawRows(raw: string, style: Style, width: number): readonly Row[] {
-  if (raw.trim() === '') return [[span(`     ${style.say('evidence.empty')}`, 'dim')]];
+  if (raw.trim() === '') return [[span(`     ${style.text('evidence.empty')}`, 'dim')]];
   return raw
     .replace(/\s+$/, '')
     .split('\n')
@@ -67,7 +67,7 @@ function answerRows(exchange: Exchange, style: Style, width: number): readonly R
     );
   }
   const cut: readonly Row[] =
-    exchange.cut > 0 ? [[span(`     ${style.say('evidence.cut', {count: exchange.cut})}`, 'dim')]] : [];
+    exchange.cut > 0 ? [[span(`     ${style.text('evidence.cut', {count: exchange.cut})}`, 'dim')]] : [];
   return [...rawRows(exchange.answer, style, width), ...cut];
 }
 
@@ -79,7 +79,7 @@ export function evidencePage({state, style, size}: PageContext, layer: LayerOf<'
   const planned = state.layers.some((one) => one.kind === 'plan');
   const gone: readonly Row[] =
     now === undefined && !planned && state.judgement !== null
-      ? [[span(`   ${style.say('evidence.gone')}`, 'dim')], []]
+      ? [[span(`   ${style.text('evidence.gone')}`, 'dim')], []]
       : [];
   const lines = [...gone, ...evidenceRows(now ?? layer.finding, state, style, size.width)];
   return textPage(lines, layer.cursor.line, size.height);
@@ -93,7 +93,7 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
     span(line, index === 0 && level === 'critical' ? 'critical' : 'strong'),
   ]);
   const rule = ruleText(finding, style.language);
-  const where = finding.where === 'cluster' ? style.say('feed.cluster') : finding.where;
+  const where = finding.where === 'cluster' ? style.text('feed.cluster') : finding.where;
   const field = (label: string, text: string): readonly Row[] =>
     wrap(text, width - labelWidth - 4).map((line, index) => [
       span('   '),
@@ -103,21 +103,23 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
   return [
     ...head,
     [],
-    ...field(style.say('evidence.where'), `${where}  ${finding.code}`),
-    ...(rule === undefined ? [] : field(style.say('evidence.rule'), rule)),
-    ...(catalogue[finding.code] === undefined ? [] : field(style.say('evidence.docs'), `${rulesPage} ${finding.code}`)),
+    ...field(style.text('evidence.where'), `${where}  ${finding.code}`),
+    ...(rule === undefined ? [] : field(style.text('evidence.rule'), rule)),
+    ...(catalogue[finding.code] === undefined
+      ? []
+      : field(style.text('evidence.docs'), `${rulesPage} ${finding.code}`)),
     ...(finding.remedy === undefined
       ? []
-      : field(style.say('evidence.remedy'), remedyText(finding.remedy, state, style))),
+      : field(style.text('evidence.remedy'), remedyText(finding.remedy, state, style))),
     ...(evidence?.at === undefined
       ? []
-      : field(style.say('evidence.age'), style.say('evidence.ago', {age: formatAge(state.now - evidence.at)}))),
+      : field(style.text('evidence.age'), style.text('evidence.ago', {age: formatAge(state.now - evidence.at)}))),
     ...(evidence === undefined
-      ? [[], [span(`   ${style.say('evidence.none')}`, 'dim')] satisfies Row]
+      ? [[], [span(`   ${style.text('evidence.none')}`, 'dim')] satisfies Row]
       : [
-          ...field(style.say('evidence.command'), evidence.command),
+          ...field(style.text('evidence.command'), evidence.command),
           [],
-          [span(`   ${style.say('evidence.raw')}`, 'dim')] satisfies Row,
+          [span(`   ${style.text('evidence.raw')}`, 'dim')] satisfies Row,
           ...rawRows(evidence.raw, style, width),
         ]),
     ...findingConversationRows(finding, state, style, width),
@@ -130,7 +132,7 @@ function findingConversationRows(finding: Finding, state: ConsoleState, style: S
   const {recalled} = state;
   if (about === undefined || recalled?.about.probe !== about.probe || recalled.about.host !== about.host) return [];
   if (recalled.exchanges.length === 0) return [];
-  const title = style.say('evidence.asked', {count: recalled.exchanges.length});
+  const title = style.text('evidence.asked', {count: recalled.exchanges.length});
   return [[], [span(`   ${title}`, 'dim')], [], ...exchangeRows(recalled.exchanges, state, style, width)];
 }
 
@@ -151,12 +153,12 @@ function titleRow({service, host}: ReadingRef, {judgement}: ConsoleState, style:
   const verdict = judgement?.services[service];
   const cell = host === 'cluster' ? undefined : verdict?.controllers[host];
   const level = cell?.level ?? verdict?.level ?? 'unknown';
-  const said = cell?.word ?? verdict?.line;
-  const place = host === 'cluster' ? style.say('feed.cluster') : host;
+  const text = cell?.word ?? verdict?.line;
+  const location = host === 'cluster' ? style.text('feed.cluster') : host;
   return [
-    span(` ${service} ${style.glyphs.dot} ${place}  `, 'strong'),
+    span(` ${service} ${style.glyphs.dot} ${location}  `, 'strong'),
     span(`${style.glyphs.level[level]} `, level === 'ok' ? 'ok' : toneOfLevel(level)),
-    span(said === undefined ? '' : style.read(said), toneOfLevel(level)),
+    span(text === undefined ? '' : style.read(text), toneOfLevel(level)),
   ];
 }
 
@@ -167,18 +169,18 @@ function howRows(about: ReadingRef, state: ConsoleState, style: Style, width: nu
   const age = (at: number): string => formatAge(Math.max(0, state.now - at));
   switch (reading.kind) {
     case 'none':
-      return [[span(`   ${style.say(`reading.${reading.why}`)}`, 'dim')]];
+      return [[span(`   ${style.text(`reading.${reading.why}`)}`, 'dim')]];
     case 'seen': {
       const params = {clock: clock(reading.at), age: age(reading.at), took: formatDuration(reading.tookMs)};
-      return [[span(`   ${style.say('reading.seen', params)}`, 'dim')]];
+      return [[span(`   ${style.text('reading.seen', params)}`, 'dim')]];
     }
     case 'lost': {
       const {error, last} = reading;
-      const lost = style.say('reading.lost', {what: style.read(error.what), clock: clock(reading.at)});
+      const lost = style.text('reading.lost', {what: style.read(error.what), clock: clock(reading.at)});
       const was =
         last === undefined
-          ? style.say('reading.never')
-          : style.say('reading.last', {clock: clock(last.at), age: age(last.at)});
+          ? style.text('reading.never')
+          : style.text('reading.last', {clock: clock(last.at), age: age(last.at)});
       const hint: readonly string[] = error.hint === undefined ? [] : [style.read(error.hint)];
       return [...wrap(lost, width - 6), ...wrap(was, width - 6), ...hint.flatMap((line) => wrap(line, width - 6))].map(
         (line, index): Row => [
@@ -210,11 +212,11 @@ function aboutRows(
 function conversationRows(about: ReadingRef, state: ConsoleState, style: Style, width: number): readonly Row[] {
   const {recalled} = state;
   if (recalled === null || recalled.about.probe !== about.probe || recalled.about.host !== about.host) {
-    return [[span(`   ${style.say('evidence.not-kept')}`, 'dim')]];
+    return [[span(`   ${style.text('evidence.not-kept')}`, 'dim')]];
   }
-  if (recalled.exchanges.length === 0) return [[span(`   ${style.say('evidence.not-kept')}`, 'dim')]];
+  if (recalled.exchanges.length === 0) return [[span(`   ${style.text('evidence.not-kept')}`, 'dim')]];
   return [
-    [span(`   ${style.say('evidence.asked', {count: recalled.exchanges.length})}`, 'dim')],
+    [span(`   ${style.text('evidence.asked', {count: recalled.exchanges.length})}`, 'dim')],
     [],
     ...exchangeRows(recalled.exchanges, state, style, width),
   ];

@@ -1,7 +1,7 @@
 // The lines above a page: is it well, what may still break, where one is, and the time line of a recording.
 
 import {formatClock} from '../core/quantity.ts';
-import {type Judgement, vipPlaceOf} from '../core/verdict.ts';
+import {type Judgement, vipLocationOf} from '../core/verdict.ts';
 import {openAlerts} from '../state/alerts.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer} from '../state/layers.ts';
@@ -12,7 +12,7 @@ import {widthOf} from './kit/text-width.ts';
 import {toneOfLevel} from './kit/theme.ts';
 
 export function headerRows(state: ConsoleState, style: Style, width: number): readonly Row[] {
-  return [verdictRow(state, style, width), placeRow(state, style, width)];
+  return [verdictRow(state, style, width), positionRow(state, style, width)];
 }
 
 function verdictRow(state: ConsoleState, style: Style, width: number): Row {
@@ -27,11 +27,11 @@ function verdictRow(state: ConsoleState, style: Style, width: number): Row {
 
 function verdictSpans({judgement, summary}: ConsoleState, style: Style): Row {
   if (judgement === null) {
-    const asking = style.say('header.asking', {count: summary.controllers.length});
-    return [span(`${style.glyphs.level.unknown} ${style.say('level.unknown')}`, 'unknown'), dot(style), span(asking)];
+    const asking = style.text('header.asking', {count: summary.controllers.length});
+    return [span(`${style.glyphs.level.unknown} ${style.text('level.unknown')}`, 'unknown'), dot(style), span(asking)];
   }
   const {level} = judgement;
-  const word = `${style.glyphs.level[level]} ${style.say(`level.${level}`)}`;
+  const word = `${style.glyphs.level[level]} ${style.text(`level.${level}`)}`;
   const tone = level === 'ok' ? 'ok' : toneOfLevel(level);
   return [span(word, tone), dot(style), toleranceSpan(judgement, style)];
 }
@@ -42,20 +42,20 @@ function dot(style: Style): Span {
 
 /** Nothing may be lost any more is a warning of its own, also when everything is green (docs/services.md#failure-tolerance). */
 function toleranceSpan({tolerance}: Judgement, style: Style): Span {
-  if (tolerance === null) return span(style.say('header.may-lose-unknown'), 'dim');
-  if (tolerance <= 0) return span(style.say('header.may-lose-0'), 'warning');
-  if (tolerance === 1) return span(style.say('header.may-lose-1'));
-  return span(style.say('header.may-lose-n', {count: tolerance}));
+  if (tolerance === null) return span(style.text('header.may-lose-unknown'), 'dim');
+  if (tolerance <= 0) return span(style.text('header.may-lose-0'), 'warning');
+  if (tolerance === 1) return span(style.text('header.may-lose-1'));
+  return span(style.text('header.may-lose-n', {count: tolerance}));
 }
 
 function modeSpans({mode, summary}: ConsoleState, style: Style): Row {
-  const lab: Row = summary.lab ? [span(style.say('header.lab'), 'accent'), span(' ')] : [];
-  if (mode.kind === 'operate') return [...lab, span(style.say('mode.operate'), 'operate')];
-  return [...lab, span(style.say(mode.locked ? 'mode.watch-only' : 'mode.watch'), 'dim')];
+  const lab: Row = summary.lab ? [span(style.text('header.lab'), 'accent'), span(' ')] : [];
+  if (mode.kind === 'operate') return [...lab, span(style.text('mode.operate'), 'operate')];
+  return [...lab, span(style.text(mode.locked ? 'mode.watch-only' : 'mode.watch'), 'dim')];
 }
 
 /** The address and its owners stay whole; of the counts the last ones go where there is no room. */
-function placeRow(state: ConsoleState, style: Style, width: number): Row {
+function positionRow(state: ConsoleState, style: Style, width: number): Row {
   const left: Row = [span(' '), vipSpan(state, style)];
   let counts = countSpans(state, style);
   const joined = (): Row => counts.flatMap((one, index) => (index === 0 ? [one] : [dot(style), one]));
@@ -65,12 +65,12 @@ function placeRow(state: ConsoleState, style: Style, width: number): Row {
 
 function vipSpan({judgement, summary}: ConsoleState, style: Style): Span {
   const {vip} = summary;
-  const place = judgement === null ? 'unknown' : vipPlaceOf(judgement);
-  if (typeof place === 'string') {
-    return span(style.say(`header.vip-${place}`, {vip}), place === 'nowhere' ? 'critical' : 'dim');
+  const location = judgement === null ? 'unknown' : vipLocationOf(judgement);
+  if (typeof location === 'string') {
+    return span(style.text(`header.vip-${location}`, {vip}), location === 'nowhere' ? 'critical' : 'dim');
   }
-  const on = style.say('header.vip-on', {vip, owners: place.join(' + ')});
-  return place.length === 1 ? span(on) : span(on, 'critical');
+  const on = style.text('header.vip-on', {vip, owners: location.join(' + ')});
+  return location.length === 1 ? span(on) : span(on, 'critical');
 }
 
 /** A run that is going on and a controller that does not answer are told before the mere counts. */
@@ -79,16 +79,16 @@ function countSpans(state: ConsoleState, style: Style): readonly Span[] {
   const running = state.runs?.find((run) => run.state === 'running');
   const count = summary.controllers.length;
   const unheard = Object.keys(state.unheard).filter((host) => judgement?.controllers[host]?.reach === 'seen').length;
-  const silent = Object.values(judgement?.controllers ?? {}).filter((one) => one.reach === 'lost').length;
-  const nodes = style.say(summary.computeNodes === 1 ? 'header.nodes-1' : 'header.nodes-n', {
+  const unresponsive = Object.values(judgement?.controllers ?? {}).filter((one) => one.reach === 'lost').length;
+  const nodes = style.text(summary.computeNodes === 1 ? 'header.nodes-1' : 'header.nodes-n', {
     count: summary.computeNodes,
   });
   return [
-    ...(running === undefined ? [] : [span(style.say('header.run', {run: running.runId}), 'accent')]),
-    silent === 0
-      ? span(style.say('header.controllers', {count}))
-      : span(style.say('header.controllers-seen', {seen: count - silent, count}), 'warning'),
-    ...(unheard === 0 ? [] : [span(style.say('header.unheard', {count: unheard}), 'dim')]),
+    ...(running === undefined ? [] : [span(style.text('header.run', {run: running.runId}), 'accent')]),
+    unresponsive === 0
+      ? span(style.text('header.controllers', {count}))
+      : span(style.text('header.controllers-seen', {seen: count - unresponsive, count}), 'warning'),
+    ...(unheard === 0 ? [] : [span(style.text('header.unheard', {count: unheard}), 'dim')]),
     ...(summary.computeNodes > 0 ? [span(nodes)] : []),
   ];
 }
@@ -103,7 +103,7 @@ export function breadcrumbRow(state: ConsoleState, style: Style, width: number):
   const right: Row =
     alerts === 0
       ? []
-      : [span(` ${style.glyphs.level.warning} ${style.say('alerts.open', {count: alerts})} `, 'warning')];
+      : [span(` ${style.glyphs.level.warning} ${style.text('alerts.open', {count: alerts})} `, 'warning')];
   const between = width - rowWidth(left) - rowWidth(right) - 1;
   if (between < 0) return [...left];
   return [...left, span(rule.repeat(between), 'dim'), ...right, span(rule, 'dim')];
@@ -113,7 +113,7 @@ function pathSpans(state: ConsoleState, style: Style): Row {
   const names = state.layers.slice(1).map((layer) => layerName(layer, style));
   // The overview alone needs no path: the header names the cluster.
   if (names.length === 0) return [];
-  const path = [style.say('crumb.overview'), ...names];
+  const path = [style.text('crumb.overview'), ...names];
   return [
     span(' '),
     ...path.flatMap((name, index): Row => {
@@ -128,7 +128,7 @@ function pathSpans(state: ConsoleState, style: Style): Row {
 function filterSpans(state: ConsoleState, style: Style): Row {
   const {filter} = topLayer(state).cursor;
   if (filter === '' || state.prompt !== null) return [];
-  return [span(` /${filter} `, 'accent'), span(`${style.say('prompt.filtered')} `, 'dim')];
+  return [span(` /${filter} `, 'accent'), span(`${style.text('prompt.filtered')} `, 'dim')];
 }
 
 export function layerName(layer: Layer, style: Style): string {
@@ -139,16 +139,16 @@ export function layerName(layer: Layer, style: Style): string {
       return layer.host;
     case 'run':
     case 'step':
-      return style.say('run.title', {run: layer.runId});
+      return style.text('run.title', {run: layer.runId});
     case 'reading':
       return `${layer.about.service} ${layer.about.host}`;
     case 'plan':
-      return `${style.say('plan.title')} ${layer.request.action}`;
+      return `${style.text('plan.title')} ${layer.request.action}`;
     case 'choose':
     case 'field':
       return layer.request.action;
     default:
-      return style.say(`crumb.${layer.kind}`);
+      return style.text(`crumb.${layer.kind}`);
   }
 }
 
@@ -157,7 +157,7 @@ export function layerName(layer: Layer, style: Style): string {
 /** One line of exactly `width` cells. */
 export function timeLine(view: ReplayView, zoneOffsetMinutes: number, width: number, style: Style): Row {
   const clock = (at: number): string => formatClock(at, zoneOffsetMinutes);
-  const state = style.say(view.playing ? 'replay.playing' : 'replay.paused', {speed: view.speed});
+  const state = style.text(view.playing ? 'replay.playing' : 'replay.paused', {speed: view.speed});
   const left: Row = [span(` ${state} `, 'accent'), span(` ${clock(view.at)}  `, 'strong')];
   const right: Row = [span(`  ${clock(view.until)} `, 'dim')];
   const room = width - rowWidth(left) - rowWidth(right);

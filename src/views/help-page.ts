@@ -22,7 +22,7 @@ export function helpPage({state, style, size}: PageContext, layer: LayerOf<'help
 }
 
 function sectionRows(scope: Scope, filter: string, style: Style): readonly Row[] {
-  const title = style.say(`help.scope.${scope}`);
+  const title = style.text(`help.scope.${scope}`);
   const rows = commandTable
     .filter((entry) => entry.scopes.includes(scope))
     .map((entry) => entryRow(entry, style))
@@ -33,6 +33,6 @@ function sectionRows(scope: Scope, filter: string, style: Style): readonly Row[]
 function entryRow(entry: CommandEntry, style: Style): Row {
   const keys = entry.keys.map((key) => keyName(key, style.glyphs.name)).join('  ');
   const danger: Row =
-    entry.danger === true ? [span(`  ${style.glyphs.level.warning} ${style.say('help.danger')}`, 'warning')] : [];
-  return [span('   '), cell(keys, 20, style, 'accent'), span(style.say(`help.${entry.id}`)), ...danger];
+    entry.danger === true ? [span(`  ${style.glyphs.level.warning} ${style.text('help.danger')}`, 'warning')] : [];
+  return [span('   '), cell(keys, 20, style, 'accent'), span(style.text(`help.${entry.id}`)), ...danger];
 }

@@ -35,7 +35,7 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
 
 function hint(entry: CommandEntry, style: Style): Row {
   const key = entry.id === 'service-1' ? '1-7' : keyName(entry.keys[0] ?? '', style.glyphs.name);
-  return [span(key, 'strong'), span(` ${style.say(`hint.${entry.id}`)}  `, 'dim')];
+  return [span(key, 'strong'), span(` ${style.text(`hint.${entry.id}`)}  `, 'dim')];
 }
 
 /** A hint that would do nothing here is noise. */
@@ -121,7 +121,7 @@ export function typedText(
 function promptRow(prompt: Prompt, afterCaret: number, style: Style, width: number): Row {
   const sign = prompt.kind === 'command' ? ':' : '/';
   const room = width - 4;
-  const help = prompt.kind === 'command' ? style.say('prompt.command') : style.say('prompt.filter');
+  const help = prompt.kind === 'command' ? style.text('prompt.command') : style.text('prompt.filter');
   const line: Row = [span(` ${sign}`, 'accent'), ...typedText(prompt.text, afterCaret, style, {room, tone: 'strong'})];
   const rest = width - rowWidth(line) - widthOf(help) - 2;
   return rest > 2 ? [...line, span(' '.repeat(rest)), span(help, 'dim')] : line;

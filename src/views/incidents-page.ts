@@ -43,7 +43,7 @@ function cursorSpan(selected: boolean, style: Style): Span {
 
 function listPage(title: string, entries: readonly ListEntry[], cursor: Cursor, {style, size}: PageContext): Page {
   const {rows, items} = filteredList(entries, cursor, size.height - 2);
-  const nothing = entries.length === 0 ? incidentText(style.language, 'none') : style.say('filter.nothing');
+  const nothing = entries.length === 0 ? incidentText(style.language, 'none') : style.text('filter.nothing');
   const body: readonly Row[] = rows.length > 0 ? rows : [[span(`   ${nothing}`, 'dim')]];
   return {rows: [[span(` ${title}`, 'strong')], ruleRow(size.width, style), ...body], items, last: 0};
 }

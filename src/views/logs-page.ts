@@ -23,7 +23,7 @@ export function logsPage(context: PageContext, layer: LogsLayer, typing: boolean
     layer.held === null
       ? fromEnd(lines, height, draw)
       : fromLine(lines, Math.min(layer.cursor.line, last), height, draw);
-  const body = lines.length === 0 ? [[span(`   ${style.say('logs.none')}`, 'dim')]] : rows;
+  const body = lines.length === 0 ? [[span(`   ${style.text('logs.none')}`, 'dim')]] : rows;
   // While following, the cursor counts from the end: moving up holds the lines where they are.
   return {rows: [...head, ...body], items: null, last};
 }
@@ -60,12 +60,12 @@ function titleRow(state: ConsoleState, layer: LogsLayer, style: Style, width: nu
   const open = Object.values(sources).filter((source) => source.open).length;
   const count = state.summary.controllers.length;
   const left: Row = [
-    span(` ${style.say('logs.title')} `, 'strong'),
-    span(style.say('logs.sources', {open, count}), open === count ? 'dim' : 'warning'),
-    span(`  ${style.say(`logs.span.${back}`)}  ${style.say('logs.lines', {count: lines.length})}`, 'dim'),
+    span(` ${style.text('logs.title')} `, 'strong'),
+    span(style.text('logs.sources', {open, count}), open === count ? 'dim' : 'warning'),
+    span(`  ${style.text(`logs.span.${back}`)}  ${style.text('logs.lines', {count: lines.length})}`, 'dim'),
   ];
   const right: Span =
-    layer.held === null ? span(style.say('logs.following'), 'ok') : span(style.say('logs.held'), 'warning');
+    layer.held === null ? span(style.text('logs.following'), 'ok') : span(style.text('logs.held'), 'warning');
   return spread(left, [right, span(' ')], width, style);
 }
 
@@ -73,12 +73,15 @@ function titleRow(state: ConsoleState, layer: LogsLayer, style: Style, width: nu
 function filterRow(state: ConsoleState, layer: LogsLayer, typing: boolean, style: Style): Row {
   const {priority, host, unit, words} = layer.filter;
   const unheard = Object.entries(state.logs.sources).find(([, source]) => !source.open && source.why !== null);
-  const kept: Row = [
-    span(`   ${host ?? style.say('logs.all-hosts')} ${style.glyphs.dot} ${unit ?? style.say('logs.all-units')}`, 'dim'),
+  const retained: Row = [
+    span(
+      `   ${host ?? style.text('logs.all-hosts')} ${style.glyphs.dot} ${unit ?? style.text('logs.all-units')}`,
+      'dim',
+    ),
     span(
       priority >= 7
-        ? ` ${style.glyphs.dot} ${style.say('logs.all-severities')}`
-        : ` ${style.glyphs.dot} ${style.say('logs.severity', {severity: priorityNames[priority] ?? ''})}`,
+        ? ` ${style.glyphs.dot} ${style.text('logs.all-severities')}`
+        : ` ${style.glyphs.dot} ${style.text('logs.severity', {severity: priorityNames[priority] ?? ''})}`,
       priority >= 7 ? 'dim' : 'info',
     ),
   ];
@@ -87,11 +90,11 @@ function filterRow(state: ConsoleState, layer: LogsLayer, typing: boolean, style
     : words === ''
       ? []
       : [span(`  /${words}`, 'accent')];
-  const silent: Row =
+  const unresponsive: Row =
     unheard === undefined
       ? []
-      : [span(`  ${style.say('logs.unheard', {host: unheard[0], why: unheard[1].why ?? ''})}`, 'warning')];
-  return [...kept, ...typed, ...silent];
+      : [span(`  ${style.text('logs.unheard', {host: unheard[0], why: unheard[1].why ?? ''})}`, 'warning')];
+  return [...retained, ...typed, ...unresponsive];
 }
 
 function lineRows(line: LogLine, {state, style, size}: PageContext, wrapped: boolean): readonly Row[] {

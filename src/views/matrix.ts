@@ -91,13 +91,13 @@ function headRow(state: ConsoleState, style: Style, columns: MatrixColumns): Row
   const names = columns.hosts.map((host) => hostHead(state, style, host, columns.width));
   const hidden =
     columns.hidden > 0
-      ? [cell(style.say('matrix.more-controllers', {count: columns.hidden}), narrowest, style, 'dim')]
+      ? [cell(style.text('matrix.more-controllers', {count: columns.hidden}), narrowest, style, 'dim')]
       : [];
   return [
     span(' '.repeat(labelWidth)),
     ...names.flat(),
     ...hidden,
-    cell(style.say('matrix.may-lose'), loseWidth - 1, style, 'dim', 'right'),
+    cell(style.text('matrix.may-lose'), loseWidth - 1, style, 'dim', 'right'),
   ];
 }
 
@@ -135,7 +135,7 @@ function wantedWidth({judgement}: ConsoleState, style: Style, width: number): nu
   const words = Object.values(judgement?.services ?? {}).flatMap(({controllers}) =>
     Object.values(controllers).flatMap(({word, level}) => (level === 'none' ? [] : [widthOf(style.read(word))])),
   );
-  const lost = width < roomForLost ? 0 : widthOf(style.say('cell.lost', {age: '59m'})) + 1;
+  const lost = width < roomForLost ? 0 : widthOf(style.text('cell.lost', {age: '59m'})) + 1;
   return Math.max(8, ...words) + 3 + lost;
 }
 
@@ -191,14 +191,14 @@ export function cellSpans(seen: Cell | undefined, options: CellOptions): Row {
 
 function contents(seen: Cell | undefined, {now, style, more, lastWord, width}: CellOptions): Row {
   if (seen === undefined || (seen.reading === 'none' && seen.word.en === '')) {
-    return [span(`${style.glyphs.level.unknown} `, 'dim'), span(style.say('cell.asking'), 'dim')];
+    return [span(`${style.glyphs.level.unknown} `, 'dim'), span(style.text('cell.asking'), 'dim')];
   }
   const sign = `${style.glyphs.level[seen.level]} `;
   if (seen.reading === 'lost') return lostSpans(seen, sign, {now, style, width, lastWord});
   if (seen.level === 'none') {
-    const word = style.read(seen.word) || style.say('cell.off');
+    const word = style.read(seen.word) || style.text('cell.off');
     // In a narrow column it is enough to know that there is nothing: the service's own screen says why.
-    return [span(`${sign}${widthOf(word) + 3 <= width ? word : style.say('cell.nothing')}`, 'dim')];
+    return [span(`${sign}${widthOf(word) + 3 <= width ? word : style.text('cell.nothing')}`, 'dim')];
   }
   const tone = toneOfLevel(seen.level);
   // An answer that is not of now any more says how old it is, before anybody believes its word.
@@ -211,8 +211,8 @@ function contents(seen: Cell | undefined, {now, style, more, lastWord, width}: C
 /** `? lost 12s Synced`: how long it has been silent, and dim what it said last, if enough of that can be read. */
 function lostSpans(seen: Cell, sign: string, {now, style, width, lastWord}: CellOptions): Row {
   const tone = seen.level === 'none' ? 'unknown' : toneOfLevel(seen.level);
-  if (seen.at === null) return [span(sign, tone), span(style.say('cell.lost-never'), tone)];
-  const head: Row = [span(sign, tone), span(style.say('cell.lost', {age: formatAge(now - seen.at)}), tone)];
+  if (seen.at === null) return [span(sign, tone), span(style.text('cell.lost-never'), tone)];
+  const head: Row = [span(sign, tone), span(style.text('cell.lost', {age: formatAge(now - seen.at)}), tone)];
   const last = lastWord === undefined ? '' : style.read(lastWord);
   const left = width - 2 - rowWidth(head);
   return left >= Math.min(6, widthOf(last)) ? [...head, span(` ${last}`, 'dim')] : head;

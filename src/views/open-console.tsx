@@ -21,8 +21,8 @@ import {screenText, stablePicture} from './screen-text.ts';
 export type ConsoleAppProps = {readonly store: Store; readonly style: Style; readonly now: () => Instant};
 
 export function ConsoleApp({store, style, now}: ConsoleAppProps): ReactNode {
-  const [look] = useState(() => stablePicture(style));
-  const state = useSyncExternalStore(store.subscribe, () => look(store.shown()));
+  const [read] = useState(() => stablePicture(style));
+  const state = useSyncExternalStore(store.subscribe, () => read(store.shown()));
   useInput((input, key) => {
     if (isUnmarkedPaste(input)) {
       store.dispatch({type: 'pasted', text: input, at: now()});

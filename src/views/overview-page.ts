@@ -34,7 +34,7 @@ export function bannerRows({judgement}: ConsoleState, style: Style, width: numbe
   const found = onPurpose.flatMap((code) => (judgement?.findings ?? []).filter((finding) => finding.code === code));
   const [first, second, ...others] = found;
   if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `  ${style.say('banner.more', {count: others.length})}`;
+  const more = others.length === 0 ? '' : `  ${style.text('banner.more', {count: others.length})}`;
   if (second === undefined) return [bannerRow(first, '', style, width)];
   return [bannerRow(first, '', style, width), bannerRow(second, more, style, width)];
 }
@@ -72,7 +72,7 @@ function stillSections(context: SectionContext): readonly Section[] {
   const [, opinions] = redisSections(context);
   const [, , accounting, nodes, badNodes, jobs] = slurmSections(context);
   const [, disks] = hostSections(context);
-  const transitions: Section = {title: style.say('vip.transitions'), lines: transitionLines(context, false)};
+  const transitions: Section = {title: style.text('vip.transitions'), lines: transitionLines(context, false)};
   return [
     ...(bricks === undefined ? [] : [title('glusterfs', bricks)]),
     ...(back === undefined ? [] : [title('mariadb', back)]),
@@ -152,7 +152,7 @@ function findingBlock(
     // A filter that hides everything must not read as a cluster that has nothing to report.
     const hidden = (state.judgement?.findings.length ?? 0) > 0;
     const quiet = state.judgement === null ? 'findings.waiting' : hidden ? 'filter.nothing' : 'findings.none';
-    return [[span(`   ${style.say(quiet)}`, 'dim')]];
+    return [[span(`   ${style.text(quiet)}`, 'dim')]];
   }
   const at = Math.max(
     0,
@@ -174,16 +174,16 @@ function findingBlock(
     at,
   );
   const rest = keyed.length - end + first;
-  const more: readonly Row[] = fits ? [] : [[span(`     ${style.say('findings.more', {count: rest})}`, 'dim')]];
+  const more: readonly Row[] = fits ? [] : [[span(`     ${style.text('findings.more', {count: rest})}`, 'dim')]];
   return [...blocks.slice(first, end).flat(), ...more];
 }
 
 function eventBlock(state: ConsoleState, style: Style, height: number, titled: boolean): readonly Row[] {
   const clock = formatClock(state.startedAt, state.zoneOffsetMinutes);
-  const title: readonly Row[] = titled ? [[span(`   ${style.say('feed.title')}`, 'dim')]] : [];
+  const title: readonly Row[] = titled ? [[span(`   ${style.text('feed.title')}`, 'dim')]] : [];
   const entries: readonly Row[] =
     state.feed.length === 0
-      ? [[span(`   ${style.say('feed.quiet', {clock})}`, 'dim')]]
+      ? [[span(`   ${style.text('feed.quiet', {clock})}`, 'dim')]]
       : state.feed.slice(0, height).map((entry) => feedRow(entry, state, style));
   return [...title, ...entries].slice(0, height);
 }

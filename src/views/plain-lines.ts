@@ -27,12 +27,12 @@ export function changeLines(before: ConsoleState, after: ConsoleState, style: St
 export function overviewLines(state: ConsoleState, style: Style): readonly string[] {
   const findings = state.judgement?.findings ?? [];
   const services = Object.entries(state.judgement?.services ?? {}).flatMap(([name, {level, line}]) =>
-    level === 'none' ? [] : [`${name}: ${style.say(`level.${level}`)}. ${line[style.language]}`],
+    level === 'none' ? [] : [`${name}: ${style.text(`level.${level}`)}. ${line[style.language]}`],
   );
   return [
     ...headerRows(state, style, page.width).map(rowText),
     ...services,
-    ...(findings.length === 0 ? [style.say('findings.none')] : findings.map((finding) => sentence(finding, style))),
+    ...(findings.length === 0 ? [style.text('findings.none')] : findings.map((finding) => sentence(finding, style))),
   ].map((line) => plainText(line, style));
 }
 
@@ -52,7 +52,7 @@ export function pageLines(state: ConsoleState, style: Style): PlainPage {
   });
   const title = layer.kind === 'overview' ? [] : [`${layerName(layer, style)}:`];
   const text = layer.kind === 'overview' ? overviewLines(state, style) : isList(layer.kind) ? [] : rows.map(rowText);
-  const numbered = named.map(({name}, index) => style.say('plain.number', {number: index + 1, what: name}));
+  const numbered = named.map(({name}, index) => style.text('plain.number', {number: index + 1, what: name}));
   const lines = [...title, ...text, ...numbered].map((line) => plainText(line, style)).filter((line) => line !== '');
   return {lines, items: named.map(({item}) => item)};
 }
@@ -70,29 +70,27 @@ function itemName(item: string, state: ConsoleState, style: Style): string | und
     return found === undefined ? undefined : sentence(found.finding, style);
   }
   if (item.startsWith('action:')) {
-    const offer = state.summary.actions.find(({id}) => id === name);
-    return offer === undefined
-      ? name
-      : `${name}: ${offer.title[style.language]}, ${style.say(`danger.${offer.danger}`)}`;
+    const form = state.summary.actions.find(({id}) => id === name);
+    return form === undefined ? name : `${name}: ${form.title[style.language]}, ${style.text(`danger.${form.danger}`)}`;
   }
-  if (item.startsWith('choice:')) return name === '' ? style.say('choose.decide') : name;
+  if (item.startsWith('choice:')) return name === '' ? style.text('choose.decide') : name;
   if (item.startsWith('run:')) {
     const run = state.runs?.find(({runId}) => runId === name);
     return run === undefined
       ? name
-      : `${name}: ${style.read(run.title)}, ${style.say(`run.state.${run.state}`)}, ${run.actor}`;
+      : `${name}: ${style.read(run.title)}, ${style.text(`run.state.${run.state}`)}, ${run.actor}`;
   }
   if (item.startsWith('alert:')) {
     const alert = state.alerts.find(({id}) => id === name);
     if (alert === undefined || alert.acknowledged !== null) return undefined;
-    return `${alert.subject} ${style.say(`level.${alert.level}`)}, ${style.say('alerts.key')}`;
+    return `${alert.subject} ${style.text(`level.${alert.level}`)}, ${style.text('alerts.key')}`;
   }
   return item.startsWith('site:') ? siteName(name, state, style) : undefined;
 }
 
 function siteName(name: string, {sites}: ConsoleState, style: Style): string {
   const site = sites.find((one) => one.name === name);
-  return `${name}: ${style.say(`level.${site?.level ?? 'unknown'}`)}`;
+  return `${name}: ${style.text(`level.${site?.level ?? 'unknown'}`)}`;
 }
 
 function feedLines(before: ConsoleState, after: ConsoleState, style: Style): readonly string[] {
@@ -112,17 +110,17 @@ function findingLines(before: ConsoleState, after: ConsoleState, style: Style): 
     ...are.filter(({key}) => !had.has(key)).map(({finding}) => sentence(finding, style)),
     ...were
       .filter(({key}) => !have.has(key))
-      .map(({finding}) => style.say('plain.gone', {what: findingText(finding, style.language)})),
+      .map(({finding}) => style.text('plain.gone', {what: findingText(finding, style.language)})),
   ];
 }
 
-function sentence(finding: Parameters<Style['tell']>[0], style: Style): string {
+function sentence(finding: Parameters<Style['finding']>[0], style: Style): string {
   const where = finding.where === 'cluster' ? '' : `${finding.where}: `;
-  return `${style.say(`level.${finding.level}`)}: ${where}${style.tell(finding)}`;
+  return `${style.text(`level.${finding.level}`)}: ${where}${style.finding(finding)}`;
 }
 
 function noticeLines(before: ConsoleState, {notice}: ConsoleState, style: Style): readonly string[] {
-  return notice === null || notice === before.notice ? [] : [style.say(notice.text, notice.params)];
+  return notice === null || notice === before.notice ? [] : [style.text(notice.text, notice.params)];
 }
 
 function rowText(row: Row): string {

@@ -34,7 +34,7 @@ export function fullPlanPage(
   const ask = askRows(state, layer, plan, style, inner.width);
   // Whoever confirms must know that there is more than a filter shows.
   const filtered: readonly Row[] =
-    layer.cursor.filter === '' ? [] : [[span(style.say('filter.plan', {filter: layer.cursor.filter}), 'warning')]];
+    layer.cursor.filter === '' ? [] : [[span(style.text('filter.plan', {filter: layer.cursor.filter}), 'warning')]];
   const room = Math.max(1, inner.height - table.length - head.length - filtered.length - ask.length);
   const {rows: list, items} = filteredList(blocks, layer.cursor, room);
   const filler = Array.from({length: Math.max(0, room - list.length)}, (): Row => []);
@@ -48,12 +48,12 @@ export function fullPlanPage(
 /** A title that does not fit into the frame stands whole below it: the cause of a bootstrap is at its end. */
 function titleOf(plan: Plan, style: Style, width: number) {
   const tone = ({safe: 'plain', disruptive: 'warning', destructive: 'critical'} as const)[plan.danger];
-  const right = style.say(`danger.${plan.danger}`);
-  const said = style.read(plan.title);
-  const whole = `${style.say('plan.title')}: ${said}`;
+  const right = style.text(`danger.${plan.danger}`);
+  const text = style.read(plan.title);
+  const whole = `${style.text('plan.title')}: ${text}`;
   const fits = widthOf(whole) + widthOf(right) + frameCost.columns + 4 <= width;
-  const left = fits ? whole : `${style.say('plan.title')}: ${plan.action}`;
-  const rest = (inner: number): readonly Row[] => (fits ? [] : wrap(said, inner).map((line) => [span(line, 'strong')]));
+  const left = fits ? whole : `${style.text('plan.title')}: ${plan.action}`;
+  const rest = (inner: number): readonly Row[] => (fits ? [] : wrap(text, inner).map((line) => [span(line, 'strong')]));
   return {title: {left, right, tone}, rest};
 }
 
@@ -119,7 +119,7 @@ function stepRow(step: Step, verdict: StepPreview['verdict'] | undefined, option
   const {selected, style, width, hostWidth} = options;
   const tones = {change: 'plain', same: 'dim', unknown: 'plain', fail: 'critical'} as const;
   const tone = verdict === undefined ? 'plain' : tones[verdict];
-  const word = verdict === undefined ? '' : style.say(`plan.${verdict}`);
+  const word = verdict === undefined ? '' : style.text(`plan.${verdict}`);
   return [
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
     cell(step.on, hostWidth + 2, style, tone),
@@ -131,14 +131,15 @@ function stepRow(step: Step, verdict: StepPreview['verdict'] | undefined, option
 export function planPage(context: PageContext, layer: PlanLayer): Page {
   const {style} = context;
   const {status} = layer;
-  const title = style.say('plan.title');
+  const title = style.text('plan.title');
   if (status.kind === 'planning') {
     const age = formatAge(context.state.now - status.since);
-    return noticePage(context, title, [style.say(`plan.${status.stage}`), style.say('plan.since', {age})], 'dim');
+    return noticePage(context, title, [style.text(`plan.${status.stage}`), style.text('plan.since', {age})], 'dim');
   }
   if (status.kind === 'failed') {
-    const hint = status.error.hint === undefined ? [] : [`${style.say('plan.hint')}: ${style.read(status.error.hint)}`];
-    return noticePage(context, style.say('plan.failed'), [style.read(status.error.what), ...hint], 'critical');
+    const hint =
+      status.error.hint === undefined ? [] : [`${style.text('plan.hint')}: ${style.read(status.error.hint)}`];
+    return noticePage(context, style.text('plan.failed'), [style.read(status.error.what), ...hint], 'critical');
   }
   const {result, preview} = status.plan;
   const plan = planOf(result);
@@ -162,15 +163,17 @@ function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result
   const blocks = keyed.map(({key, finding}): readonly Row[] => [
     ...findingRows(finding, {style, width: inner.width, selected: key === items[at], maxLines: 6}),
     ...(finding.overridable === true
-      ? wrap(style.say('refusal.override', {code: finding.code, where: finding.where}), inner.width - 7).map(
+      ? wrap(style.text('refusal.override', {code: finding.code, where: finding.where}), inner.width - 7).map(
           (line): Row => [span(`       ${line}`, 'warning')],
         )
       : []),
     ...(finding.remedy === undefined
       ? []
-      : [[span(`       ${style.say('plan.hint')}: ${remedyText(finding.remedy, state, style)}`, 'dim')] satisfies Row]),
+      : [
+          [span(`       ${style.text('plan.hint')}: ${remedyText(finding.remedy, state, style)}`, 'dim')] satisfies Row,
+        ]),
   ]);
-  const title = {left: style.say('plan.title'), right: style.say('plan.refused'), tone: 'critical' as const};
+  const title = {left: style.text('plan.title'), right: style.text('plan.refused'), tone: 'critical' as const};
   const evidence = result.kind === 'refusal' ? result.evidence : undefined;
   const table = tableRows(evidence, style, inner.width, Math.floor(inner.height / 2));
   const list = windowRows(blocks, Math.max(1, inner.height - table.length), at);
@@ -187,7 +190,7 @@ function planHead(
   style: Style,
   width: number,
 ): readonly Row[] {
-  const lose = wrap(`${style.say('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
+  const lose = wrap(`${style.text('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
   const loseTone = plan.danger === 'safe' ? 'plain' : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return [
     ...evidenceRows(layer, style, width),
@@ -196,7 +199,7 @@ function planHead(
     ...lose.map((line): Row => [span(line, loseTone)]),
     ...hiddenRows(preview, layer, style),
     ...unseenRows(state, preview, style, width),
-    ...(allSame(plan, preview) ? [[span(style.say('plan.all-same'), 'ok')] satisfies Row] : []),
+    ...(allSame(plan, preview) ? [[span(style.text('plan.all-same'), 'ok')] satisfies Row] : []),
     [],
   ];
 }
@@ -207,30 +210,30 @@ function evidenceRows(layer: PlanLayer, style: Style, width: number): readonly R
   if (status.kind !== 'planned' && status.kind !== 'starting') return [];
   const {result} = status.plan;
   if (result.kind !== 'needs-evidence') return [];
-  const lines = [style.say('plan.evidence', {why: style.read(result.why)}), style.say('plan.evidence-next')];
+  const lines = [style.text('plan.evidence', {why: style.read(result.why)}), style.text('plan.evidence-next')];
   return lines.flatMap((line) => wrap(line, width)).map((line) => [span(line, 'warning')]);
 }
 
 /** What was overridden stands above everything else, as what it is. */
 function overrideRows({request}: PlanLayer, style: Style, width: number): readonly Row[] {
   if (request.overrides.length === 0) return [];
-  const text = `${style.say('plan.overridden')}: ${request.overrides.join(', ')}`;
+  const text = `${style.text('plan.overridden')}: ${request.overrides.join(', ')}`;
   return wrap(text, width).map((line) => [span(line, 'critical')]);
 }
 
 function countLine(plan: Plan, preview: readonly StepPreview[], style: Style): string {
   if (preview.length === 0) {
     const hosts = new Set(plan.steps.map((step) => step.on)).size;
-    return style.say('plan.steps', {steps: plan.steps.length, hosts});
+    return style.text('plan.steps', {steps: plan.steps.length, hosts});
   }
   const of = (verdict: StepPreview['verdict']) => preview.filter((one) => one.verdict === verdict).length;
   const [change, same, fail] = [of('change'), of('same'), of('fail')];
-  return style.say('plan.counts', {
+  return style.text('plan.counts', {
     steps: plan.steps.length,
     change,
     same,
     unknown: plan.steps.length - change - same - fail,
-    failing: fail === 0 ? '' : style.say('plan.failing', {count: fail}),
+    failing: fail === 0 ? '' : style.text('plan.failing', {count: fail}),
   });
 }
 
@@ -238,7 +241,7 @@ function countLine(plan: Plan, preview: readonly StepPreview[], style: Style): s
 function hiddenRows(preview: readonly StepPreview[], layer: PlanLayer, style: Style): readonly Row[] {
   const count = preview.filter((one) => one.verdict === 'same').length;
   const hidden = !layer.showSame && count > 0 && count < preview.length;
-  return hidden ? [[span(style.say('plan.hidden', {count}), 'dim')]] : [];
+  return hidden ? [[span(style.text('plan.hidden', {count}), 'dim')]] : [];
 }
 
 /** A console that can only watch does not look what each step would change: nobody should take that for no change. */
@@ -249,7 +252,7 @@ function unseenRows(
   width: number,
 ): readonly Row[] {
   if (preview.length > 0 || mode.kind !== 'watch' || !mode.locked) return [];
-  return wrap(style.say('plan.no-preview'), width).map((line) => [span(line, 'dim')]);
+  return wrap(style.text('plan.no-preview'), width).map((line) => [span(line, 'dim')]);
 }
 
 function allSame(plan: Plan, preview: readonly StepPreview[]): boolean {
@@ -259,11 +262,11 @@ function allSame(plan: Plan, preview: readonly StepPreview[]): boolean {
 /** Always the last line of a plan: how to run it, or why it cannot be run from here. */
 function askRows(state: ConsoleState, layer: PlanLayer, plan: Plan, style: Style, width: number): readonly Row[] {
   const rule: Row = [span(style.glyphs.rule.repeat(width), 'dim')];
-  if (layer.status.kind === 'starting') return [rule, [span(style.say('plan.starting'), 'accent')]];
+  if (layer.status.kind === 'starting') return [rule, [span(style.text('plan.starting'), 'accent')]];
   if (state.mode.kind === 'watch') {
-    return [rule, [span(style.say(state.mode.locked ? 'plan.watch-only' : 'plan.watch'), 'dim')]];
+    return [rule, [span(style.text(state.mode.locked ? 'plan.watch-only' : 'plan.watch'), 'dim')]];
   }
-  return [rule, [span(style.say(plan.danger === 'safe' ? 'plan.ask-safe' : 'plan.ask-typed'), 'operate')]];
+  return [rule, [span(style.text(plan.danger === 'safe' ? 'plan.ask-safe' : 'plan.ask-typed'), 'operate')]];
 }
 
 // What was seen of each candidate, above the plan or the refusal that rests on it: nobody should have to believe a decision.
@@ -291,7 +294,7 @@ function rowsOf(table: EvidenceTable<string>, style: Style, width: number, most:
   const total = widths.reduce((sum, one) => sum + one + gap, 0);
   const rows = total <= width ? asTable(table, widths, style) : asSentences(table, style, width);
   if (rows.length <= most) return [...rows, []];
-  return [...rows.slice(0, Math.max(1, most - 1)), [span(style.say('plan.table-more'), 'dim')], []];
+  return [...rows.slice(0, Math.max(1, most - 1)), [span(style.text('plan.table-more'), 'dim')], []];
 }
 
 function asTable({head, rows}: EvidenceTable<string>, widths: readonly number[], style: Style): readonly Row[] {
@@ -306,10 +309,10 @@ function asSentences({head, rows}: EvidenceTable<string>, style: Style, width: n
     // Where the first column is only the mark of the one that was chosen, the name is the second.
     const names = head[0] === '' ? 2 : 1;
     const name = cells.slice(0, names).join(' ').trim();
-    const said = cells
+    const texts = cells
       .slice(names)
       .map((value, index) => `${head[index + names] ?? ''} ${value === '' ? style.glyphs.dash : value}`);
-    const lines = wrap(`${name}: ${said.join(', ')}`, width - 2);
+    const lines = wrap(`${name}: ${texts.join(', ')}`, width - 2);
     return lines.map((text, index): Row => [span(index === 0 ? '' : '  '), span(text, index === 0 ? 'plain' : 'dim')]);
   });
 }

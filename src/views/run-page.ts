@@ -51,7 +51,7 @@ export function endEntries(run: RunView, style: Style, width: number): readonly 
   const bad = badSteps(run).map(
     (step): ListEntry => ({key: `bad:${step.id}`, rows: (selected) => badStepRows(step, style, width, selected)}),
   );
-  const title: Row = [span(`   ${style.say('run.account')}`, 'strong')];
+  const title: Row = [span(`   ${style.text('run.account')}`, 'strong')];
   const lines = factsOf(run, style).flatMap((line) => wrap(line, width - 6));
   const facts = lines.map(
     (line, index): ListEntry => ({
@@ -82,11 +82,11 @@ function factsOf(run: RunView, style: Style): readonly string[] {
 export function runHead(run: RunView, style: Style, size: Size): readonly Row[] {
   const state = run.finished?.result ?? (run.fault === null ? 'running' : 'orphaned');
   const title: Row = [
-    span(` ${style.say('run.title', {run: run.runId})}  `, 'dim'),
+    span(` ${style.text('run.title', {run: run.runId})}  `, 'dim'),
     span(style.read(run.plan?.title ?? ''), 'strong'),
   ];
   const right: Row = [
-    span(`${runSign(state, style)} ${style.say(`run.state.${state}`)}`, runTone(state)),
+    span(`${runSign(state, style)} ${style.text(`run.state.${state}`)}`, runTone(state)),
     span(`  ${elapsed(run)} `),
   ];
   const {width} = size;
@@ -112,10 +112,10 @@ function elapsed(run: RunView): string {
 
 function byLine(run: RunView, style: Style): string {
   return [
-    style.say('run.by', {actor: run.actor}),
-    ...(run.reason === null ? [] : [style.say('run.reason', {reason: run.reason})]),
-    ...(run.lockOn.length === 0 ? [] : [style.say('run.lock', {hosts: run.lockOn.join(' ')})]),
-    ...(run.cancelRequestedBy === null ? [] : [style.say('run.cancel-requested', {by: run.cancelRequestedBy})]),
+    style.text('run.by', {actor: run.actor}),
+    ...(run.reason === null ? [] : [style.text('run.reason', {reason: run.reason})]),
+    ...(run.lockOn.length === 0 ? [] : [style.text('run.lock', {hosts: run.lockOn.join(' ')})]),
+    ...(run.cancelRequestedBy === null ? [] : [style.text('run.cancel-requested', {by: run.cancelRequestedBy})]),
   ].join(` ${style.glyphs.dot} `);
 }
 
@@ -127,13 +127,13 @@ function progressRow(run: RunView, style: Style, width: number): Row {
   const bar = style.glyphs.full.repeat(filled) + style.glyphs.empty.repeat(barWidth - filled);
   const {changed, unchanged, failed} = counts;
   const more: Row = [
-    ...(counts.unknown > 0 ? [span(`, ${style.say('run.counts-unknown', {count: counts.unknown})}`, 'unknown')] : []),
-    ...(counts.skipped > 0 ? [span(`, ${style.say('run.counts-skipped', {count: counts.skipped})}`, 'dim')] : []),
+    ...(counts.unknown > 0 ? [span(`, ${style.text('run.counts-unknown', {count: counts.unknown})}`, 'unknown')] : []),
+    ...(counts.skipped > 0 ? [span(`, ${style.text('run.counts-skipped', {count: counts.skipped})}`, 'dim')] : []),
   ];
   return [
     span(` ${bar}  `, failed > 0 ? 'critical' : 'accent'),
-    span(`${style.say('run.of', {done, total: counts.total})}  `),
-    span(style.say('run.counts', {changed, unchanged, failed}), failed > 0 ? 'critical' : 'plain'),
+    span(`${style.text('run.of', {done, total: counts.total})}  `),
+    span(style.text('run.counts', {changed, unchanged, failed}), failed > 0 ? 'critical' : 'plain'),
     ...more,
   ];
 }
@@ -148,13 +148,13 @@ function hostRows(run: RunView, style: Style, width: number): readonly Row[] {
   const hosts = [...new Set(run.plan?.steps.map((step) => step.on) ?? [])];
   const widest = Math.min(16, Math.max(6, ...hosts.map((host) => host.length)));
   const begun = Object.keys(run.stages).length > 0;
-  if (!begun) return [[span(`   ${style.say('run.locking')}`, 'dim')]];
+  if (!begun) return [[span(`   ${style.text('run.locking')}`, 'dim')]];
   return hosts.flatMap((host): readonly Row[] => {
     const now = stepsIn(run, (view) => view.state === 'running').find((step) => step.on === host);
     const head = [span('   '), cell(host, widest + 1, style)];
     if (now === undefined) {
       const left = stepsIn(run, (view) => view.state === 'waiting').some((step) => step.on === host);
-      return [[...head, span(style.say(left ? 'run.idle' : 'run.done-here'), 'dim')]];
+      return [[...head, span(style.text(left ? 'run.idle' : 'run.done-here'), 'dim')]];
     }
     const doing: Row = [...head, span(`${style.glyphs.running} ${style.read(now.title)}`, 'accent')];
     if (now.view.line === '') return [doing];
@@ -169,9 +169,9 @@ function hostRows(run: RunView, style: Style, width: number): readonly Row[] {
 export function runPage({state, style, size}: PageContext, layer: LayerOf<'run'>): Page {
   const run = state.run;
   if (run === null || run.runId !== layer.runId || run.plan === null) {
-    const title = style.say('run.title', {run: layer.runId});
+    const title = style.text('run.title', {run: layer.runId});
     const fault = run?.runId === layer.runId ? run.fault : null;
-    const what = fault === null ? style.say('run.waiting') : style.read(fault);
+    const what = fault === null ? style.text('run.waiting') : style.read(fault);
     const lines = wrap(what, size.width - 3).map(
       (line): Row => [span(`   ${line}`, fault === null ? 'dim' : 'critical')],
     );
@@ -180,7 +180,8 @@ export function runPage({state, style, size}: PageContext, layer: LayerOf<'run'>
   const notes = keyFindings(run.notes);
   const end = endEntries(run, style, size.width);
   const among = layer.cursor.item === null || end.some(({key}) => key === layer.cursor.item);
-  const above: readonly Row[] = end.length === 0 || among ? [] : [[span(`   ${style.say('run.end-above')}`, 'accent')]];
+  const above: readonly Row[] =
+    end.length === 0 || among ? [] : [[span(`   ${style.text('run.end-above')}`, 'accent')]];
   const head = [...runHead(run, style, size), ...above];
   const entries: readonly ListEntry[] = [
     ...end,
@@ -232,8 +233,8 @@ function stepRow(step: Step, view: StepView | undefined, {style, width, hostWidt
   const state = view?.state ?? 'waiting';
   const tone = stepTone(state);
   const took = view === undefined || view.tookMs === null ? '' : formatDuration(view.tookMs);
-  const said = state === 'running' && view?.line ? style.read(view.line) : style.say(`step.state.${state}`);
-  const outcome = `${said}${took === '' ? '' : `  ${took}`}`;
+  const text = state === 'running' && view?.line ? style.read(view.line) : style.text(`step.state.${state}`);
+  const outcome = `${text}${took === '' ? '' : `  ${took}`}`;
   const right = Math.min(Math.max(22, Math.floor(width * 0.4)), 70);
   return [
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),

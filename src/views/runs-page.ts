@@ -14,8 +14,8 @@ import {runSign, runTone} from './run-page.ts';
 
 export function runsPage({state, style, size}: PageContext, layer: LayerOf<'runs'>): Page {
   const runs = [...(state.runs ?? [])].sort(orderRuns(layer));
-  const title: Row = [span(` ${style.say('crumb.runs')}`, 'strong')];
-  if (runs.length === 0) return {rows: [title, [], [span(`   ${style.say('runs.none')}`, 'dim')]], items: [], last: 0};
+  const title: Row = [span(` ${style.text('crumb.runs')}`, 'strong')];
+  if (runs.length === 0) return {rows: [title, [], [span(`   ${style.text('runs.none')}`, 'dim')]], items: [], last: 0};
   const actorWidth = size.width >= 100 ? 24 : 14;
   const options = {state, style, width: size.width, actorWidth};
   const entries = runs.map(
@@ -25,7 +25,7 @@ export function runsPage({state, style, size}: PageContext, layer: LayerOf<'runs
     }),
   );
   const {rows, items} = filteredList(entries, layer.cursor, size.height - 3);
-  const nothing: readonly Row[] = rows.length > 0 ? [] : [[span(`   ${style.say('filter.nothing')}`, 'dim')]];
+  const nothing: readonly Row[] = rows.length > 0 ? [] : [[span(`   ${style.text('filter.nothing')}`, 'dim')]];
   return {rows: [title, ruleRow(size.width, style), headRow(style, actorWidth), ...nothing, ...rows], items, last: 0};
 }
 
@@ -42,11 +42,11 @@ function headRow(style: Style, actorWidth: number): Row {
   return [
     span('     '),
     cell('', widths.id, style),
-    cell(style.say('runs.when'), widths.when, style, 'dim'),
-    cell(style.say('runs.result'), widths.result, style, 'dim'),
-    cell(style.say('runs.took'), widths.took, style, 'dim'),
-    cell(style.say('runs.who'), actorWidth, style, 'dim'),
-    span(style.say('runs.what'), 'dim'),
+    cell(style.text('runs.when'), widths.when, style, 'dim'),
+    cell(style.text('runs.result'), widths.result, style, 'dim'),
+    cell(style.text('runs.took'), widths.took, style, 'dim'),
+    cell(style.text('runs.who'), actorWidth, style, 'dim'),
+    span(style.text('runs.what'), 'dim'),
   ];
 }
 
@@ -64,14 +64,14 @@ function runRows(run: RunSummary, selected: boolean, {state, style, width, actor
     span(`${runSign(run.state, style)} `, runTone(run.state)),
     cell(run.runId, widths.id, style, selected ? 'strong' : 'plain'),
     cell(formatMoment(run.startedAt, state.now, state.zoneOffsetMinutes), widths.when, style, 'dim'),
-    cell(style.say(`run.state.${run.state}`), widths.result, style, runTone(run.state)),
+    cell(style.text(`run.state.${run.state}`), widths.result, style, runTone(run.state)),
     cell(run.tookMs === null ? style.glyphs.dash : formatDuration(run.tookMs), widths.took, style, 'dim'),
     cell(run.actor, actorWidth, style, 'dim'),
     span(style.read(run.title)),
   ];
   if (!selected) return [line];
-  const why = run.reason === null ? style.say('runs.no-reason') : style.say('runs.why', {reason: run.reason});
-  const orphan = run.state === 'orphaned' ? [style.say('runs.orphaned', {run: run.runId})] : [];
+  const why = run.reason === null ? style.text('runs.no-reason') : style.text('runs.why', {reason: run.reason});
+  const orphan = run.state === 'orphaned' ? [style.text('runs.orphaned', {run: run.runId})] : [];
   const below = [`${style.read(run.title)} ${style.glyphs.dot} ${why}`, ...orphan];
   return [
     line,

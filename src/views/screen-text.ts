@@ -30,18 +30,18 @@ export function screenText(state: ConsoleState, style: Style): string {
 
 /** Facts that move below what a cell rounds to cost a few string operations here instead of a whole frame. */
 export function stablePicture(style: Style): (state: ConsoleState) => ConsoleState {
-  let last: {readonly given: ConsoleState; readonly look: string; readonly shown: ConsoleState} | undefined;
+  let last: {readonly given: ConsoleState; readonly appearance: string; readonly shown: ConsoleState} | undefined;
   return (state) => {
     if (last?.given === state) return last.shown;
-    const look = lookOf(state, style);
-    const shown = look !== null && last?.look === look ? last.shown : state;
-    last = {given: state, look: look ?? '', shown};
+    const appearance = appearanceOf(state, style);
+    const shown = appearance !== null && last?.appearance === appearance ? last.shown : state;
+    last = {given: state, appearance: appearance ?? '', shown};
     return shown;
   };
 }
 
 /** Every visible line, or null where one cannot be made: then the panes themselves say what is wrong. */
-function lookOf(state: ConsoleState, style: Style): string | null {
+function appearanceOf(state: ConsoleState, style: Style): string | null {
   const layout = screenLayout(state.size.columns, state.size.rows);
   const width = state.size.columns;
   const fixed = `${width}x${state.size.rows} ${state.drawing} ${JSON.stringify([state.notice, state.replay])}`;

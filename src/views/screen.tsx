@@ -63,10 +63,10 @@ export class PaneBoundary extends Component<Props, State> {
     const {error} = this.state;
     if (error === null) return this.props.children;
     const {style, size} = this.props;
-    const what = wrap(style.say('pane.broken', {what: error.message}), size.width - 4);
+    const what = wrap(style.text('pane.broken', {what: error.message}), size.width - 4);
     const rows = [
       ...what.map((line) => [span(` ${style.glyphs.level.critical} ${line}`, 'critical')]),
-      [span(`   ${style.say('pane.retry')}`, 'dim')],
+      [span(`   ${style.text('pane.retry')}`, 'dim')],
     ];
     return <Block rows={rows} size={size} />;
   }
@@ -146,11 +146,11 @@ function lineAboveHints(state: ConsoleState, width: number, style: Style): Row {
 function noticeRow({notice, prompt}: ConsoleState, style: Style, width: number): Row | null {
   const prompted = prompt === null ? null : promptNoticeRow(prompt, style, width);
   if (prompted !== null || notice === null) return prompted;
-  return [span(` ${style.glyphs.cursor} ${style.say(notice.text, notice.params)}`, 'warning')];
+  return [span(` ${style.glyphs.cursor} ${style.text(notice.text, notice.params)}`, 'warning')];
 }
 
 function TooSmall({size}: {readonly size: Size}): ReactNode {
-  const text = useStyle().say('small.size', {
+  const text = useStyle().text('small.size', {
     needColumns: smallest.columns,
     needRows: smallest.rows,
     columns: size.width,

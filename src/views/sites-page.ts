@@ -25,13 +25,13 @@ export function sitesPage({state, style, size}: PageContext, layer: LayerOf<'sit
   const {rows, items} = filteredList(entries, layer.cursor, size.height - 3);
   const head: Row = [
     span('   '),
-    cell(style.say('sites.cluster'), nameWidth, style, 'dim'),
-    cell(style.say('sites.verdict'), 14, style, 'dim'),
-    cell(style.say('matrix.may-lose'), 10, style, 'dim'),
+    cell(style.text('sites.cluster'), nameWidth, style, 'dim'),
+    cell(style.text('sites.verdict'), 14, style, 'dim'),
+    cell(style.text('matrix.may-lose'), 10, style, 'dim'),
     cell('VIP', 18, style, 'dim'),
-    cell(style.say('sites.age'), 8, style, 'dim'),
+    cell(style.text('sites.age'), 8, style, 'dim'),
   ];
-  const title: Row = [span(` ${style.say('crumb.sites')}`, 'strong')];
+  const title: Row = [span(` ${style.text('crumb.sites')}`, 'strong')];
   return {rows: [title, ruleRow(size.width, style), head, ...rows], items, last: 0};
 }
 
@@ -59,21 +59,21 @@ function siteRow(site: SiteSummary, {selected, style, nameWidth, now, current}: 
   return [
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
     cell(site.name, nameWidth, style, selected ? 'strong' : 'plain'),
-    cell(`${style.glyphs.level[level]} ${style.say(`level.${level}`)}`, 14, style, toneOfLevel(level)),
+    cell(`${style.glyphs.level[level]} ${style.text(`level.${level}`)}`, 14, style, toneOfLevel(level)),
     cell(site.tolerance === null ? style.glyphs.dash : String(site.tolerance), 10, style, loseTone(site)),
     cell(site.vip === null ? style.glyphs.dash : vipText(site.vip, style), 18, style, vipTone(site.vip)),
     cell(age, 8, style, 'dim'),
-    ...(site.openAlerts > 0 ? [span(` ${style.say('alerts.open', {count: site.openAlerts})}`, 'warning')] : []),
-    ...(site.runId === null ? [] : [span(`  ${style.say('header.run', {run: site.runId})}`, 'accent')]),
-    ...(site.operating ? [span(`  ${style.say('mode.operate')}`, 'operate')] : []),
-    ...(site.name === current ? [span(`  ${style.say('sites.here')}`, 'dim')] : []),
+    ...(site.openAlerts > 0 ? [span(` ${style.text('alerts.open', {count: site.openAlerts})}`, 'warning')] : []),
+    ...(site.runId === null ? [] : [span(`  ${style.text('header.run', {run: site.runId})}`, 'accent')]),
+    ...(site.operating ? [span(`  ${style.text('mode.operate')}`, 'operate')] : []),
+    ...(site.name === current ? [span(`  ${style.text('sites.here')}`, 'dim')] : []),
   ];
 }
 
 /** In the header's tones: only an address that nobody or more than one has is a fault of its own. */
-function vipTone(place: SiteSummary['vip']): 'plain' | 'dim' | 'critical' {
-  if (place === null || place === 'unknown' || place === 'unused') return 'dim';
-  return place === 'nowhere' || place.length > 1 ? 'critical' : 'plain';
+function vipTone(location: SiteSummary['vip']): 'plain' | 'dim' | 'critical' {
+  if (location === null || location === 'unknown' || location === 'unused') return 'dim';
+  return location === 'nowhere' || location.length > 1 ? 'critical' : 'plain';
 }
 
 /** Fresh answers show no number that moves: a quiet list stands still. */

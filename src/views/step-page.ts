@@ -36,7 +36,7 @@ export function operationLine(operation: Operation): string {
     case 'package':
       return `packages ${operation.names.join(' ')}`;
     case 'unit':
-      return `unit ${operation.unit}  ${unitWords(operation)}`;
+      return `unit ${operation.unit}  ${unitText(operation)}`;
     case 'restart':
       return `${operation.how} ${operation.unit} if "${operation.mark}" is pending`;
     case 'mount':
@@ -60,7 +60,7 @@ export function operationLine(operation: Operation): string {
   }
 }
 
-function unitWords(operation: Extract<Operation, {kind: 'unit'}>): string {
+function unitText(operation: Extract<Operation, {kind: 'unit'}>): string {
   return [
     operation.state ?? '',
     operation.enabled === undefined ? '' : operation.enabled ? 'enabled' : 'disabled',
@@ -118,13 +118,13 @@ export function stepRows(step: Step, plan: Plan | null, style: Style, width: num
     ]);
   return [
     [span(`   ${style.read(step.title)}`, 'strong')],
-    ...field(style.say('step.on'), step.on),
-    ...field(style.say('step.stage'), stage === undefined ? step.stage : style.read(stage.title)),
-    ...field(style.say('step.operation'), operationLine(step.operation)),
-    ...field(style.say('step.timeout'), formatDuration(step.timeoutMs)),
-    ...step.before.flatMap((check) => field(style.say('step.before'), checkText(check))),
-    ...step.after.flatMap((check) => field(style.say('step.after'), checkText(check))),
-    ...sectionRows(style.say('step.operation'), operationDetail(step.operation), width),
+    ...field(style.text('step.on'), step.on),
+    ...field(style.text('step.stage'), stage === undefined ? step.stage : style.read(stage.title)),
+    ...field(style.text('step.operation'), operationLine(step.operation)),
+    ...field(style.text('step.timeout'), formatDuration(step.timeoutMs)),
+    ...step.before.flatMap((check) => field(style.text('step.before'), checkText(check))),
+    ...step.after.flatMap((check) => field(style.text('step.after'), checkText(check))),
+    ...sectionRows(style.text('step.operation'), operationDetail(step.operation), width),
   ];
 }
 
@@ -160,17 +160,17 @@ export function planStepPage({state, style, size}: PageContext, id: string): Pag
   const plan = phasePlan === null ? null : planOf(phasePlan.result);
   const step = plan?.steps.find((one) => one.id === id);
   if (phasePlan === null || step === undefined) {
-    return {rows: [[span(`   ${style.say('plan.step-gone')}`, 'dim')]], items: null, last: 0};
+    return {rows: [[span(`   ${style.text('plan.step-gone')}`, 'dim')]], items: null, last: 0};
   }
   const preview = phasePlan.preview.find((one) => one.step === id);
   const word: readonly Row[] =
     preview === undefined
       ? []
-      : [[span(`   ${style.say(`plan.${preview.verdict}`)}`, preview.verdict === 'change' ? 'accent' : 'dim')]];
+      : [[span(`   ${style.text(`plan.${preview.verdict}`)}`, preview.verdict === 'change' ? 'accent' : 'dim')]];
   const lines = [
     ...stepRows({...step, operation: step.operation}, plan, style, size.width),
     ...word,
-    ...sectionRows(style.say('step.diff'), style.read(preview?.diff ?? style.say('step.no-diff')), size.width),
+    ...sectionRows(style.text('step.diff'), style.read(preview?.diff ?? style.text('step.no-diff')), size.width),
   ];
   return textPage(lines, topLayer(state).cursor.line, size.height);
 }
@@ -181,17 +181,17 @@ export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step
   const run = state.run?.runId === layer.runId ? state.run : null;
   const step = run?.plan?.steps.find((one) => one.id === layer.step);
   if (run === null || step === undefined) {
-    return {rows: [[span(`   ${style.say('plan.step-gone')}`, 'dim')]], items: null, last: 0};
+    return {rows: [[span(`   ${style.text('plan.step-gone')}`, 'dim')]], items: null, last: 0};
   }
   const view = run.steps[step.id];
   const state_ = view?.state ?? 'waiting';
   const took = view === undefined || view.tookMs === null ? '' : `  ${formatDuration(view.tookMs)}`;
   const lines = [
-    [span(` ${stepSign(state_, style)} ${style.say(`step.state.${state_}`)}${took}`, stepTone(state_))],
+    [span(` ${stepSign(state_, style)} ${style.text(`step.state.${state_}`)}${took}`, stepTone(state_))],
     ...(view?.line ? [[span(`   ${style.read(view.line)}`, 'dim' as const)]] : []),
     ...stepRows(step, run.plan, style, size.width),
-    ...sectionRows(style.say('run.saw'), style.read(view?.saw ?? ''), size.width),
-    ...sectionRows(style.say('run.diff'), view?.diff ?? '', size.width),
+    ...sectionRows(style.text('run.saw'), style.read(view?.saw ?? ''), size.width),
+    ...sectionRows(style.text('run.diff'), view?.diff ?? '', size.width),
   ];
   return textPage(lines, layer.cursor.line, size.height);
 }
@@ -201,14 +201,14 @@ export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step
 export function commandsPage({state, style, size}: PageContext, layer: LayerOf<'commands'>): Page {
   const run = state.run?.runId === layer.runId ? state.run : null;
   if (run === null || run.plan === null) {
-    return {rows: [[span(`   ${style.say('run.waiting')}`, 'dim')]], items: null, last: 0};
+    return {rows: [[span(`   ${style.text('run.waiting')}`, 'dim')]], items: null, last: 0};
   }
   const {steps} = run.plan;
   const count = steps.filter((step) => isUndoable(step, run)).length;
-  const undo = count === 0 ? style.say('commands.no-undo') : style.say('commands.undoable', {count});
+  const undo = count === 0 ? style.text('commands.no-undo') : style.text('commands.undoable', {count});
   const lines = [
     [
-      span(` ${style.say('run.title', {run: run.runId})}  `, 'dim'),
+      span(` ${style.text('run.title', {run: run.runId})}  `, 'dim'),
       span(style.read(run.plan.title), 'strong'),
     ] satisfies Row,
     [span(` ${undo}`, count === 0 ? 'dim' : 'accent')] satisfies Row,
@@ -234,6 +234,6 @@ function commandRows(step: Step, run: RunView, style: Style, width: number): rea
   ];
   const command = wrap(operationLine(step.operation), width - 8).map((line): Row => [span('      '), span(line)]);
   if (step.undo === undefined || !isUndoable(step, run)) return [head, ...command];
-  const back = style.say('commands.undo', {operation: operationLine(step.undo)});
+  const back = style.text('commands.undo', {operation: operationLine(step.undo)});
   return [head, ...command, ...wrap(back, width - 8).map((line): Row => [span('      '), span(line, 'accent')])];
 }

@@ -37,12 +37,12 @@ export function connectRedis(
   reportState(client, (state) => {
     if (!ended) options.onState(state);
   });
-  const stopBeat = client instanceof Redis && options.blocking !== true ? keepHearing(client) : () => undefined;
+  const stopHeartbeat = client instanceof Redis && options.blocking !== true ? keepHearing(client) : () => undefined;
   return {
     client,
     end: () => {
       ended = true;
-      stopBeat();
+      stopHeartbeat();
       client.disconnect();
     },
   };
@@ -112,19 +112,19 @@ function intoCluster(redis: WebSettings['redis'], options: RedisConnectionOption
 
 function reportState(client: WebRedis, onState: RedisConnectionOptions['onState']): void {
   let up: boolean | undefined;
-  const say = (state: RedisState): void => {
+  const report = (state: RedisState): void => {
     if (up !== state.up) onState(state);
     up = state.up;
   };
-  client.on('ready', () => say({up: true}));
-  client.on('error', (error: Error) => say({up: false, why: error.message}));
-  client.on('close', () => say({up: false, why: 'the connection was closed'}));
+  client.on('ready', () => report({up: true}));
+  client.on('error', (error: Error) => report({up: false, why: error.message}));
+  client.on('close', () => report({up: false, why: 'the connection was closed'}));
 }
 
 /** Pings while the connection is said to be there; after two that nobody answered it is dropped and made anew. */
 function keepHearing(client: Redis): () => void {
   let missed = 0;
-  const beat = async (): Promise<void> => {
+  const heartbeat = async (): Promise<void> => {
     if (client.status !== 'ready') return;
     try {
       await client.ping();
@@ -137,7 +137,7 @@ function keepHearing(client: Redis): () => void {
       client.disconnect(true);
     }
   };
-  const timer = setInterval(() => void beat(), heartbeatMs);
+  const timer = setInterval(() => void heartbeat(), heartbeatMs);
   timer.unref();
   return () => clearInterval(timer);
 }

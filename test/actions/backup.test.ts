@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {ActionInput} from '../../src/core/action-form.ts';
 import type {PlanResult} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {hostFacts} from '../probes/support/readings.ts';

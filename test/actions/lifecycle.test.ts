@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {ActionInput} from '../../src/core/action-form.ts';
 import {slurmSuccessors} from '../../src/core/capabilities.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, lost, planOf, running, seen, survey, withReadings} from './support/cluster.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import {guarded, pastObjections, planAcknowledge} from '../../src/actions/past-runs.ts';
-import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {ActionInput} from '../../src/core/action-form.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
 import type {PastOperation} from '../../src/core/run-event.ts';
 import {asPast} from '../../src/runner/audit/copies.ts';

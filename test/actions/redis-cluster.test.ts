@@ -5,10 +5,10 @@ import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import {
   afterSwaps,
   apart,
+  type Located,
+  locatedNodes,
   lossOf,
   mastersOf,
-  type Placed,
-  placedNodes,
 } from '../../src/actions/redis/switch-cluster.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
@@ -27,7 +27,7 @@ function effects({snapshot, config}: RecordedCluster, host: string) {
 }
 
 /** A node of a made-up cluster: `master` says whom it follows. */
-function node(id: string, host: string, master: string | null = null, over: Partial<Placed> = {}): Placed {
+function node(id: string, host: string, master: string | null = null, over: Partial<Located> = {}): Located {
   const slots = master === null ? 5461 : 0;
   return {
     id,
@@ -145,7 +145,7 @@ describe('maintenance of a controller of a Redis cluster', () => {
 
   it('may take out the controller with most masters, because they are moved while all of them still vote', async () => {
     const colocated = await scene('cluster-colocated');
-    const placed = placedNodes(colocated.snapshot, colocated.config) ?? [];
+    const placed = locatedNodes(colocated.snapshot, colocated.config) ?? [];
     const crowded = mastersOf(placed).find((each, _, all) => all.filter(({host}) => host === each.host).length > 1);
     const plan = planOf(maintain(colocated, crowded?.host ?? '', 'on'));
     expect(plan.steps.filter(({stage}) => stage === 'redis-swap')).toHaveLength(2);
@@ -153,7 +153,7 @@ describe('maintenance of a controller of a Redis cluster', () => {
 
   it('gives it a master again when it comes back, so that no other machine holds the majority', async () => {
     const colocated = await scene('cluster-colocated');
-    const placed = placedNodes(colocated.snapshot, colocated.config) ?? [];
+    const placed = locatedNodes(colocated.snapshot, colocated.config) ?? [];
     const masters = new Set(mastersOf(placed).map(({host}) => host));
     const free = ['server1', 'server2', 'server3'].find((host) => !masters.has(host)) ?? '';
     const plan = planOf(maintain(colocated, free, 'off'));
@@ -174,7 +174,7 @@ function redisAlone(config: ClusterConfig): ClusterConfig {
 }
 
 /** The same cluster, with its replicas as given on every node's list. */
-function withReplicas(cluster: RecordedCluster, over: Partial<Placed> | null): RecordedCluster {
+function withReplicas(cluster: RecordedCluster, over: Partial<Located> | null): RecordedCluster {
   const redis = Object.fromEntries(
     Object.entries(cluster.snapshot.hosts.redis).map(([host, reading]) => {
       if (reading.kind !== 'seen') return [host, reading] as const;

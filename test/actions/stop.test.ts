@@ -7,7 +7,7 @@ import {translate} from '../../src/core/message.ts';
 import {type ServiceId, services} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
-import {offers} from '../../src/text/offers.ts';
+import {forms} from '../../src/text/action-forms.ts';
 import {
   bareSnapshot,
   codesOf,
@@ -157,7 +157,7 @@ describe('a stop of web', () => {
   });
 
   it('is offered in the console too', () => {
-    const field = offers.find(({id}) => id === 'stop')?.fields.find(({name}) => name === 'service');
+    const field = forms.find(({id}) => id === 'stop')?.fields.find(({name}) => name === 'service');
     const stoppable = services.filter((service) => service !== 'host');
     expect([...(field !== undefined && 'choices' in field ? field.choices : [])].sort()).toEqual([...stoppable].sort());
   });

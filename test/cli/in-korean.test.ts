@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
 import {verifyLines} from '../../src/cli/journal.ts';
-import {tellWarnings} from '../../src/cli/loaded-config.ts';
+import {printWarnings} from '../../src/cli/loaded-config.ts';
 import {describeError} from '../../src/cli/print-error.ts';
 import {loadConfig} from '../../src/config/load.ts';
 import {type Text, translate} from '../../src/core/message.ts';
@@ -59,7 +59,7 @@ describe('the configuration', () => {
   it('warns in Korean too', () => {
     const io = fakeIo();
     const at = {level: 'warning', file: 'c.yaml', line: 3, column: 1, key: 'nodes.controllers'} as const;
-    tellWarnings(
+    printWarnings(
       io,
       [{...at, what: t('{count} controllers cannot lose one and keep a quorum', {count: 2}), hint: 'leave it'}],
       'ko',

@@ -143,7 +143,7 @@ describe('the command', () => {
     const never = (): never => {
       throw new Error('a look needs no more than a reader');
     };
-    const reader = {host, address: host, look: refuse, readAll: refuse, query: refuse, redis: refuse, ping: refuse};
+    const reader = {host, address: host, read: refuse, readAll: refuse, query: refuse, redis: refuse, ping: refuse};
     return {
       host,
       reader,

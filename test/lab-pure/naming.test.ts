@@ -6,7 +6,7 @@ import {
   hostLink,
   MAX_COMPUTE,
   MAX_CONTROLLERS,
-  machinePlaces,
+  machinePaths,
   machineSpecs,
   vipAddress,
 } from '../../src/lab/naming.ts';
@@ -38,15 +38,15 @@ describe('names and addresses of a lab', () => {
   it('keeps interface names within the kernel limit of 15 characters', () => {
     const paths = labPaths(labRoot({}), 'lab');
     const ports = machineSpecs(254, MAX_CONTROLLERS, MAX_COMPUTE).map(
-      (spec) => machinePlaces(paths, 254, spec.name).port,
+      (spec) => machinePaths(paths, 254, spec.name).port,
     );
     for (const name of [hostLink(254), ...ports]) expect(name.length).toBeLessThanOrEqual(15);
   });
 
   it('keeps the places of two labs apart', () => {
     const root = labRoot({});
-    const one = machinePlaces(labPaths(root, 'one'), 1, 'server1');
-    const two = machinePlaces(labPaths(root, 'two'), 2, 'server1');
+    const one = machinePaths(labPaths(root, 'one'), 1, 'server1');
+    const two = machinePaths(labPaths(root, 'two'), 2, 'server1');
     for (const key of ['netns', 'image', 'root', 'unit'] as const) expect(one[key]).not.toBe(two[key]);
   });
 

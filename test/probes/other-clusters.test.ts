@@ -80,11 +80,11 @@ describe('option files of MariaDB', () => {
     ],
   ])('with %s', async (_name, main, wanted, others) => {
     const reader = fileHost({'/etc/mysql/my.cnf': main, ...others});
-    const {stdout} = await reader.look(galeraOptionsCommand(), signal);
+    const {stdout} = await reader.read(galeraOptionsCommand(), signal);
     const files = await withIncludes(
       reader,
       stdout,
-      {includeOf: mariadbInclude, look: galeraOptionsCommand, covered: optionRoots},
+      {includeOf: mariadbInclude, read: galeraOptionsCommand, covered: optionRoots},
       signal,
     );
     expect(stdout).not.toContain('s3cret');
@@ -114,7 +114,7 @@ describe('slurm.conf', () => {
     ['one slurmctld on two hosts', 'SlurmctldHost=a,b(vip)', {controllers: ['a'], movedBetween: ['a', 'b']}],
   ])('with %s', async (_name, main, wanted, others) => {
     const reader = fileHost({'/etc/slurm/slurm.conf': main, ...others});
-    const {stdout} = await reader.look(slurmConfCommand({}), signal);
+    const {stdout} = await reader.read(slurmConfCommand({}), signal);
     const text = await wholeSlurmConf(
       reader,
       '/etc/slurm/slurm.conf',

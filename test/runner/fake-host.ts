@@ -67,7 +67,7 @@ export class FakeHost {
     const refuse = (): never => {
       throw new HpchaError({code: 'bug', where: this.name, what: 'the fake host has no reader'});
     };
-    return {host: this.name, address: '', look: refuse, readAll: refuse, query: refuse, redis: refuse, ping: refuse};
+    return {host: this.name, address: '', read: refuse, readAll: refuse, query: refuse, redis: refuse, ping: refuse};
   }
 
   private inspector(): HostInspector {

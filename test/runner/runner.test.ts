@@ -392,7 +392,7 @@ describe('a drill that stops the cluster', () => {
         power: null,
         program: () => ({path: null, why: 'none'}),
       },
-      look: async () => ({level: 'ok', findings: []}),
+      read: async () => ({level: 'ok', findings: []}),
       ask: async () => ({kind: 'plan', plan: start}),
     };
     let isDone = false;

@@ -1,7 +1,7 @@
 // Acting from the console: the menu, the questions for an action's input, remedies, overrides, evidence collected on the way.
 
 import {describe, expect, it} from 'vitest';
-import type {ActionForm} from '../../src/core/action-offer.ts';
+import type {ActionForm} from '../../src/core/action-form.ts';
 import type {Finding} from '../../src/core/finding.ts';
 import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';

@@ -241,7 +241,7 @@ describe('a change that was told', () => {
       judge: () => buildJudgement(),
       now: Date.now,
       isWatched: () => true,
-      beatLateMs: 3333,
+      heartbeatLateMs: 3333,
       listener: vi.fn(),
       failed: vi.fn(),
     });

@@ -38,8 +38,8 @@ export function fileHost(
   return {
     host: 'server1',
     address: '10.77.1.101',
-    look: async (look) => answer(look),
-    readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
+    read: async (look) => answer(look),
+    readAll: async (looks) => looks.map((look) => ({kind: 'output', command: look, output: answer(look)})),
     query: refuse,
     redis: refuse,
     ping: refuse,

@@ -81,7 +81,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
   return {
     host,
     address: host,
-    look: async (look) => answer(look),
+    read: async (look) => answer(look),
     readAll: async (looks) => looks.map((look) => resultOf(look, () => answer(look))),
     query: async (sql) => {
       const said = recorded.sql?.[sql];
@@ -168,10 +168,10 @@ function newerThan(recorded: HostTranscript, look: ReadCommand): HostTranscript[
 
 function resultOf(look: ReadCommand, answer: () => Output): ReadResult {
   try {
-    return {kind: 'output', look, output: answer()};
+    return {kind: 'output', command: look, output: answer()};
   } catch (error) {
     if (!(error instanceof HpchaError)) throw error;
-    return {kind: 'error', look, error};
+    return {kind: 'error', command: look, error};
   }
 }
 
@@ -239,8 +239,8 @@ export class Recorder {
             throw error;
           },
         ),
-      look: async (look, signal) =>
-        inner.look(look, signal).then(
+      read: async (look, signal) =>
+        inner.read(look, signal).then(
           (output) => {
             keepLook(look, plain(output));
             return output;
@@ -253,7 +253,7 @@ export class Recorder {
       readAll: async (looks, signal) => {
         const results = await inner.readAll(looks, signal);
         for (const result of results) {
-          keepLook(result.look, result.kind === 'output' ? plain(result.output) : failure(result.error));
+          keepLook(result.command, result.kind === 'output' ? plain(result.output) : failure(result.error));
         }
         return results;
       },

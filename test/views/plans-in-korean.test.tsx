@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {planText} from '../../src/cli/run/plan-text.ts';
-import type {ActionInput} from '../../src/core/action-offer.ts';
+import type {ActionInput} from '../../src/core/action-form.ts';
 import {type Text, translate} from '../../src/core/message.ts';
 import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
 import {planHash} from '../../src/core/plan.ts';

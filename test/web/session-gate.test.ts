@@ -17,10 +17,10 @@ const register: RegisterService = async (app, {gate}) => {
 };
 
 let service: TestService;
-let standing: Presence = 'valid';
+let sessionStatus: Presence = 'valid';
 
 beforeAll(async () => {
-  service = await makeTestService(register, {standing: () => standing});
+  service = await makeTestService(register, {sessionStatus: () => sessionStatus});
 });
 
 async function ask(method: 'GET' | 'POST', path: string, headers: Record<string, string>) {
@@ -128,20 +128,20 @@ describe('access tokens', () => {
   });
 
   it('of a session that was ended are refused', async () => {
-    standing = 'ended';
+    sessionStatus = 'ended';
     expect(await ask('GET', '/me', await service.browser())).toMatchObject({status: 401, code: 'session-ended'});
-    standing = 'valid';
+    sessionStatus = 'valid';
   });
 });
 
 describe('while Redis does not answer', () => {
   it('reading goes on and nothing is changed', async () => {
-    standing = 'unknown';
+    sessionStatus = 'unknown';
     expect(await ask('GET', '/me', await service.browser())).toMatchObject({status: 200});
     const refused = await ask('POST', '/change', await service.browser());
     expect(refused).toMatchObject({status: 503, code: 'sessions-unknown'});
     expect(refused.headers['retry-after']).toBe('3');
-    standing = 'valid';
+    sessionStatus = 'valid';
   });
 });
 

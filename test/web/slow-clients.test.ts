@@ -120,7 +120,7 @@ describe.concurrent('a client that', () => {
     const known = Promise.withResolvers<Presence>();
     const service = await makeTestService(register, {
       name: 'metrics',
-      standing: () => {
+      sessionStatus: () => {
         asked.resolve();
         return known.promise;
       },

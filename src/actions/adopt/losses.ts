@@ -48,7 +48,7 @@ function onEach(
   );
 }
 
-export function againstTakeover(takeover: Takeover): readonly Finding[] {
+export function takeoverBlockers(takeover: Takeover): readonly Finding[] {
   const {config} = takeover;
   return [
     ...finding('obstacle', 'AdoptNotWhole', unwell(takeover)),

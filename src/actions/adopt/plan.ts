@@ -13,8 +13,8 @@ import {brickOwners, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance} from '../redis/deploy-files.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
-import {againstTakeover, takeoverNotes} from './losses.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {takeoverBlockers, takeoverNotes} from './losses.ts';
 import {insertionsOf, missingBricks} from './services.ts';
 import {hasFile, hostsWith, type Insertion, type Takeover} from './takeover.ts';
 
@@ -37,10 +37,13 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       ? [{code: 'ControllerUnseen', level: 'critical', where, params: {why: reading.error.what}}]
       : [],
   );
-  const {against, accepted} = applyOverrides([...unseen, ...(due ? againstTakeover(takeover) : [])], overrides);
+  const {blockers, accepted} = applyOverrides([...unseen, ...(due ? takeoverBlockers(takeover) : [])], overrides);
   const setup = planPhases({...context, snapshot: due ? afterMoves(takeover) : snapshot, input: {from: 0, to: 7}});
-  if (setup.kind === 'refusal' || against.length > 0)
-    return {kind: 'refusal', findings: sortFindings([...against, ...(setup.kind === 'refusal' ? setup.findings : [])])};
+  if (setup.kind === 'refusal' || blockers.length > 0)
+    return {
+      kind: 'refusal',
+      findings: sortFindings([...blockers, ...(setup.kind === 'refusal' ? setup.findings : [])]),
+    };
   const named = {...setup.plan, action: 'adopt', title: t('take over {cluster}', {cluster: config.cluster.name})};
   if (!due) return {kind: 'plan', plan: named};
   return {
@@ -72,10 +75,10 @@ function isDue(takeover: Takeover, host: HostName): boolean {
 function interleaved(plan: Plan, insertions: readonly Insertion[]): Pick<Plan, 'stages' | 'steps'> {
   const own = plan.stages.toSorted((a, b) => phaseOrder.indexOf(a.phase ?? 0) - phaseOrder.indexOf(b.phase ?? 0));
   // Without accounting, what would come before it comes before the first slurmctld.
-  const placeOf = (before: string): string =>
+  const locationOf = (before: string): string =>
     own.find(({id}) => id.startsWith(before))?.id ?? (before === 'slurm-accounting' ? 'slurm-primary' : before);
-  const at = (place: string): readonly Stage[] =>
-    insertions.filter(({before, steps}) => steps.length > 0 && placeOf(before) === place).map(({stage}) => stage);
+  const at = (location: string): readonly Stage[] =>
+    insertions.filter(({before, steps}) => steps.length > 0 && locationOf(before) === location).map(({stage}) => stage);
   const stages = [...at('first'), ...own.flatMap(({lane: _lane, ...stage}) => [...at(stage.id), stage]), ...at('last')];
   const steps = [...plan.steps.map(withoutRedisRestart), ...insertions.flatMap((each) => each.steps)];
   return {stages, steps: stages.flatMap(({id}) => steps.filter(({stage}) => stage === id))};
@@ -97,7 +100,7 @@ function afterMoves(takeover: Takeover): Snapshot {
     Object.fromEntries(Object.entries(column).map(([host, reading]) => [host, changed(reading, change)]));
   const slurm = everywhere(snapshot.hosts.slurm, (facts) => ({
     ...facts,
-    conf: facts.conf && {...facts.conf, stateSaveLocation: slurmPlaces(config).state},
+    conf: facts.conf && {...facts.conf, stateSaveLocation: slurmPaths(config).state},
   }));
   if (missingBricks(takeover).length === 0) return {...snapshot, hosts: {...snapshot.hosts, slurm}};
   const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...wantedShape(config)}];

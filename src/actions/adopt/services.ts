@@ -16,7 +16,7 @@ import {surveyOf} from '../platform.ts';
 import {firstInstance, sentinelFile} from '../redis/deploy-files.ts';
 import {databasePassword, redisPassword, text} from '../render.ts';
 import {slurmControl} from '../slurm/control.ts';
-import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
+import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 import {check, timeouts} from '../step.ts';
 import {
   hasFile,
@@ -49,7 +49,7 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
           title: t('archive the settings'),
           operation: once(
             'begun',
-            program('begin', takeoverFolder, ...new Set([...settings, slurmPlaces(takeover.config).etc])),
+            program('begin', takeoverFolder, ...new Set([...settings, slurmPaths(takeover.config).etc])),
           ),
         },
         {
@@ -244,7 +244,7 @@ export function strayState(takeover: Takeover): {readonly on: HostName; readonly
   const [first] = hostsWith(takeover, 'slurm');
   const on = slurmControl(snapshot, config).inControl ?? first ?? '';
   const path = seenValue(readingOf(snapshot, 'slurm', on))?.conf?.stateSaveLocation ?? null;
-  return path === null || path === slurmPlaces(config).state ? undefined : {on, path};
+  return path === null || path === slurmPaths(config).state ? undefined : {on, path};
 }
 
 /** A new standby would take the slow heartbeat of an old slurmctld for its death: all stop, the one in control last, before any starts. */
@@ -252,7 +252,7 @@ function slurm(takeover: Takeover): readonly Insertion[] {
   const {config} = takeover;
   const hosts = hostsWith(takeover, 'slurm').toReversed();
   const stray = strayState(takeover);
-  const {state} = slurmPlaces(config);
+  const {state} = slurmPaths(config);
   const stop =
     (daemon: string, ...how: string[]) =>
     (on: HostName): Work => ({

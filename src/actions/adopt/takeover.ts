@@ -25,12 +25,12 @@ export function insertion(before: string, stage: Stage, work: readonly Work[]): 
   return {before, stage, steps: work.map((each) => step({...each, stage: stage.id}))};
 }
 
-export function program(name: string, ...words: readonly string[]): Argv {
-  return shellProgram(`adopt/${name}`, ...words);
+export function program(name: string, ...args: readonly string[]): Argv {
+  return shellProgram(`adopt/${name}`, ...args);
 }
 
-export function unlessWell(argv: Argv, look: Argv): ExecOperation {
-  return {kind: 'exec', argv, unless: {argv: look, expect: {kind: 'exit', codes: [0]}}};
+export function unlessWell(argv: Argv, command: Argv): ExecOperation {
+  return {kind: 'exec', argv, unless: {argv: command, expect: {kind: 'exit', codes: [0]}}};
 }
 
 /** For what leaves no trace that could be told from the new state, such as the stop of an old daemon. */

@@ -1,6 +1,6 @@
 // backup: the copies of the databases and, where there is a repository, a snapshot of everything; its list, and its proof.
 
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';

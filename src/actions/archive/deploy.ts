@@ -12,7 +12,7 @@ import {hostnames, inOrder, part} from '../compose.ts';
 import {backupProgram} from '../mariadb/backup.ts';
 import {accountsOf} from '../mariadb/deploy-accounts.ts';
 import {redisPassword, render} from '../render.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {packageStep, succeeds} from '../step.ts';
 
 export const archiveProgram = '/usr/local/lib/hpcha/archive';
@@ -88,7 +88,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     repository: backup.repository,
     cluster: config.cluster.name,
     mount: config.storage.gluster.mount_point,
-    state: slurmPlaces(config).state,
+    state: slurmPaths(config).state,
     path: `${backup.path}/${on}`,
     restoring: `${underWayFolder}/${restoreMark}`,
     instances: controllersOf(config, 'redis').flatMap(({ip_address}) =>

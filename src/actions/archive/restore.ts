@@ -3,7 +3,7 @@
 import {posix} from 'node:path';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
@@ -17,7 +17,7 @@ import {fromBundle} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
 import {stopSlurm} from '../slurm/leave.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {archivist, repositoryOpens, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram, archiveTools, archivists, restoreMark} from './deploy.ts';
 
@@ -49,8 +49,8 @@ export function planFromSnapshot(context: Context, database: string | undefined)
   const on = archivist(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
   const what = path ?? database ?? service;
-  const run = (id: string, title: Text, ...words: readonly string[]): Part =>
-    part(id, title, [{on, title, ...everyTime([archiveProgram, ...words]), timeoutMs: snapshotTimeoutMs}]);
+  const run = (id: string, title: Text, ...args: readonly string[]): Part =>
+    part(id, title, [{on, title, ...everyTime([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
   const load = run(
     'archive-load',
     t('bring back {database}', {database: what}),
@@ -113,7 +113,7 @@ function pathOf(given: string, config: ClusterConfig): string {
   const path = posix.resolve('/', given);
   if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
     throw wrongInput('restore', t('--path {path}: a file or folder below {mount}', {path: given, mount}));
-  if (`${slurmPlaces(config).state}/`.startsWith(`${path}/`))
+  if (`${slurmPaths(config).state}/`.startsWith(`${path}/`))
     throw wrongInput('restore', t('--path {path}: Slurm keeps its state there', {path: given}), '--service slurm');
   return path;
 }

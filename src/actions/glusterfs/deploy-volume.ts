@@ -87,7 +87,7 @@ export function brickSteps(stage: string, config: ClusterConfig): readonly Step[
 }
 
 /** Whether the volume is there already, whether one of its bricks has lost its content (`GlusterBrickBlank`), and how directories heal. */
-export type VolumeStanding = {
+export type VolumeStatus = {
   readonly exists: boolean;
   readonly blank: boolean;
   readonly granular: 'on' | 'enable' | null;
@@ -98,7 +98,7 @@ export function volumeSteps(
   stage: string,
   on: HostName,
   config: ClusterConfig,
-  {exists, blank, granular}: VolumeStanding,
+  {exists, blank, granular}: VolumeStatus,
 ): readonly Step[] {
   return [
     ...(exists ? [] : [createStep(stage, on, config)]),
@@ -246,7 +246,7 @@ export function optionStep(stage: string, on: HostName, config: ClusterConfig): 
 }
 
 /** Not among the options: on a volume that serves, `volume set` refuses it, and everything that is set with it (GlusterFS 10.3). */
-function granularStep(stage: string, on: HostName, config: ClusterConfig, said: string): Step {
+function granularStep(stage: string, on: HostName, config: ClusterConfig, text: string): Step {
   const volume = config.storage.gluster.volume_name;
   return step({
     stage,
@@ -255,7 +255,7 @@ function granularStep(stage: string, on: HostName, config: ClusterConfig, said: 
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'heal', volume, 'granular-entry-heal', 'enable'),
-      unless: {argv: info(volume), expect: pattern([`cluster.granular-entry-heal: ${said}`])},
+      unless: {argv: info(volume), expect: pattern([`cluster.granular-entry-heal: ${text}`])},
     },
   });
 }
@@ -278,8 +278,8 @@ function ratioStep(stage: string, on: HostName): Step {
   });
 }
 
-function gluster(...words: readonly string[]): Argv {
-  return ['gluster', '--mode=script', ...words];
+function gluster(...args: readonly string[]): Argv {
+  return ['gluster', '--mode=script', ...args];
 }
 
 function info(volume: string): Argv {

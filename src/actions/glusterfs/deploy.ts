@@ -24,7 +24,7 @@ import {
   knownVolume,
   sameShape,
   shapeText,
-  type VolumeStanding,
+  type VolumeStatus,
   volumeSteps,
   wantedShape,
 } from './deploy-volume.ts';
@@ -214,8 +214,8 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersOf(config, 'glusterfs');
   const [first] = controllers;
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const against = glusterRefusals(snapshot, config);
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  const blockers = glusterRefusals(snapshot, config);
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const exists = knownVolume(snapshot, config) !== undefined;
   const blank = blankBricks(snapshot, config);
   return {
@@ -246,11 +246,11 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 }
 
 /** How the volume will say it: a new one `on`, one where the command is given `enable`. null: it was given already. */
-function healsByEntries(snapshot: Snapshot): VolumeStanding['granular'] {
+function healsByEntries(snapshot: Snapshot): VolumeStatus['granular'] {
   const options = seenValue(snapshot.shared.glusterVolume)?.volume?.options;
-  const said = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
-  if (said === 'on') return said;
-  return /^(enable|yes|true|1)$/.test(said) ? null : 'enable';
+  const reported = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
+  if (reported === 'on') return reported;
+  return /^(enable|yes|true|1)$/.test(reported) ? null : 'enable';
 }
 
 function nodeSteps(on: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {

@@ -10,7 +10,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
-import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
 const healScript = programText('glusterfs/heal.sh');
 
@@ -23,7 +23,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
   const offline = volume.bricks.filter(({online, untold}) => !online && untold !== true);
   if (split.length > 0) {
     const findings = split.map(({host, splitBrain}) =>
-      against('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name}),
+      blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name}),
     );
     return {kind: 'refusal', findings, evidence: tableOf(volume)};
   }
@@ -110,10 +110,10 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
   const brick = volume.bricks.find(({host}) => host === input.keep);
   const findings = [
     ...(brick === undefined
-      ? [against('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
+      ? [blocker('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
       : []),
-    ...volume.bricks.filter(({online}) => !online).map(({host}) => against('GlusterBrickAway', host)),
-    ...(volume.bricks.every(({splitBrain}) => splitBrain === 0) ? [against('GlusterNothingSplit', 'cluster')] : []),
+    ...volume.bricks.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
+    ...(volume.bricks.every(({splitBrain}) => splitBrain === 0) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
   ];
   if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: tableOf(volume)};
   const source = brickName(brick);

@@ -31,7 +31,7 @@ export function stopGluster({snapshot, config, input}: ActionContext<StopInput>)
       ...(runs === undefined ? [] : [volumeStep(runs, config)]),
       ...unitStops({stage: daemon, unit: 'glusterd.service', hosts}),
     ],
-    against: input.service === undefined ? [] : stillUsed(snapshot, config),
+    blockers: input.service === undefined ? [] : stillUsed(snapshot, config),
     decidedBy: {glusterd: runs ?? 'none'},
   };
 }

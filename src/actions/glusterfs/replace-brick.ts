@@ -9,7 +9,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step, succeeds} from '../step.ts';
-import {against, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
 /** The controller whose disk was replaced. */
 export type ReplaceInput = {readonly host: HostName};
@@ -24,13 +24,13 @@ export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResu
   const others = volume.bricks.filter(({host}) => host !== input.host);
   const findings = [
     ...(brick === undefined
-      ? [against('GlusterNoBrickThere', input.host, {names: volume.bricks.map(({host}) => host).join(', ')})]
+      ? [blocker('GlusterNoBrickThere', input.host, {names: volume.bricks.map(({host}) => host).join(', ')})]
       : []),
-    ...others.filter(({online}) => !online).map(({host}) => against('GlusterBrickAway', host)),
+    ...others.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
     ...others
       .filter(({splitBrain}) => (splitBrain ?? 0) > 0)
-      .map(({host, splitBrain}) => against('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name})),
-    ...(brick?.online === true ? [against('GlusterBrickServes', input.host, {path: brick.path})] : []),
+      .map(({host, splitBrain}) => blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name})),
+    ...(brick?.online === true ? [blocker('GlusterBrickServes', input.host, {path: brick.path})] : []),
   ];
   const [helper] = brickControllers(config)
     .map(({hostname}) => hostname)
@@ -43,8 +43,8 @@ export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResu
 function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['bricks'][number], helper: HostName) {
   const name = brickName(brick);
   const others = volume.bricks.map(({host}) => host).filter((host) => host !== brick.host);
-  const gluster = (...words: readonly string[]) => ['gluster', '--mode=script', 'volume', ...words] as const;
-  const look = {
+  const gluster = (...args: readonly string[]) => ['gluster', '--mode=script', 'volume', ...args] as const;
+  const inspection = {
     argv: gluster('info', volume.name),
     expect: {kind: 'stdout-matches', pattern: '^Nothing matches$'},
   } as const;
@@ -84,7 +84,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         operation: {
           kind: 'exec',
           argv: gluster('reset-brick', volume.name, name, name, 'commit', 'force'),
-          unless: look,
+          unless: inspection,
         },
         after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
         timeoutMs: 120_000,

@@ -18,7 +18,7 @@ export type Seen = {readonly volume: Volume; readonly askedOf: HostName};
 export const healTimeoutMs = 3_600_000;
 
 /** A finding that stands against an operation on the volume. */
-export function against(code: string, where: HostName | 'cluster', params: Params = {}): Finding {
+export function blocker(code: string, where: HostName | 'cluster', params: Params = {}): Finding {
   return {code, level: 'critical', where, service: 'glusterfs', params};
 }
 
@@ -36,7 +36,7 @@ export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>):
       : reading.kind === 'none'
         ? t('it is not deployed')
         : t('the pool has no such volume');
-  return against('GlusterVolumeNotRead', 'cluster', {why});
+  return blocker('GlusterVolumeNotRead', 'cluster', {why});
 }
 
 export function refused(...findings: readonly Finding[]): PlanResult {

@@ -14,12 +14,12 @@ import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
 import {converge, packageStep, step} from '../step.ts';
 
 /** As programs/host/users.sh takes them. A group without a number gets one from its name, so the same on a machine that comes later. */
-function userWords({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {
+function userArgs({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {
   const group = (name: string): string => `${name}=${groups[name] ?? 70_000 + (crc32(name) % 30_000)}`;
-  const words = users.flatMap(({name, uid, gid = uid, groups: more = []}) =>
+  const args = users.flatMap(({name, uid, gid = uid, groups: more = []}) =>
     uid === undefined ? [] : `${name}:${uid}:${gid}:${more.map(group).join()}`,
   );
-  return words.length === 0 ? [] : [`${storage.gluster.mount_point}/home`, ...words];
+  return args.length === 0 ? [] : [`${storage.gluster.mount_point}/home`, ...args];
 }
 
 function userHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
@@ -29,8 +29,8 @@ function userHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName
 }
 
 export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
-  const words = userWords(config);
-  const users = converge('host/users', 'add', ...words);
+  const args = userArgs(config);
+  const users = converge('host/users', 'add', ...args);
   const hosts = userHosts(snapshot, config);
   const nodes = plannedComputeNodes(snapshot, config);
   const names = (some: readonly {readonly hostname: HostName}[]) => some.map(({hostname}) => hostname);
@@ -42,7 +42,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   };
   const packages = config.packages?.nodes ?? [];
   return [
-    ...(words.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('make the users'), operation: users}))),
+    ...(args.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('make the users'), operation: users}))),
     ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
     ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}, index) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
@@ -64,10 +64,10 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
 
 /** On one controller, once the volume is mounted there. */
 export function homeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const words = userWords(config);
-  return words.length === 0
+  const args = userArgs(config);
+  return args.length === 0
     ? []
-    : [step({stage, on, title: t('make the homes of the users'), operation: converge('host/homes', 'add', ...words)})];
+    : [step({stage, on, title: t('make the homes of the users'), operation: converge('host/homes', 'add', ...args)})];
 }
 
 /** Other numbers than the file's are refused; users of a directory are only compared. */

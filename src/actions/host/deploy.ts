@@ -68,7 +68,7 @@ function fewControllers(config: ClusterConfig): readonly Finding[] {
 
 type Host = Pick<ControllerConfig, 'hostname' | 'ip_address'>;
 
-export function placeFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+export function locationFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return plannedHosts(snapshot, config).flatMap((host) => [
     ...addressMissing(snapshot, host, config),
     ...otherName(snapshot, host),
@@ -118,13 +118,13 @@ function foreignFirewall(snapshot: Snapshot, {hostname}: Host, config: ClusterCo
 
 // Steps for the places where the product keeps its state, its logs and its marks on a host, and for the logs' rotation.
 
-type Place = {readonly path: string; readonly mode: string};
+type Location = {readonly path: string; readonly mode: string};
 
 /** On every host: restart marks live there. */
-const everywhere: readonly Place[] = [{path: '/var/lib/hpcha', mode: '0755'}];
+const everywhere: readonly Location[] = [{path: '/var/lib/hpcha', mode: '0755'}];
 
 /** On controllers: configuration and secrets (root alone), events and the logs that the reference README names. */
-const onControllers: readonly Place[] = [
+const onControllers: readonly Location[] = [
   // The web services pass through it to their settings; what is secret has a directory of its own.
   {path: '/etc/hpcha', mode: '0711'},
   {path: '/etc/hpcha/secrets', mode: '0700'},
@@ -134,8 +134,8 @@ const onControllers: readonly Place[] = [
 ];
 
 export function directorySteps(stage: string, on: HostName, controller: boolean): readonly Step[] {
-  const places = controller ? [...everywhere, ...onControllers] : everywhere;
-  const directories = places.map(({path, mode}) =>
+  const locations = controller ? [...everywhere, ...onControllers] : everywhere;
+  const directories = locations.map(({path, mode}) =>
     step({
       stage,
       on,
@@ -240,7 +240,7 @@ export const preparePhase: Phase = {
 
 /** Controllers get everything, compute nodes what lets them belong to the cluster: packages, names, time, firewall, limits. */
 function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const misplaced = [...placeFindings(snapshot, config), ...userFindings(snapshot, config)];
+  const misplaced = [...locationFindings(snapshot, config), ...userFindings(snapshot, config)];
   if (misplaced.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: misplaced};
   const hosts = plannedHosts(snapshot, config).map(({hostname}) => hostname);
   // Before the packages: those of Slurm and munge would make them with numbers of their own.

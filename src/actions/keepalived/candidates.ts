@@ -24,30 +24,30 @@ export function candidateFindings(
   config: ClusterConfig,
 ): readonly Finding[] {
   const where = controller.hostname;
-  const against = (code: string, params: Params): Finding => ({
+  const blocker = (code: string, params: Params): Finding => ({
     code,
     level: 'critical',
     where,
     service: 'keepalived',
     params,
   });
-  if (facts === null) return [against('VipTargetUnseen', {why: unseen ?? '?'})];
+  if (facts === null) return [blocker('VipTargetUnseen', {why: unseen ?? '?'})];
   const findings = [
-    ...daemonAgainst(facts).map(([code, params]) => against(code, params)),
-    ...(controller.services.mariadb ? databaseAgainst(where, snapshot) : []).map((state) =>
-      against('VipTargetDatabase', {state}),
+    ...daemonBlockers(facts).map(([code, params]) => blocker(code, params)),
+    ...(controller.services.mariadb ? databaseBlockers(where, snapshot) : []).map((state) =>
+      blocker('VipTargetDatabase', {state}),
     ),
-    ...(controller.services.glusterfs ? mountAgainst(where, snapshot) : []).map((state) =>
-      against('VipTargetMount', {state}),
+    ...(controller.services.glusterfs ? mountBlockers(where, snapshot) : []).map((state) =>
+      blocker('VipTargetMount', {state}),
     ),
-    ...hostAgainst(where, snapshot, config).map(([code, params]) => against(code, params)),
+    ...hostBlockers(where, snapshot, config).map(([code, params]) => blocker(code, params)),
   ];
   return findings;
 }
 
 type Reason = readonly [code: string, params: Params];
 
-function daemonAgainst(facts: KeepalivedFacts): readonly Reason[] {
+function daemonBlockers(facts: KeepalivedFacts): readonly Reason[] {
   const {unit, vrrpState, maintenance, checks} = facts;
   const failing = Object.entries(checks).flatMap(([name, passes]) => (passes ? [] : [name]));
   return [
@@ -62,7 +62,7 @@ function daemonAgainst(facts: KeepalivedFacts): readonly Reason[] {
   ];
 }
 
-function databaseAgainst(host: string, snapshot: Snapshot): readonly Text[] {
+function databaseBlockers(host: string, snapshot: Snapshot): readonly Text[] {
   const reading = readingOf(snapshot, 'mariadb', host);
   if (reading.kind === 'lost') return [reading.error.what];
   if (reading.kind === 'none') return [];
@@ -73,7 +73,7 @@ function databaseAgainst(host: string, snapshot: Snapshot): readonly Text[] {
     : [`${status['wsrep_cluster_status'] ?? '?'}, ${status['wsrep_local_state_comment'] ?? '?'}`];
 }
 
-function mountAgainst(host: string, snapshot: Snapshot): readonly Text[] {
+function mountBlockers(host: string, snapshot: Snapshot): readonly Text[] {
   const reading = readingOf(snapshot, 'glusterfs', host);
   if (reading.kind === 'lost') return [reading.error.what];
   if (reading.kind === 'none') return [];
@@ -92,7 +92,7 @@ function mountAgainst(host: string, snapshot: Snapshot): readonly Text[] {
   }
 }
 
-function hostAgainst(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly Reason[] {
+function hostBlockers(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly Reason[] {
   const facts = seenValue(readingOf(snapshot, 'host', host));
   if (facts === undefined) return [];
   const skew = Math.abs(facts.clockOffsetMs ?? 0);
@@ -116,7 +116,7 @@ export type VipCandidate = {
   /** Running, BACKUP, not in maintenance: it takes part in the election. */
   readonly stands: boolean;
   /** Every condition that it does not meet for holding the address. */
-  readonly against: readonly Finding[];
+  readonly blockers: readonly Finding[];
 };
 
 export type VipView = {
@@ -142,7 +142,7 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
       owns: owners.includes(controller.hostname),
       stands:
         facts !== null && facts.unit.active === 'active' && facts.vrrpState === 'BACKUP' && facts.maintenance === null,
-      against: candidateFindings(controller, facts, unseen, snapshot, config),
+      blockers: candidateFindings(controller, facts, unseen, snapshot, config),
     };
   });
   return {
@@ -162,7 +162,7 @@ export function predictedWinner(candidates: readonly VipCandidate[]): VipCandida
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
     head: ['', t('controller'), t('priority'), 'VRRP', t('address'), t('against it')],
-    rows: candidates.map(({host, priority, facts, unseen, owns, against}) => [
+    rows: candidates.map(({host, priority, facts, unseen, owns, blockers}) => [
       host === chosen ? '▶' : '',
       host,
       String(priority),
@@ -172,7 +172,7 @@ export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTabl
           ? (facts.vrrpState ?? '?')
           : t('{state} (maintenance)', {state: facts.vrrpState ?? '?'}),
       owns ? t('holds it') : '-',
-      owns ? '' : against.map(({code}) => code).join(' ') || t('nothing'),
+      owns ? '' : blockers.map(({code}) => code).join(' ') || t('nothing'),
     ]),
   };
 }

@@ -207,8 +207,8 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersOf(config, 'keepalived');
   const first = firstOwner(config);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const against = interfaceRefusals(snapshot, config);
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  const blockers = interfaceRefusals(snapshot, config);
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   // A reload keeps the address where it is; should one fail, then not first where it most likely is.
   const rolling = [...controllers].reverse();
   // One that the owner sends no adverts to would take the address too: those that run learn of it before it starts.

@@ -152,9 +152,9 @@ export function planFailover(context: ActionContext<FailoverInput>): PlanResult 
     ...(owner === undefined ? [] : recentMove(owner, config.lab)),
     ...targetObjections(view, input.to, target),
   ];
-  const {against, accepted} = applyOverrides(objections, overrides);
-  if (against.length > 0 || owner === undefined || target === undefined) {
-    return {kind: 'refusal', findings: against, evidence: vipTable(view)};
+  const {blockers, accepted} = applyOverrides(objections, overrides);
+  if (blockers.length > 0 || owner === undefined || target === undefined) {
+    return {kind: 'refusal', findings: blockers, evidence: vipTable(view)};
   }
   return {kind: 'plan', plan: compose(context, view, owner, target, accepted)};
 }
@@ -202,7 +202,7 @@ export function predictedGapMs({priority}: Pick<VipCandidate, 'priority'>, adver
 
 function chosen(view: VipView, to: HostName | undefined): VipCandidate | undefined {
   if (to !== undefined) return view.candidates.find(({host, owns}) => host === to && !owns);
-  return predictedWinner(view.candidates.filter(({against}) => against.length === 0));
+  return predictedWinner(view.candidates.filter(({blockers}) => blockers.length === 0));
 }
 
 function ownership(view: VipView, snapshot: Snapshot): readonly Finding[] {
@@ -233,7 +233,7 @@ function targetObjections(
     if (target !== undefined) return [];
     return view.candidates
       .filter(({owns}) => !owns)
-      .flatMap(({against, stands, host}) => (against.length > 0 || stands ? against : [notStanding(host)]));
+      .flatMap(({blockers, stands, host}) => (blockers.length > 0 || stands ? blockers : [notCandidate(host)]));
   }
   const named = view.candidates.find(({host}) => host === to);
   if (named === undefined) {
@@ -242,10 +242,10 @@ function targetObjections(
   }
   if (named.owns)
     return [{code: 'VipTargetOwns', level: 'critical', where: to, service: 'keepalived', params: {vip: view.vip}}];
-  return named.against.length > 0 || named.stands ? named.against : [notStanding(to)];
+  return named.blockers.length > 0 || named.stands ? named.blockers : [notCandidate(to)];
 }
 
-function notStanding(where: HostName): Finding {
+function notCandidate(where: HostName): Finding {
   return {code: 'VipTargetState', level: 'critical', where, service: 'keepalived', params: {state: '?'}};
 }
 

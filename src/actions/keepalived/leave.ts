@@ -25,7 +25,7 @@ export function stopKeepalived({snapshot, config}: ActionContext<StopInput>): St
   return {
     stages: [stage],
     steps: unitStops({stage, unit: 'keepalived.service', hosts: ordered}),
-    against: [],
+    blockers: [],
     decidedBy: {keepalived: ordered.join(' ')},
   };
 }
@@ -85,7 +85,7 @@ export function addressEffects(
   make: Make,
 ): readonly Finding[] {
   const view = vipView(snapshot, config);
-  const fit = view.candidates.filter((each) => each.host !== host && each.against.length === 0);
+  const fit = view.candidates.filter((each) => each.host !== host && each.blockers.length === 0);
   if (!view.owners.some((owner) => owner.host === host)) {
     return fit.length <= 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : [];
   }

@@ -26,15 +26,15 @@ const stages: readonly Stage[] = [
 
 export function planRepairVip({snapshot, config}: ActionContext<object>): PlanResult {
   const view = vipView(snapshot, config);
-  const against = [...unseenAgainst(view), ...foreignAgainst(view)];
-  if (against.length > 0) return {kind: 'refusal', findings: against, evidence: vipTable(view)};
+  const blockers = [...unseenBlockers(view), ...foreignBlockers(view)];
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: vipTable(view)};
   const survivor = survivorOf(view);
   const surplus = view.owners.filter(({host}) => host !== survivor?.host);
   const steps = [
     ...surplus.filter(runs).flatMap(({host}) => [quietStep(host, view.vip), clearFlag('vip-flags', host)]),
     ...surplus.filter((each) => !runs(each)).map((each) => offStep(each, view.vip)),
     ...view.candidates.filter((each) => !runs(each) && startable(each)).map(({host}) => startStep(host)),
-    ...(survivor === undefined ? flagsWhereNobodyStands(view) : [tellStep(survivor, view.vip)]),
+    ...(survivor === undefined ? flagsWhereNobodyStands(view) : [announceStep(survivor, view.vip)]),
     ...view.candidates.filter(({facts}) => facts !== null).map(({host}) => seeStep(host, survivor?.host, view)),
   ];
   return {kind: 'plan', plan: compose(view, survivor, surplus, steps)};
@@ -90,12 +90,12 @@ function maskedNote({host, facts}: VipCandidate): readonly Finding[] {
 /** Who keeps it: an owner whose daemon says MASTER, with the least against it, then the highest priority. */
 function survivorOf({owners}: VipView): VipCandidate | undefined {
   const rank = (each: VipCandidate): number =>
-    (runs(each) && each.facts?.vrrpState === 'MASTER' ? 1000 : 0) - 10 * each.against.length;
+    (runs(each) && each.facts?.vrrpState === 'MASTER' ? 1000 : 0) - 10 * each.blockers.length;
   return [...owners].filter(runs).sort((a, b) => rank(b) - rank(a) || b.priority - a.priority)[0];
 }
 
 /** Whoever is not seen may hold it too: no repair can be called done. */
-function unseenAgainst(view: VipView): readonly Finding[] {
+function unseenBlockers(view: VipView): readonly Finding[] {
   if (view.owners.length > 1 || view.owners.some((each) => !runs(each))) return [];
   return view.candidates.flatMap(({host, unseen}): readonly Finding[] =>
     unseen === null || view.owners.length === 1
@@ -105,7 +105,7 @@ function unseenAgainst(view: VipView): readonly Finding[] {
 }
 
 /** A machine outside of the cluster answers for the address: nothing here can make it stop. */
-function foreignAgainst(view: VipView): readonly Finding[] {
+function foreignBlockers(view: VipView): readonly Finding[] {
   const own = new Set(view.candidates.flatMap(({facts}) => facts?.mac ?? []));
   if (view.candidates.some(({facts}) => facts === null)) return [];
   const strangers = view.candidates.flatMap(({facts}) => {
@@ -159,7 +159,7 @@ function startStep(on: HostName): Step {
 }
 
 /** After two held it, the one that stays has sent no new announcement (keepalived #166): clients are told again. */
-function tellStep({host, facts}: VipCandidate, vip: string): Step {
+function announceStep({host, facts}: VipCandidate, vip: string): Step {
   // Clusters of others may lack the program, or have the other one of that name: the repair stands without it, and says so.
   const script =
     'arping -q -U -c 3 -I "$2" "$1" && arping -q -A -c 3 -I "$2" "$1" || echo "not announced: install iputils-arping"';

@@ -13,7 +13,7 @@ import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, unasked} from '../action.ts';
 import {render} from '../render.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {check, checkOn, never, step} from '../step.ts';
 
 // Where copies of the databases and settings lie, and what makes them.
@@ -75,10 +75,10 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
     script: backupProgram,
     at: at === false ? '02:30' : at,
     settings: settingsOf(config),
-    state: relative(slurmPlaces(config).state),
+    state: relative(slurmPaths(config).state),
   };
-  const file = (place: string, template: string, mode: string) => ({
-    path: place,
+  const file = (location: string, template: string, mode: string) => ({
+    path: location,
     content: render(`backup/${template}`, data),
     mode,
     owner: 'root',
@@ -105,16 +105,16 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
 
 /** What `setup` cannot make again as it was: keys and passwords that were made once, and what was changed by hand. */
 function settingsOf(config: ClusterConfig): readonly string[] {
-  const places = [
+  const locations = [
     '/etc/hpcha',
     '/etc/munge',
-    slurmPlaces(config).etc,
+    slurmPaths(config).etc,
     '/etc/mysql',
     '/etc/redis',
     '/etc/keepalived',
     '/etc/nginx',
   ];
-  return places.map(relative);
+  return locations.map(relative);
 }
 
 /** As tar wants them, which then packs no leading slash. */
@@ -187,7 +187,7 @@ export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const accounting = database === undefined || database === 'slurm_acct_db' ? writersOf(snapshot, config) : [];
   const steps = [
     ...backupProgramSteps(stages.look.id, copy.on, config),
-    lookStep(copy, database),
+    inspectStep(copy, database),
     takeStep(stages.aside.id, copy.on, t('copy what is there now'), copy.name),
     ...accounting.map((on) => accountingStep(stages.pause.id, on, 'stopped', config)),
     loadStep(copy, database, members),
@@ -219,14 +219,14 @@ function chosenCopy(
   members: readonly HostName[],
 ): Copy | Finding {
   const ready = members.filter((each) => host === undefined || each === host);
-  if (ready.length === 0) return against('RestoreNowhere', {hosts: host ?? namesOf(config).join(', ')});
+  if (ready.length === 0) return blocker('RestoreNowhere', {hosts: host ?? namesOf(config).join(', ')});
   const [first] = ready;
   if (from !== undefined && host !== undefined && first !== undefined) return {on: first, name: from};
   const found = ready
     .flatMap((on) => copiesOn(snapshot, on).map((name): Copy => ({on, name})))
     .filter(({name}) => from === undefined || name === from)
     .sort((a, b) => b.name.localeCompare(a.name));
-  return found[0] ?? against('RestoreNoCopy', {name: from ?? '*', hosts: ready.join(', ')});
+  return found[0] ?? blocker('RestoreNoCopy', {name: from ?? '*', hosts: ready.join(', ')});
 }
 
 function copiesOn(snapshot: Snapshot, host: HostName): readonly string[] {
@@ -252,20 +252,20 @@ function writersOf(snapshot: Snapshot, config: ClusterConfig): readonly HostName
     .filter((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
 }
 
-function against(code: string, params: Finding['params']): Finding {
+function blocker(code: string, params: Finding['params']): Finding {
   return {code, level: 'critical', where: 'cluster', service: 'mariadb', params};
 }
 
-function wordsOf({name}: Copy, database: string | undefined): readonly string[] {
+function argsOf({name}: Copy, database: string | undefined): readonly string[] {
   return database === undefined ? [name] : [name, database];
 }
 
-function lookStep(copy: Copy, database: string | undefined): Step {
+function inspectStep(copy: Copy, database: string | undefined): Step {
   return step({
     stage: stages.look.id,
     on: copy.on,
     title: t('look at the copy {name}', {name: copy.name}),
-    operation: {kind: 'verify', act: {via: 'exec', argv: [backupProgram, 'check', ...wordsOf(copy, database)]}},
+    operation: {kind: 'verify', act: {via: 'exec', argv: [backupProgram, 'check', ...argsOf(copy, database)]}},
     timeoutMs: 1_800_000,
   });
 }
@@ -277,7 +277,7 @@ function loadStep(copy: Copy, database: string | undefined, members: readonly Ho
     title: t('bring back {database}', {database: database ?? t('every database')}),
     operation: {
       kind: 'exec',
-      argv: [backupProgram, 'restore', ...wordsOf(copy, database)],
+      argv: [backupProgram, 'restore', ...argsOf(copy, database)],
       unless: never,
       tells: true,
     },
@@ -287,7 +287,7 @@ function loadStep(copy: Copy, database: string | undefined, members: readonly Ho
 }
 
 function accountingStep(stage: string, on: HostName, state: 'started' | 'stopped', config: ClusterConfig): Step {
-  const running = check('slurmdbd-runs', {bin: slurmPlaces(config).bin});
+  const running = check('slurmdbd-runs', {bin: slurmPaths(config).bin});
   return step({
     stage,
     on,

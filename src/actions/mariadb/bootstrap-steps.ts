@@ -231,7 +231,7 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
   );
   const script =
     'rm -f /run/mariadb-wsrep-new-cluster /run/mysqld/wsrep-new-cluster; systemctl unset-environment _WSREP_NEW_CLUSTER';
-  const look =
+  const probeScript =
     '[ ! -e /run/mariadb-wsrep-new-cluster ] && ! grep -qs new-cluster /run/mysqld/wsrep-new-cluster && ! systemctl show-environment | grep -q "^_WSREP_NEW_CLUSTER=."';
   const leftovers = step({
     stage: stages.clear.id,
@@ -240,7 +240,7 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script],
-      unless: {argv: ['sh', '-c', look], expect: {kind: 'exit', codes: [0]}},
+      unless: {argv: ['sh', '-c', probeScript], expect: {kind: 'exit', codes: [0]}},
     },
   });
   const isWhole = controllersOf(config, 'mariadb').every(

@@ -2,7 +2,6 @@
 
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {
-  againstJoin,
   claimsLastOut,
   type GaleraEvidence,
   historyOf,
@@ -10,6 +9,7 @@ import {
   isFresh,
   isPrimary,
   isUp,
+  joinBlockers,
   primarySides,
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
@@ -98,7 +98,7 @@ function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primar
     .flatMap((each): readonly Finding[] =>
       isUp(each.facts)
         ? [finding('GaleraStartBusy', each.host, {state: stateOf(each.facts)})]
-        : againstJoin(each, seqnoOf(each), primary),
+        : joinBlockers(each, seqnoOf(each), primary),
     );
   if (findings.length > 0) return refuse('B3', findings);
   const names = primary.map(({host}) => host);
@@ -147,15 +147,15 @@ function whyNoLastOut(evidence: readonly GaleraEvidence[], seen: readonly Seen[]
     return refuse('B10', [finding('GaleraNoSafeNode', 'cluster', {positions: positions(seen)})]);
   const reached = seqnoOf(candidate);
   const others = evidence.filter((each) => each !== candidate && !isFresh(each));
-  const against = others.flatMap((each): readonly Finding[] => {
+  const blockers = others.flatMap((each): readonly Finding[] => {
     const own = each.kind === 'seen' ? seqnoOf(each) : -1n;
     if (own < 0n) return [finding('GaleraPositionUnknown', each.host, {candidate: candidate.host})];
     if (own <= reached) return [];
     const params = {candidate: candidate.host, own: String(own), candidateAt: String(reached)};
     return [finding('GaleraStaleSafeFlag', each.host, params)];
   });
-  if (reached < 0n) against.push(finding('GaleraPositionUnknown', candidate.host, {candidate: candidate.host}));
-  return refuse('B9', against);
+  if (reached < 0n) blockers.push(finding('GaleraPositionUnknown', candidate.host, {candidate: candidate.host}));
+  return refuse('B9', blockers);
 }
 
 function seqnoOf({facts}: Seen): bigint {

@@ -132,7 +132,7 @@ export function serverSteps(
   return [
     packageStep(stage, on, distribution.packages.mariadb),
     ...tryOptions(stage, on, config),
-    markPlaceStep(stage, on),
+    markDirectoryStep(stage, on),
     ...(facts !== undefined && isStandalone(facts) ? [stopStandaloneStep(stage, on)] : []),
     ...(facts === undefined ? [] : facts.bootstrapLeftovers.flatMap((leftover) => leftoverStep(stage, on, leftover))),
     step({
@@ -190,7 +190,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
 }
 
 /** A start clears its restart mark; phase 2 alone may be the first that ever needs the place of marks. */
-function markPlaceStep(stage: string, on: HostName): Step {
+function markDirectoryStep(stage: string, on: HostName): Step {
   const path = '/var/lib/hpcha/pending';
   const operation = {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'} as const;
   return step({stage, on, title: t('make the place of restart marks'), operation});

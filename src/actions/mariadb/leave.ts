@@ -60,7 +60,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
             ),
           ]),
     ],
-    against: busy,
+    blockers: busy,
     decidedBy: {mariadb: running.join(' '), lastOut: last ?? 'none'},
   };
 }
@@ -109,12 +109,12 @@ function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostNa
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
   // An arbitrator votes, and answers no question.
-  const isSilent = own?.kind !== 'seen' || (isUp(own.facts) && own.facts.status === null);
-  if (!isSilent && !primary.some((each) => each.host === host)) return [];
+  const isUnresponsive = own?.kind !== 'seen' || (isUp(own.facts) && own.facts.status === null);
+  if (!isUnresponsive && !primary.some((each) => each.host === host)) return [];
   const [first] = primary;
   if (first === undefined) return [make('mariadb', 'PartServiceUnknown', 'critical', {service: 'MariaDB'})];
   const size = Number(first.facts.status?.['wsrep_cluster_size'] ?? '0');
-  if (isSilent && primary.length >= size) return [];
+  if (isUnresponsive && primary.length >= size) return [];
   const left = size - 1;
   const majority = majorityOf(size);
   if (left < majority) return [make('mariadb', 'PartDatabase', 'critical', {left, size})];

@@ -41,17 +41,17 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
   const given = bootstrapCase(snapshot, config, overrides);
   const sides = sidesOf(given);
   const evidence = sidesTable(given);
-  const kept = keptBy(input.keep, sides);
+  const retained = retainedBy(input.keep, sides);
   const unseen = applyOverrides(notSeen(given), overrides);
-  const against = [
-    ...unseen.against,
+  const blockers = [
+    ...unseen.blockers,
     ...(sides.length < 2 ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),
-    ...(sides.length >= 2 && kept.length !== 1
+    ...(sides.length >= 2 && retained.length !== 1
       ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: sides.map(sideText).join('; ')})]
       : []),
   ];
-  const [keep] = kept;
-  if (against.length > 0 || keep === undefined) return {kind: 'refusal', findings: against, evidence};
+  const [keep] = retained;
+  if (blockers.length > 0 || keep === undefined) return {kind: 'refusal', findings: blockers, evidence};
   const others = sides.filter((side) => side !== keep).flatMap(({nodes}) => nodes);
   const losers = given.seen.filter((node) => others.includes(node));
   const primary = keep.nodes.filter(({facts}) => isPrimary(facts));
@@ -117,14 +117,14 @@ function sidesOf(given: BootstrapCase): readonly Side[] {
     const isOnly = primary.filter(({uuid}) => uuid === side.uuid).length === 1;
     return isOnly ? {...side, nodes: [...side.nodes, ...rest.filter((node) => follows(node, side))]} : side;
   });
-  const placed = whole.flatMap(({nodes}) => nodes);
-  const apart = rest.filter((node) => !placed.includes(node));
+  const located = whole.flatMap(({nodes}) => nodes);
+  const apart = rest.filter((node) => !located.includes(node));
   const histories = Map.groupBy(apart, (node) => historyOfData(node, given));
   return [...whole, ...[...histories].flatMap(([uuid, nodes]) => (uuid === undefined ? [] : [{uuid, nodes}]))];
 }
 
 /** A controller names its side; a uuid only where no other side has the same. */
-function keptBy(keep: string | undefined, sides: readonly Side[]): readonly Side[] {
+function retainedBy(keep: string | undefined, sides: readonly Side[]): readonly Side[] {
   if (keep === undefined) return [];
   const named = sides.filter(({nodes}) => nodes.some(({host}) => host === keep));
   return named.length > 0 || keep.length < 4 ? named : sides.filter(({uuid}) => uuid.startsWith(keep));

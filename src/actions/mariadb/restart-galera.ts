@@ -25,8 +25,8 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const hosts = evidence.map(({host}) => host);
   const size = galeraSize(config);
   const objections = [...evidence.flatMap((each) => gate(each, size)), ...tooFew(hosts)];
-  const {against, accepted} = applyOverrides(objections, context.overrides);
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  const {blockers, accepted} = applyOverrides(objections, context.overrides);
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const owners = vipView(snapshot, config).owners.map(({host}) => host);
   const order = inOrder(hosts, owners);
   return {
@@ -53,7 +53,7 @@ function inOrder(hosts: readonly HostName[], owners: readonly HostName[]): reado
 
 /** Every node Synced in one complete component, no transfer, no backup: said of each node that is not. */
 function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): readonly Finding[] {
-  const against = (state: Text): readonly Finding[] => [
+  const blockers = (state: Text): readonly Finding[] => [
     {
       code: 'GaleraRestartGate',
       level: 'critical',
@@ -63,18 +63,18 @@ function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): re
       remedy: 'bootstrap-galera',
     },
   ];
-  if (each.kind === 'unseen') return against(each.why);
-  if (each.kind === 'bare') return against(t('not deployed'));
+  if (each.kind === 'unseen') return blockers(each.why);
+  if (each.kind === 'bare') return blockers(t('not deployed'));
   const {status, process, sqlError} = each.facts;
-  if (status === null) return against(sqlError ?? t('no answer'));
-  if (process === 'sst') return against(t('a state transfer is running'));
-  if (!isPrimary(each.facts)) return against(status['wsrep_cluster_status'] ?? t('not Primary'));
-  if (!isSynced(each.facts)) return against(status['wsrep_local_state_comment'] ?? t('not Synced'));
+  if (status === null) return blockers(sqlError ?? t('no answer'));
+  if (process === 'sst') return blockers(t('a state transfer is running'));
+  if (!isPrimary(each.facts)) return blockers(status['wsrep_cluster_status'] ?? t('not Primary'));
+  if (!isSynced(each.facts)) return blockers(status['wsrep_local_state_comment'] ?? t('not Synced'));
   if (Number(status['wsrep_cluster_size'] ?? '0') !== size)
-    return against(
+    return blockers(
       t('its component has {count} of {size} members', {count: status['wsrep_cluster_size'] ?? '?', size}),
     );
-  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? against(t('desynchronised, as a backup does it')) : [];
+  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? blockers(t('desynchronised, as a backup does it')) : [];
 }
 
 /** After one is taken away a majority must survive another loss: three is the least. */

@@ -4,7 +4,7 @@ import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import {controllerNamed, controllersOf, isController, withoutHosts} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
 import {applyOverrides} from '../../core/finding.ts';
 import type {Operation} from '../../core/operation.ts';
@@ -56,17 +56,17 @@ export function planMembers(context: Context): PlanResult {
         target,
         goes.flatMap((host) => [host, controllerNamed(config, host)?.ip_address ?? host]),
       )
-    : {part: inOrder(), snapshot, against: []};
+    : {part: inOrder(), snapshot, blockers: []};
   const away =
     leaver !== undefined && stillServes(snapshot, leaver)
       ? planMaintenance({...context, input: {host: leaver, mode: 'on', hours: 720}})
       : undefined;
   const phased = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});
-  const {against, accepted} = applyOverrides(
-    [...volume.against, ...(isOfControllers ? objections(context, target, newcomer, leaver) : [])],
+  const {blockers, accepted} = applyOverrides(
+    [...volume.blockers, ...(isOfControllers ? objections(context, target, newcomer, leaver) : [])],
     context.overrides,
   );
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   if (away?.kind === 'refusal') return away;
   if (phased.kind !== 'plan') return phased;
   if (comes.length > 0 && comes.every((host) => distributionOn(snapshot, host) === undefined))
@@ -182,10 +182,10 @@ function objections(
   )
     found.push(objection('MembersRedisCluster'));
   if (leaver !== undefined && surveyOf(snapshot, leaver) === undefined) {
-    const isHeard = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[leaver]);
+    const isReceived = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[leaver]);
     const votes = primary.length + (arbitratorOf(config) === undefined ? 0 : 1);
     if (
-      isHeard ||
+      isReceived ||
       peers.some(({hostname, connected}) => hostname === leaver && connected) ||
       Number(primary[0]?.status?.['wsrep_cluster_size']) > votes
     )

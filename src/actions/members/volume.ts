@@ -20,7 +20,7 @@ import {check, checkOn, converge, shellProgram} from '../step.ts';
 import {back} from '../unit-steps.ts';
 
 /** `snapshot`: as it will be afterwards, for the phases that follow. */
-export type Reshaped = {readonly part: Part; readonly snapshot: Snapshot; readonly against: readonly Finding[]};
+export type Reshaped = {readonly part: Part; readonly snapshot: Snapshot; readonly blockers: readonly Finding[]};
 
 type Pool = {
   readonly snapshot: Snapshot;
@@ -33,7 +33,7 @@ type Pool = {
 /** `config` is the one that shall hold; `gone`: the name and address of a controller that it no longer has. */
 export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: readonly string[]): Reshaped {
   const hosts = hostnames(controllersOf(config, 'glusterfs'));
-  const refuse = (...against: readonly Finding[]): Reshaped => ({part: inOrder(), snapshot, against});
+  const refuse = (...blockers: readonly Finding[]): Reshaped => ({part: inOrder(), snapshot, blockers});
   if (hosts.length === 0) return refuse();
   const seen = seenVolume({snapshot});
   if ('code' in seen) return refuse(seen);
@@ -42,13 +42,13 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
   const isBlank = (host: HostName): boolean => ['absent', 'empty'].includes(surveyOf(snapshot, host)?.brick ?? '');
   const knows = (host: HostName): boolean =>
     surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume.name) === true;
-  const kept = volume.bricks.filter(({host}) => owners.includes(host) && knows(host) && !isBlank(host));
-  const helper = kept[0]?.host ?? '';
+  const retained = volume.bricks.filter(({host}) => owners.includes(host) && knows(host) && !isBlank(host));
+  const helper = retained[0]?.host ?? '';
   const facts = seenValue(readingOf(snapshot, 'glusterfs', helper));
   const leaving = volume.bricks.filter(({host}) => !owners.includes(host));
   const coming = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
-  const whole = kept.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
-  if (facts === undefined || whole < kept.length || whole < majorityOf(volume.bricks.length) || leaving.length > 1)
+  const whole = retained.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
+  if (facts === undefined || whole < retained.length || whole < majorityOf(volume.bricks.length) || leaving.length > 1)
     return refuse(objection('MembersVolumeUnfit', {whole, count: volume.bricks.length}));
   const path = config.storage.gluster.brick_path;
   const used = coming.filter((host) => !isBlank(host));
@@ -71,7 +71,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
     ),
   ];
   const before = [
-    ...filled.map((host) => checkOn(host, 'gluster-brick-disk', {path, others: kept.map((each) => each.host)})),
+    ...filled.map((host) => checkOn(host, 'gluster-brick-disk', {path, others: retained.map((each) => each.host)})),
   ];
   const healed = {
     on: helper,
@@ -85,7 +85,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
   };
   const isLive = leaving.some(({host}) => !gone.includes(host));
   return {
-    against: [],
+    blockers: [],
     snapshot: asReshaped(pool),
     part: inOrder(
       joinPool(
@@ -113,11 +113,11 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
       ),
       part('members-bricks', t('move the bricks'), [
         optionStep('', helper, config),
-        ...changes.map(([verb = '', ...words]) => ({
+        ...changes.map(([verb = '', ...args]) => ({
           on: helper,
-          title: t('gluster {verb} {any}', {verb, any: words.join(' ')}),
+          title: t('gluster {verb} {any}', {verb, any: args.join(' ')}),
           before,
-          ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...words)),
+          ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...args)),
         })),
         ...facts.peers
           .filter(({hostname}) => gone.includes(hostname))

@@ -20,7 +20,7 @@ import {
   restartStep,
   secondInstance,
 } from './deploy-files.ts';
-import {standings} from './masters.ts';
+import {presences} from './masters.ts';
 
 // The first creation of a Redis cluster, as single commands: meet, slots, replicas. No step of it can touch what has slots.
 
@@ -297,7 +297,7 @@ export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packa
     };
   }
   const view = clusterView(snapshot, config);
-  const stopped = standings(snapshot, config).some(({standing}) => standing.kind === 'stopped');
+  const stopped = presences(snapshot, config).some(({presence}) => presence.kind === 'stopped');
   const create = view === undefined && !stopped;
   return {
     kind: 'part',
@@ -316,9 +316,9 @@ export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packa
 }
 
 function prepare(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
-  const place = {controllers, replicaOf: ''};
+  const location = {controllers, replicaOf: ''};
   return instances.flatMap((instance) => [
-    ...instanceFiles('redis-files', config, controller, instance, place),
+    ...instanceFiles('redis-files', config, controller, instance, location),
     step({
       stage: 'redis-start',
       on: controller.hostname,

@@ -111,7 +111,7 @@ export const sentinelMark = 'redis-sentinel';
 export const sentinelFile = '/etc/redis/sentinel-26379.conf';
 
 /** Address of the master to follow from the first start on; '' for the master itself and in cluster mode. */
-export type Place = {readonly controllers: number; readonly replicaOf: string};
+export type Location = {readonly controllers: number; readonly replicaOf: string};
 
 /** Configuration, data directory and unit of one instance. Seeded once: the daemon rewrites its file. */
 export function instanceFiles(
@@ -119,17 +119,17 @@ export function instanceFiles(
   config: ClusterConfig,
   controller: ControllerConfig,
   instance: Instance,
-  place: Place,
+  location: Location,
 ): readonly Step[] {
   const on = controller.hostname;
   const content = render('redis/redis.conf', {
     ...instance,
-    ...place,
+    ...location,
     mode: config.redis.mode,
     address: controller.ip_address,
     password: redisPassword(config),
     monitorHash: monitorPassword('sha256'),
-    settings: instanceSettings(config, place.controllers),
+    settings: instanceSettings(config, location.controllers),
   });
   const owned = {owner: 'redis', group: 'redis'};
   const seed = {kind: 'file', path: instance.file, content, mode: '0640', ...owned, seed: true} as const;

@@ -67,9 +67,9 @@ function fileSteps(
   watch: Parameters<typeof sentinelFiles>[3],
 ): readonly Step[] {
   const replicaOf = controller.ip_address === watch.master ? '' : watch.master;
-  const place = {controllers: watch.sentinels, replicaOf};
+  const location = {controllers: watch.sentinels, replicaOf};
   return [
-    ...instanceFiles('redis-files', config, controller, firstInstance, place),
+    ...instanceFiles('redis-files', config, controller, firstInstance, location),
     ...sentinelFiles('redis-files', config, controller, watch),
   ];
 }
@@ -131,12 +131,12 @@ export const redisPhase: Phase = {
 function planRedis(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersOf(config, 'redis');
   if (controllers.length === 0) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const against = [
+  const blockers = [
     ...redisRefusals(snapshot, config),
     ...programRefusals(snapshot, config),
     ...unquotablePassword(config),
   ];
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const packages = controllers.flatMap(({hostname}) => programSteps('redis-files', hostname, snapshot, config));
   if (config.redis.mode === 'cluster') return planClusterMode(snapshot, config, packages);
   const choice = chooseMaster(snapshot, config);

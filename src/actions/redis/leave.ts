@@ -12,8 +12,8 @@ import type {ActionContext, Drain, DrainKind, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {minimumReplicas} from './deploy-files.ts';
-import {infoOf, masterAgainst, masterOf, promotable, type RedisNode, redisNodes} from './masters.ts';
-import {afterSwaps, lossOf, type Placed, placedNodes, survives} from './switch-cluster.ts';
+import {infoOf, masterBlockers, masterOf, promotable, type RedisNode, redisNodes} from './masters.ts';
+import {afterSwaps, type Located, locatedNodes, lossOf, survives} from './switch-cluster.ts';
 import {priorityStep, usualPriority} from './switch-redis.ts';
 
 const sentinels: Stage = {id: 'stop-sentinels', title: t('stop the sentinels'), mode: 'parallel'};
@@ -29,7 +29,7 @@ export function stopRedis({snapshot, config}: ActionContext<StopInput>): StopPar
     return {
       stages: [masters],
       steps: [...unitStops({stage: masters, unit: second, hosts}), ...unitStops({stage: masters, unit: server, hosts})],
-      against: [],
+      blockers: [],
       decidedBy: {},
     };
   }
@@ -41,7 +41,7 @@ export function stopRedis({snapshot, config}: ActionContext<StopInput>): StopPar
       ...unitStops({stage: replicas, unit: server, hosts: hosts.filter((host) => !mastersNow.includes(host))}),
       ...unitStops({stage: masters, unit: server, hosts: mastersNow}),
     ],
-    against: [],
+    blockers: [],
     decidedBy: {redisMaster: mastersNow.join(' ')},
   };
 }
@@ -53,11 +53,11 @@ export function redisEffects(
   config: ClusterConfig,
   host: HostName,
   make: Make,
-  parting: DrainKind,
+  drain: DrainKind,
 ): readonly Finding[] {
   return config.redis.mode === 'cluster'
-    ? clusterEffects(placedNodes(snapshot, config), host, make, parting)
-    : sentinelEffects(snapshot, config, host, make, parting);
+    ? clusterEffects(locatedNodes(snapshot, config), host, make, drain)
+    : sentinelEffects(snapshot, config, host, make, drain);
 }
 
 function sentinelEffects(
@@ -65,7 +65,7 @@ function sentinelEffects(
   config: ClusterConfig,
   host: HostName,
   make: Make,
-  parting: DrainKind,
+  drain: DrainKind,
 ): readonly Finding[] {
   const nodes = redisNodes(snapshot, config);
   const {master} = masterOf(nodes);
@@ -79,9 +79,9 @@ function sentinelEffects(
   const refused = refusedWrites(nodes, host, master?.host === host ? good : [master], config);
   if (refused !== undefined) return [make('redis', 'PartRedisWrites', 'critical', refused)];
   const moves = master?.host === host ? master : undefined;
-  const against = moves !== undefined && parting === 'orderly' ? masterAgainst(moves, config) : [];
+  const blockers = moves !== undefined && drain === 'orderly' ? masterBlockers(moves, config) : [];
   return [
-    ...against,
+    ...blockers,
     ...(moves !== undefined ? [make('redis', 'PartMovesRedis', 'info')] : []),
     ...(sentinels === majority ? [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})] : []),
   ];
@@ -108,28 +108,28 @@ function refusedWrites(
 
 /** As that instance has it now; where it did not say, as phase 3 sets it. */
 function replicasToWrite(node: RedisNode | undefined, config: ClusterConfig, controllers: number): number {
-  const told = node?.facts?.instances.find(({port}) => port === 6379)?.config?.['min-replicas-to-write'];
-  return told === undefined ? minimumReplicas(config, controllers) : Number(told);
+  const reported = node?.facts?.instances.find(({port}) => port === 6379)?.config?.['min-replicas-to-write'];
+  return reported === undefined ? minimumReplicas(config, controllers) : Number(reported);
 }
 
 /** Masters vote: fewer than a majority promote nobody, however many replicas there are. */
 function clusterEffects(
-  placed: readonly Placed[] | undefined,
+  located: readonly Located[] | undefined,
   host: HostName,
   make: Make,
-  parting: DrainKind,
+  drain: DrainKind,
 ): readonly Finding[] {
-  if (placed === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
-  const loss = lossOf(placed, host);
+  if (located === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
+  const loss = lossOf(located, host);
   const {left, total, majority, alone, moves} = loss;
   const slots = alone.map(({slotRanges}) => slotRanges).join(', ');
-  const votes = parting === 'abrupt' && left < majority;
+  const votes = drain === 'abrupt' && left < majority;
   const stops = [
     ...(votes ? [make('redis', 'PartRedisVotes', 'critical', {left, total, majority})] : []),
     ...(alone.length > 0 ? [make('redis', 'PartRedisAlone', 'critical', {slots})] : []),
   ];
   if (stops.length > 0) return stops;
-  const after = afterSwaps(placed, moves).filter((node) => node.host !== host);
+  const after = afterSwaps(located, moves).filter((node) => node.host !== host);
   const others = [...new Set(after.map((node) => node.host))];
   const spare = others.every((other) => survives(lossOf(after, other)));
   const to = moves.map(({replica}) => replica.host).join(', ');

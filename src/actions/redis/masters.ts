@@ -52,33 +52,34 @@ export function promotable(
   config: ClusterConfig,
 ): readonly RedisNode[] {
   return nodes.filter(
-    (node) => node.host !== master.host && replicaAgainst(node, master, config.thresholds.redis_lag_bytes).length === 0,
+    (node) =>
+      node.host !== master.host && replicaBlockers(node, master, config.thresholds.redis_lag_bytes).length === 0,
   );
 }
 
 /** Everything that keeps a replica from being promoted without loss, not only the first. */
-export function replicaAgainst(node: RedisNode, master: RedisNode, lagBytes: number): readonly Finding[] {
-  const against = (code: string, params: Params): Finding => ({
+export function replicaBlockers(node: RedisNode, master: RedisNode, lagBytes: number): readonly Finding[] {
+  const blocker = (code: string, params: Params): Finding => ({
     code,
     level: 'critical',
     where: node.host,
     service: 'redis',
     params,
   });
-  if (node.facts === null) return [against('RedisTargetUnseen', {why: node.why ?? '?'})];
+  if (node.facts === null) return [blocker('RedisTargetUnseen', {why: node.why ?? '?'})];
   const info = infoOf(node);
-  if (info === null) return [against('RedisTargetSilent', {})];
+  if (info === null) return [blocker('RedisTargetSilent', {})];
   const {sentinel} = node.facts;
   const behind = Number(infoOf(master)?.['master_repl_offset'] ?? '0') - Number(info['slave_repl_offset'] ?? '0');
   return [
-    ...(isReplica(info) ? [] : [against('RedisTargetNoReplica', {role: info['role'] ?? '?'})]),
+    ...(isReplica(info) ? [] : [blocker('RedisTargetNoReplica', {role: info['role'] ?? '?'})]),
     ...(isReplica(info) && !isLinked(info)
-      ? [against('RedisTargetLink', {state: info['master_link_status'] ?? '?'})]
+      ? [blocker('RedisTargetLink', {state: info['master_link_status'] ?? '?'})]
       : []),
-    ...(info['slave_priority'] === '0' ? [against('RedisTargetNever', {})] : []),
+    ...(info['slave_priority'] === '0' ? [blocker('RedisTargetNever', {})] : []),
     // Its own sentinel is the one that is asked to move the master.
-    ...(sentinel?.master == null ? [against('RedisSentinelUnfit', {why: sentinel?.error ?? t('no answer')})] : []),
-    ...(behind > lagBytes ? [against('RedisTargetBehind', {bytes: behind})] : []),
+    ...(sentinel?.master == null ? [blocker('RedisSentinelUnfit', {why: sentinel?.error ?? t('no answer')})] : []),
+    ...(behind > lagBytes ? [blocker('RedisTargetBehind', {bytes: behind})] : []),
   ];
 }
 
@@ -86,7 +87,7 @@ export function replicaAgainst(node: RedisNode, master: RedisNode, lagBytes: num
  * Writes can be held back while the master moves only since Redis 6.2 (CLIENT PAUSE … WRITE, CLIENT UNPAUSE); Ubuntu 22.04 has 6.0.
  * The older pause stops sentinels and our own looks as well, so that nobody could see the replica arrive.
  */
-export function masterAgainst(master: RedisNode, config: ClusterConfig): readonly Finding[] {
+export function masterBlockers(master: RedisNode, config: ClusterConfig): readonly Finding[] {
   const version = infoOf(master)?.['redis_version'];
   const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
   if (version === undefined || major > 6 || (major === 6 && minor >= 2)) return [];
@@ -105,26 +106,29 @@ export type Presence =
   /** It runs and does not answer us, or could not be asked: nothing may be built on that. */
   | {readonly kind: 'unclear'; readonly why: Text};
 
-export type Placed = {readonly controller: ControllerConfig; readonly standing: Presence};
+export type Located = {readonly controller: ControllerConfig; readonly presence: Presence};
 
 /** All Redis controllers in column order with what is there. */
-export function standings(snapshot: Snapshot, config: ClusterConfig): readonly Placed[] {
+export function presences(snapshot: Snapshot, config: ClusterConfig): readonly Located[] {
   return controllersOf(config, 'redis').map((controller) => ({
     controller,
-    standing: standingOf(snapshot, controller.hostname),
+    presence: presenceOf(snapshot, controller.hostname),
   }));
 }
 
-function standingOf(snapshot: Snapshot, host: HostName): Presence {
+function presenceOf(snapshot: Snapshot, host: HostName): Presence {
   const reading = readingOf(snapshot, 'redis', host);
   const data = surveyOf(snapshot, host)?.redisData === true;
   if (reading.kind === 'lost') return {kind: 'unclear', why: reading.error.what};
   const facts = seenValue(reading);
   const instances = facts?.instances ?? [];
   const answering = instances.filter((instance) => instance.info !== null);
-  const mute = instances.find((instance) => instance.info === null && isUp(instance));
-  if (mute !== undefined)
-    return {kind: 'unclear', why: t('port {port}: {why}', {port: mute.port, why: mute.error ?? t('no answer')})};
+  const unresponsive = instances.find((instance) => instance.info === null && isUp(instance));
+  if (unresponsive !== undefined)
+    return {
+      kind: 'unclear',
+      why: t('port {port}: {why}', {port: unresponsive.port, why: unresponsive.error ?? t('no answer')}),
+    };
   if (answering.length > 0) return {kind: 'running', instances: answering};
   return data ? {kind: 'stopped'} : {kind: 'bare'};
 }
@@ -143,23 +147,23 @@ export type MasterChoice =
  * controller. Two masters without sentinels that agree are never decided here (docs/services.md#redis-thresholds).
  */
 export function chooseMaster(snapshot: Snapshot, config: ClusterConfig): MasterChoice {
-  const placed = standings(snapshot, config);
+  const located = presences(snapshot, config);
   const view = sentinelView(redisHosts({snapshot, config}));
   const elected = namedHost(view);
   if (elected !== undefined) return {kind: 'master', host: elected.host};
   const claimants = view.claimants.map(({host}) => host);
-  const masters = placed.filter(({controller}) => claimants.includes(controller.hostname));
-  const followed = masters.filter(({standing}) => hasReplicas(standing));
+  const masters = located.filter(({controller}) => claimants.includes(controller.hostname));
+  const followed = masters.filter(({presence}) => hasReplicas(presence));
   const [only] = followed.length > 0 ? followed : masters;
   if (only !== undefined && (followed.length === 1 || masters.length === 1)) {
     return {kind: 'master', host: only.controller.hostname};
   }
   if (masters.length > 1) return {kind: 'refusal', findings: masters.map(twoMasters)};
-  const first = placed.find(({standing}) => standing.kind !== 'bare') ?? placed[0];
+  const first = located.find(({presence}) => presence.kind !== 'bare') ?? located[0];
   return first === undefined ? {kind: 'refusal', findings: []} : {kind: 'master', host: first.controller.hostname};
 }
 
-function twoMasters({controller}: Placed): Finding {
+function twoMasters({controller}: Located): Finding {
   return {
     code: 'RedisMasterUndecided',
     level: 'critical',
@@ -170,19 +174,19 @@ function twoMasters({controller}: Placed): Finding {
   };
 }
 
-function hasReplicas(standing: Presence): boolean {
-  if (standing.kind !== 'running') return false;
-  return standing.instances.some(({info}) => Number(info?.['connected_slaves'] ?? '0') > 0);
+function hasReplicas(presence: Presence): boolean {
+  if (presence.kind !== 'running') return false;
+  return presence.instances.some(({info}) => Number(info?.['connected_slaves'] ?? '0') > 0);
 }
 
 /** Everything that forbids touching Redis: instances that do not answer us, and another mode than the configured one. */
 export function redisRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return standings(snapshot, config).flatMap(({controller, standing}): readonly Finding[] => {
+  return presences(snapshot, config).flatMap(({controller, presence}): readonly Finding[] => {
     const base = {level: 'critical', where: controller.hostname, service: 'redis'} as const;
-    if (standing.kind === 'unclear')
-      return [{...base, code: 'RedisUnclear', params: {why: standing.why}, remedy: 'status'}];
-    if (standing.kind !== 'running') return [];
-    const other = standing.instances.find(({info}) => modeOf(info) !== config.redis.mode);
+    if (presence.kind === 'unclear')
+      return [{...base, code: 'RedisUnclear', params: {why: presence.why}, remedy: 'status'}];
+    if (presence.kind !== 'running') return [];
+    const other = presence.instances.find(({info}) => modeOf(info) !== config.redis.mode);
     if (other === undefined) return [];
     return [{...base, code: 'RedisModeDiffers', params: {found: modeOf(other.info), wanted: config.redis.mode}}];
   });

@@ -14,16 +14,16 @@ import {check, step} from '../step.ts';
 
 // Where the masters and replicas of a Redis cluster stand, what a loss of a controller would leave, and which promotions spread them.
 
-export type Placed = RedisClusterNodeFacts & {readonly host: HostName};
+export type Located = RedisClusterNodeFacts & {readonly host: HostName};
 
 /** A replica that is to take the place of its master. */
-export type Swap = {readonly master: Placed; readonly replica: Placed};
+export type Swap = {readonly master: Located; readonly replica: Located};
 
 /**
  * The cluster as the node with the latest epoch among those that find it whole describes it, with our names for its
  * addresses; undefined: no node that was seen finds it whole, so nothing is known about who would serve.
  */
-export function placedNodes(snapshot: Snapshot, config: ClusterConfig): readonly Placed[] | undefined {
+export function locatedNodes(snapshot: Snapshot, config: ClusterConfig): readonly Located[] | undefined {
   const controllers = controllersOf(config, 'redis');
   const views = controllers.flatMap(({hostname, ip_address}) => {
     const reading = readingOf(snapshot, 'redis', hostname);
@@ -35,7 +35,7 @@ export function placedNodes(snapshot: Snapshot, config: ClusterConfig): readonly
     );
   });
   const newest = views.toSorted((a, b) => b.epoch - a.epoch)[0];
-  return newest?.nodes.flatMap((node): readonly Placed[] => {
+  return newest?.nodes.flatMap((node): readonly Located[] => {
     // A node does not always know its own address before it has met another.
     const ip = node.flags.includes('myself') ? newest.own : node.ip;
     const host = controllers.find((each) => each.ip_address === ip)?.hostname;
@@ -44,12 +44,12 @@ export function placedNodes(snapshot: Snapshot, config: ClusterConfig): readonly
 }
 
 /** Masters that own slots, dead ones too: majorities are counted over these (Redis cluster specification). */
-export function mastersOf(placed: readonly Placed[]): readonly Placed[] {
-  return placed.filter(({flags, slots}) => flags.includes('master') && slots > 0);
+export function mastersOf(located: readonly Located[]): readonly Located[] {
+  return located.filter(({flags, slots}) => flags.includes('master') && slots > 0);
 }
 
 /** Nobody marks it as failed or possibly failed, and it is connected. */
-export function isFit({flags, linkState}: Placed): boolean {
+export function isFit({flags, linkState}: Located): boolean {
   if (flags.some((flag) => ['fail', 'fail?', 'noaddr', 'handshake'].includes(flag))) return false;
   return linkState === 'connected' || flags.includes('myself');
 }
@@ -60,16 +60,16 @@ export type Loss = {
   readonly left: number;
   readonly majority: number;
   /** Its masters without a living replica elsewhere: their keys go with it. */
-  readonly alone: readonly Placed[];
+  readonly alone: readonly Located[];
   /** Its masters that have one. */
   readonly moves: readonly Swap[];
 };
 
 /** What is left when that controller goes away abruptly. */
-export function lossOf(placed: readonly Placed[], host: HostName): Loss {
-  const masters = mastersOf(placed);
+export function lossOf(located: readonly Located[], host: HostName): Loss {
+  const masters = mastersOf(located);
   const held = masters.filter((each) => each.host === host);
-  const moves = awayFrom(placed, host);
+  const moves = awayFrom(located, host);
   return {
     total: masters.length,
     left: masters.filter((each) => each.host !== host && isFit(each)).length,
@@ -84,12 +84,12 @@ export function survives({left, majority, alone}: Loss): boolean {
 }
 
 /** Its masters onto their replicas elsewhere, each to the controller with the fewest masters by then. */
-export function awayFrom(placed: readonly Placed[], host: HostName): readonly Swap[] {
-  const counts = countsOf(placed);
-  return mastersOf(placed)
+export function awayFrom(located: readonly Located[], host: HostName): readonly Swap[] {
+  const counts = countsOf(located);
+  return mastersOf(located)
     .filter((each) => each.host === host)
     .flatMap((master) => {
-      const [replica] = replicasOf(placed, master)
+      const [replica] = replicasOf(located, master)
         .filter((each) => each.host !== host && isFit(each))
         .toSorted((a, b) => (counts.get(a.host) ?? 0) - (counts.get(b.host) ?? 0));
       if (replica === undefined) return [];
@@ -102,12 +102,15 @@ export function awayFrom(placed: readonly Placed[], host: HostName): readonly Sw
  * Promotions after which no controller that shares masters could give one to a controller without: losing one of them would
  * take the majority (docs/services.md#redis-cluster). `usable`: which replicas may be promoted.
  */
-export function apart(placed: readonly Placed[], usable: (replica: Placed) => boolean = () => true): readonly Swap[] {
-  const counts = countsOf(placed);
+export function apart(
+  located: readonly Located[],
+  usable: (replica: Located) => boolean = () => true,
+): readonly Swap[] {
+  const counts = countsOf(located);
   const swaps: Swap[] = [];
-  for (const master of mastersOf(placed)) {
+  for (const master of mastersOf(located)) {
     if ((counts.get(master.host) ?? 0) < 2) continue;
-    const replica = replicasOf(placed, master).find((each) => (counts.get(each.host) ?? 0) === 0 && usable(each));
+    const replica = replicasOf(located, master).find((each) => (counts.get(each.host) ?? 0) === 0 && usable(each));
     if (replica === undefined) continue;
     counts.set(master.host, (counts.get(master.host) ?? 0) - 1);
     counts.set(replica.host, 1);
@@ -117,21 +120,21 @@ export function apart(placed: readonly Placed[], usable: (replica: Placed) => bo
 }
 
 /** Every master whose replica is there moves there. */
-export function toward(placed: readonly Placed[], to: HostName): readonly Swap[] {
-  return mastersOf(placed).flatMap((master) => {
-    const replica = replicasOf(placed, master).find(({host}) => host === to);
+export function toward(located: readonly Located[], to: HostName): readonly Swap[] {
+  return mastersOf(located).flatMap((master) => {
+    const replica = replicasOf(located, master).find(({host}) => host === to);
     return master.host === to || replica === undefined ? [] : [{master, replica}];
   });
 }
 
 /** Controllers that hold more than one master. */
-export function crowdedHosts(placed: readonly Placed[]): readonly HostName[] {
-  return [...countsOf(placed)].filter(([, count]) => count > 1).map(([host]) => host);
+export function crowdedHosts(located: readonly Located[]): readonly HostName[] {
+  return [...countsOf(located)].filter(([, count]) => count > 1).map(([host]) => host);
 }
 
 /** The same cluster after those promotions. */
-export function afterSwaps(placed: readonly Placed[], swaps: readonly Swap[]): readonly Placed[] {
-  return placed.map((node): Placed => {
+export function afterSwaps(located: readonly Located[], swaps: readonly Swap[]): readonly Located[] {
+  return located.map((node): Located => {
     const up = swaps.find(({replica}) => replica.id === node.id);
     if (up !== undefined) {
       const {slots, slotRanges} = up.master;
@@ -148,13 +151,13 @@ function replaced(flags: readonly string[], from: string, to: string): readonly 
   return flags.map((flag) => (flag === from ? to : flag));
 }
 
-function replicasOf(placed: readonly Placed[], master: Placed): readonly Placed[] {
-  return placed.filter(({masterId, flags}) => masterId === master.id && flags.includes('slave'));
+function replicasOf(located: readonly Located[], master: Located): readonly Located[] {
+  return located.filter(({masterId, flags}) => masterId === master.id && flags.includes('slave'));
 }
 
-function countsOf(placed: readonly Placed[]): Map<HostName, number> {
+function countsOf(located: readonly Located[]): Map<HostName, number> {
   const counts = new Map<HostName, number>();
-  for (const {host} of mastersOf(placed)) counts.set(host, (counts.get(host) ?? 0) + 1);
+  for (const {host} of mastersOf(located)) counts.set(host, (counts.get(host) ?? 0) + 1);
   return counts;
 }
 
@@ -166,24 +169,24 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
     const reading = readingOf(snapshot, 'redis', hostname);
     if (reading.kind === 'seen') return [];
     const why = reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed there');
-    return [against('RedisTargetUnseen', hostname, {why})];
+    return [blocker('RedisTargetUnseen', hostname, {why})];
   });
   const names = controllers.map(({hostname}) => hostname);
   if (input.to !== undefined && !names.includes(input.to))
     return {
       kind: 'refusal',
-      findings: [...unseen, against('RedisTargetUnknown', input.to, {names: names.join(', ')})],
+      findings: [...unseen, blocker('RedisTargetUnknown', input.to, {names: names.join(', ')})],
     };
-  const placed = placedNodes(snapshot, config);
-  if (placed === undefined)
-    return {kind: 'refusal', findings: [...unseen, against('RedisClusterNotWhole', 'cluster', {})]};
-  const swaps = input.to === undefined ? apart(placed) : toward(placed, input.to);
+  const located = locatedNodes(snapshot, config);
+  if (located === undefined)
+    return {kind: 'refusal', findings: [...unseen, blocker('RedisClusterNotWhole', 'cluster', {})]};
+  const swaps = input.to === undefined ? apart(located) : toward(located, input.to);
   const findings = [
     ...unseen,
     ...swaps.flatMap(unfit),
-    ...(swaps.length === 0 ? [nothingToMove(placed, input.to)] : []),
+    ...(swaps.length === 0 ? [nothingToMove(located, input.to)] : []),
   ];
-  const evidence = tableOf(placed, swaps);
+  const evidence = tableOf(located, swaps);
   if (findings.length > 0) return {kind: 'refusal', findings, evidence};
   const plan: Plan = {
     action: 'switch-redis',
@@ -225,27 +228,27 @@ export function swapStep({master, replica}: Swap, stage: string): Step {
   });
 }
 
-function against(code: string, where: HostName | 'cluster', params: Finding['params']): Finding {
+function blocker(code: string, where: HostName | 'cluster', params: Finding['params']): Finding {
   return {code, level: 'critical', where, service: 'redis', params};
 }
 
 function unfit({replica}: Swap): readonly Finding[] {
-  return isFit(replica) ? [] : [against('RedisTargetLink', replica.host, {state: replica.flags.join(',')})];
+  return isFit(replica) ? [] : [blocker('RedisTargetLink', replica.host, {state: replica.flags.join(',')})];
 }
 
 /** Masters that share a machine and cannot be spread are no reason to say that all is well. */
-function nothingToMove(placed: readonly Placed[], to: HostName | undefined): Finding {
-  if (to !== undefined) return against('RedisNoReplicaThere', to, {});
-  const hosts = crowdedHosts(placed);
+function nothingToMove(located: readonly Located[], to: HostName | undefined): Finding {
+  if (to !== undefined) return blocker('RedisNoReplicaThere', to, {});
+  const hosts = crowdedHosts(located);
   return hosts.length === 0
-    ? against('RedisMastersApart', 'cluster', {})
-    : against('RedisCannotSpread', 'cluster', {hosts: hosts.join(', ')});
+    ? blocker('RedisMastersApart', 'cluster', {})
+    : blocker('RedisCannotSpread', 'cluster', {hosts: hosts.join(', ')});
 }
 
-function tableOf(placed: readonly Placed[], swaps: readonly Swap[]): EvidenceTable {
+function tableOf(located: readonly Located[], swaps: readonly Swap[]): EvidenceTable {
   return {
     head: ['', t('controller'), t('port'), t('role'), t('slots'), t('state')],
-    rows: placed
+    rows: located
       .toSorted((a, b) => a.host.localeCompare(b.host) || a.port - b.port)
       .map((node) => [
         swaps.some(({replica}) => replica.id === node.id) ? '▶' : '',

@@ -10,7 +10,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {replicaPriority} from './deploy-files.ts';
-import {infoOf, masterAgainst, masterOf, promotable, type RedisNode, redisNodes, replicaAgainst} from './masters.ts';
+import {infoOf, masterBlockers, masterOf, promotable, type RedisNode, redisNodes, replicaBlockers} from './masters.ts';
 import {planClusterSwitch} from './switch-cluster.ts';
 
 // Steps of a switchover in sentinel mode without loss: writes wait, the replica has all of them, then the sentinels move the master.
@@ -155,8 +155,8 @@ export function priorityStep({stage, on, title, value, after}: PriorityStep): St
 
 /** What it was before; a switch that was cut short may have left the preference behind, and then what phase 3 sets. */
 function priorityBefore(to: RedisNode): string {
-  const told = to.facts?.instances[0]?.info?.['slave_priority'];
-  return told !== undefined && told !== preferred ? told : usualPriority;
+  const reported = to.facts?.instances[0]?.info?.['slave_priority'];
+  return reported !== undefined && reported !== preferred ? reported : usualPriority;
 }
 
 /** As phase 3 sets it. */
@@ -177,18 +177,20 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
   const replicas = nodes.filter(({host}) => host !== master.host);
   const candidates = replicas.map((node) => ({
     node,
-    against: replicaAgainst(node, master, config.thresholds.redis_lag_bytes),
+    blockers: replicaBlockers(node, master, config.thresholds.redis_lag_bytes),
   }));
   const host = input.to ?? promotable(nodes, master, config)[0]?.host;
   const target = candidates.find(({node}) => node.host === host);
-  const against = [
-    ...masterAgainst(master, config),
-    ...quorumAgainst(nodes),
-    ...targetAgainst(input.to, target, candidates, master, nodes),
+  const blockers = [
+    ...masterBlockers(master, config),
+    ...quorumBlockers(nodes),
+    ...targetBlockers(input.to, target, candidates, master, nodes),
     // Everybody else is needed too: a sentinel or a replica that cannot be asked cannot be seen to follow.
-    ...candidates.filter(({node}) => node !== target?.node && node.facts === null).flatMap(({against: found}) => found),
+    ...candidates
+      .filter(({node}) => node !== target?.node && node.facts === null)
+      .flatMap(({blockers: found}) => found),
   ];
-  if (target === undefined || against.length > 0) return {kind: 'refusal', findings: unique(against), evidence};
+  if (target === undefined || blockers.length > 0) return {kind: 'refusal', findings: unique(blockers), evidence};
   const others = replicas.filter(({host}) => host !== target.node.host);
   const plan: Plan = {
     action: 'switch-redis',
@@ -205,24 +207,24 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
   return {kind: 'plan', plan};
 }
 
-type Candidate = {readonly node: RedisNode; readonly against: readonly Finding[]};
+type Candidate = {readonly node: RedisNode; readonly blockers: readonly Finding[]};
 
-function targetAgainst(
+function targetBlockers(
   to: HostName | undefined,
   target: Candidate | undefined,
   candidates: readonly Candidate[],
   master: RedisNode,
   nodes: readonly RedisNode[],
 ): readonly Finding[] {
-  if (target !== undefined) return target.against;
-  if (to === undefined) return candidates.flatMap(({against}) => against);
+  if (target !== undefined) return target.blockers;
+  if (to === undefined) return candidates.flatMap(({blockers}) => blockers);
   const names = nodes.map(({host}) => host).join(', ');
   const code = to === master.host ? 'RedisTargetIsMaster' : 'RedisTargetUnknown';
   return [{code, level: 'critical', where: to, service: 'redis', params: {names}}];
 }
 
 /** Sentinels promote only with a majority of those they know. */
-function quorumAgainst(nodes: readonly RedisNode[]): readonly Finding[] {
+function quorumBlockers(nodes: readonly RedisNode[]): readonly Finding[] {
   const unfit = nodes.filter(({facts}) => facts?.sentinel?.quorumCheck?.startsWith('OK') !== true);
   const majority = majorityOf(nodes.length);
   if (nodes.length - unfit.length >= majority) return [];

@@ -10,7 +10,7 @@ import {includedPath} from '../../core/written-files.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
-import {accountingHosts, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 
 export type Tracking = 'cgroup' | 'linuxproc';
 
@@ -67,7 +67,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
     })),
     controllerTimeout: config.slurm.controller_timeout,
     slurmdTimeout: config.slurm.slurmd_timeout,
-    places: slurmPlaces(config),
+    places: slurmPaths(config),
     tracking: plugins[tracking],
     // Elsewhere a node that has less than the YAML says must not get jobs: slurmctld marks it invalid and says why.
     configOverrides: config.lab,
@@ -109,7 +109,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
 
 function impliedOptions(config: ClusterConfig): Options {
   const {prolog, epilog, job_submit, topology} = config.slurm;
-  const {etc} = slurmPlaces(config);
+  const {etc} = slurmPaths(config);
   return {
     Prolog: prolog && `${etc}/prolog`,
     Epilog: epilog && `${etc}/epilog`,
@@ -158,8 +158,8 @@ function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeC
 
 function nodeLine(node: ComputeNodeConfig): string {
   const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
-  const place = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
-  return `${place} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
+  const location = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
+  return `${location} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
 }
 
 /** Without sockets or threads in the YAML slurmd reports what it finds and only the number of CPUs has to agree. */

@@ -44,7 +44,7 @@ function whyUnseen({reading}: SlurmHost): Text | null {
  * The one in control by the heartbeat, where nobody who pings it gets an answer: it takes control just now, or it hangs and writes
  * the heartbeat beside the one that is in control. One look cannot tell these apart (docs/decisions/0023).
  */
-export function silentWriter(control: SlurmControl): HostName | undefined {
+export function unresponsiveWriter(control: SlurmControl): HostName | undefined {
   return unresponsiveControllers(control).find((host) => host === control.inControl);
 }
 
@@ -62,8 +62,8 @@ export function unresponsiveControllers(control: SlurmControl): readonly HostNam
 }
 
 /** Every unmet condition: answers pings, the same state read there, the same configuration and key, a clock that agrees. */
-export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
-  const against = (code: string, params: Params = {}): Finding => ({
+export function standbyBlockers(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
+  const blocker = (code: string, params: Params = {}): Finding => ({
     code,
     level: 'critical',
     where: host,
@@ -72,8 +72,8 @@ export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: 
   });
   const node = control.nodes.find((each) => each.host === host);
   if (node === undefined || !control.order.includes(host))
-    return [against('SlurmTargetUnknown', {names: control.order.join(', ')})];
-  if (node.facts === null) return [against('SlurmTargetUnseen', {why: node.why ?? '?'})];
+    return [blocker('SlurmTargetUnknown', {names: control.order.join(', ')})];
+  if (node.facts === null) return [blocker('SlurmTargetUnseen', {why: node.why ?? '?'})];
   const {facts} = node;
   const active = control.nodes.find((each) => each.host === control.inControl)?.facts ?? null;
   const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
@@ -85,19 +85,19 @@ export function standbyAgainst(host: HostName, control: SlurmControl, snapshot: 
     // The first one takes control by being started.
     ...(isRunning(facts.slurmctld) || host === control.order[0]
       ? []
-      : [against('SlurmTargetStopped', {state: facts.slurmctld.active})]),
-    ...(isRunning(facts.slurmctld) && !pinged ? [against('SlurmTargetSilent')] : []),
+      : [blocker('SlurmTargetStopped', {state: facts.slurmctld.active})]),
+    ...(isRunning(facts.slurmctld) && !pinged ? [blocker('SlurmTargetSilent')] : []),
     ...(facts.heartbeat === null
-      ? [against('SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
+      ? [blocker('SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
       : []),
     ...(facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs' && control.nodes.length > 1
-      ? [against('SlurmTargetState', {why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype})})]
+      ? [blocker('SlurmTargetState', {why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype})})]
       : []),
     ...(mount?.mountAnswers === false
-      ? [against('SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
+      ? [blocker('SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
       : []),
-    ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [against('SlurmTargetKey')] : []),
-    ...(differs(facts.configDigest, active?.configDigest) ? [against('SlurmTargetConfig')] : []),
-    ...(skew >= 1000 ? [against('SlurmTargetClock', {ms: Math.round(skew)})] : []),
+    ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [blocker('SlurmTargetKey')] : []),
+    ...(differs(facts.configDigest, active?.configDigest) ? [blocker('SlurmTargetConfig')] : []),
+    ...(skew >= 1000 ? [blocker('SlurmTargetClock', {ms: Math.round(skew)})] : []),
   ];
 }

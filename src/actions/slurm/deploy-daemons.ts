@@ -12,7 +12,7 @@ import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
-import {accountingHosts, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 
 /** Creating the accounting tables on a slow disk takes a while the first time. */
 const accountingTimeoutMs = 180_000;
@@ -20,7 +20,7 @@ const accountingTimeoutMs = 180_000;
 /** The shared state directory, made once through one mount; refused where the mount is not Gluster's. */
 export function stateSteps(config: ClusterConfig): readonly Step[] {
   const controllers = controllersOf(config, 'slurm');
-  const {state} = slurmPlaces(config);
+  const {state} = slurmPaths(config);
   const parent = state.slice(0, state.lastIndexOf('/'));
   const mounted = controllers.map(({hostname}) => mountedOn(config, hostname));
   const [first] = controllers;
@@ -43,7 +43,7 @@ function mountedOn(config: ClusterConfig, on: HostName): Check {
 /** slurmdbd on both hosts, one after the other (the first makes the tables), then the cluster's entry. */
 export function accountingSteps(config: ClusterConfig): readonly Step[] {
   const hosts = accountingHosts(config);
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const [first] = hosts;
   if (first === undefined) return [];
   return [
@@ -56,7 +56,7 @@ export function accountingSteps(config: ClusterConfig): readonly Step[] {
 
 function registerStep(config: ClusterConfig, {hostname}: ControllerConfig): Step {
   const name = slurmClusterName(config);
-  const sacctmgr = `${slurmPlaces(config).bin}sacctmgr`;
+  const sacctmgr = `${slurmPaths(config).bin}sacctmgr`;
   return step({
     stage: 'slurm-cluster',
     on: hostname,
@@ -89,7 +89,7 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
 
 /** It answers as a controller, and somebody is in control. */
 function controllerGate(config: ClusterConfig, host: HostName): readonly Check[] {
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   return [check('slurmctld-answers', {bin, host}), check('slurm-in-control', {bin})];
 }
 
@@ -110,9 +110,7 @@ export function nodeSteps(
       on: first.hostname,
       title: t('wait until the nodes take jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
-      after: [
-        check('slurm-nodes-usable', {bin: slurmPlaces(config).bin, nodes: awaited.map(({hostname}) => hostname)}),
-      ],
+      after: [check('slurm-nodes-usable', {bin: slurmPaths(config).bin, nodes: awaited.map(({hostname}) => hostname)})],
       timeoutMs: 90_000,
     }),
   ];
@@ -141,7 +139,7 @@ export function restartSteps(
   nodes: readonly ComputeNodeConfig[],
   first: FirstController,
 ): readonly Step[] {
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const backwards = controllersOf(config, 'slurm')
     .slice(first === 'away' ? 1 : 0)
     .reverse();

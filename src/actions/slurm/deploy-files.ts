@@ -12,7 +12,7 @@ import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
 import {step, writeStep} from '../step.ts';
 import {withOptions} from './conf.ts';
-import {accountingHosts, type SlurmPlaces, slurmPlaces} from './paths.ts';
+import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
 
 // What keeps two slurmctld from being in control at once: a gate before the first one starts, and a watch that ends one that hangs.
 
@@ -33,7 +33,7 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
   const [first, ...others] = controllersOf(config, 'slurm');
   if (first?.hostname !== on || others.length === 0) return [];
   const named = others.map(({ip_address}, index) => `${index + 1}:${ip_address}`);
-  const {state} = slurmPlaces(config);
+  const {state} = slurmPaths(config);
   return ['/bin/sh', `${scripts}/slurmctld-gate`, state, config.slurm.controller_timeout, ...named];
 }
 
@@ -41,10 +41,10 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
 export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   if (!isGuarded(config)) return [];
   const controllers = controllersOf(config, 'slurm');
-  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPlaces(config).bin}scontrol` : '';
+  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
   const askedAlone = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
   const index = controllers.findIndex(({hostname}) => hostname === on);
-  const {state} = slurmPlaces(config);
+  const {state} = slurmPaths(config);
   const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
     step({
       stage,
@@ -81,7 +81,7 @@ export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 
 /** Logs and, for an installation of the site's own, the directories that packages bring otherwise. */
 export function groundSteps(stage: string, on: HostName, config: ClusterConfig, compute: boolean): readonly Step[] {
-  const places = slurmPlaces(config);
+  const paths = slurmPaths(config);
   const directory = (path: string, owner: string): Step =>
     step({
       stage,
@@ -90,11 +90,9 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig, 
       operation: {kind: 'directory', path, mode: '0755', owner, group: owner},
     });
   return [
-    directory(places.logs, 'slurm'),
-    ...(places.prefix === null ? [] : [directory(places.etc, 'root')]),
-    ...(places.prefix !== null && compute
-      ? [directory('/var/lib/slurm', 'slurm'), directory(places.spool, 'root')]
-      : []),
+    directory(paths.logs, 'slurm'),
+    ...(paths.prefix === null ? [] : [directory(paths.etc, 'root')]),
+    ...(paths.prefix !== null && compute ? [directory('/var/lib/slurm', 'slurm'), directory(paths.spool, 'root')] : []),
   ];
 }
 
@@ -102,25 +100,25 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig, 
 export function configurationSteps(
   stage: string,
   on: HostName,
-  places: SlurmPlaces,
+  paths: SlurmPaths,
   texts: {readonly slurm: Content; readonly cgroup: Content | undefined},
   daemons: readonly Daemon[],
 ): readonly Step[] {
-  const write = (name: string, content: Content) => writeStep(stage, on, `${places.etc}/${name}`, content, daemons);
+  const write = (name: string, content: Content) => writeStep(stage, on, `${paths.etc}/${name}`, content, daemons);
   return [write('slurm.conf', texts.slurm), ...(texts.cgroup ? [write('cgroup.conf', texts.cgroup)] : [])];
 }
 
 /** slurmdbd.conf: readable by its own account alone, or slurmdbd refuses to start. */
 export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): Step {
-  const places = slurmPlaces(config);
+  const paths = slurmPaths(config);
   const content = render('slurm/slurmdbd.conf', {
     hosts: accountingHosts(config).map(({hostname}) => hostname),
-    run: places.prefix === null && allCan(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
-    logs: places.logs,
+    run: paths.prefix === null && allCan(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
+    logs: paths.logs,
     password: slurmDatabasePassword(config),
     options: withOptions('', '\n', config.slurm.accounting_options),
   });
-  const path = `${places.etc}/slurmdbd.conf`;
+  const path = `${paths.etc}/slurmdbd.conf`;
   return step({
     stage,
     on,
@@ -165,9 +163,9 @@ export function unitSteps(
   config: ClusterConfig,
   daemon: Daemon,
 ): readonly Step[] {
-  const places = slurmPlaces(config);
+  const paths = slurmPaths(config);
   const system = '/etc/systemd/system';
-  const own = places.prefix === null ? [] : ownUnitSteps(stage, on, places, daemon);
+  const own = paths.prefix === null ? [] : ownUnitSteps(stage, on, paths, daemon);
   const retry =
     daemon === 'slurmctld'
       ? [
@@ -189,12 +187,12 @@ export function unitSteps(
  * Where packages of the site's own belong, because a mask until the next boot lies in /run: that hides whatever is under a lib
  * directory, and nothing under /etc (systemd.unit(5), the unit load path). Without the mask no takeover would last.
  */
-function ownUnitSteps(stage: string, on: HostName, places: SlurmPlaces, daemon: Daemon): readonly Step[] {
+function ownUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon: Daemon): readonly Step[] {
   const name = `${daemon}.service`;
   const hiding = `/etc/systemd/system/${name}`;
   const aside = 'mv -f "$1" "$1.replaced" && systemctl daemon-reload';
   return [
-    writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, prefixUnit(places, daemon), [daemon]),
+    writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, prefixUnit(paths, daemon), [daemon]),
     step({
       stage,
       on,
@@ -221,13 +219,13 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
   return render('slurm/daemon-unit.conf', {after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target'});
 }
 
-function prefixUnit(places: SlurmPlaces, daemon: Daemon): Content {
+function prefixUnit(paths: SlurmPaths, daemon: Daemon): Content {
   const file = daemon === 'slurmdbd' ? 'slurmdbd.conf' : 'slurm.conf';
-  const named = daemon === 'slurmdbd' ? [] : ['-f', `${places.etc}/slurm.conf`];
+  const named = daemon === 'slurmdbd' ? [] : ['-f', `${paths.etc}/slurm.conf`];
   return render('slurm/prefix.service', {
-    prefix: places.prefix ?? '',
+    prefix: paths.prefix ?? '',
     daemon,
-    condition: `${places.etc}/${file}`,
-    command: [`${places.sbin}${daemon}`, '-D', ...named],
+    condition: `${paths.etc}/${file}`,
+    command: [`${paths.sbin}${daemon}`, '-D', ...named],
   });
 }

@@ -3,7 +3,7 @@
 import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
-import {goneSlurmWords, shownVersion} from '../../core/capabilities.ts';
+import {goneSlurmKeys, shownVersion} from '../../core/capabilities.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
@@ -17,7 +17,7 @@ import {distributionOn, siteText, surveyOf, unreadableFiles} from '../platform.t
 import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
 import type {Tracking} from './conf.ts';
 import {accountStep, chosenAccounts} from './deploy-accounts.ts';
-import {accountingHosts, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 
 function ownLines(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
   return slurmGlobals([...lines, ...include.map((path) => siteText(snapshot, path))].join('\n'));
@@ -29,7 +29,7 @@ export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version:
     ...ownLines(snapshot, config),
     ...Object.entries({...config.slurm.options, ...config.slurm.cgroup}),
   ];
-  const list = goneSlurmWords(settings.flat().map(String), version).join(', ');
+  const list = goneSlurmKeys(settings.flat().map(String), version).join(', ');
   return list === ''
     ? []
     : [
@@ -76,7 +76,7 @@ export function trySteps(stage: string, conf: Content, snapshot: Snapshot, confi
     (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteText(snapshot, path)),
     maskContent(conf),
   );
-  const {bin, etc} = slurmPlaces(config);
+  const {bin, etc} = slurmPaths(config);
   // The file that is tried lies elsewhere.
   const stdin = whole.replaceAll(/^(Include\s+)(?=\w)/gim, `$1${etc}/`);
   return [
@@ -104,7 +104,7 @@ export function siteFileSteps(
   daemons: readonly string[],
 ): readonly Step[] {
   const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
-  const {etc} = slurmPlaces(config);
+  const {etc} = slurmPaths(config);
   const write = (local: string | undefined, path: string, marks: readonly string[], mode?: string) =>
     local === undefined ? [] : [writeStep(stage, on, path, [siteText(snapshot, local)], marks, mode)];
   return [
@@ -131,7 +131,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
       stage,
       on,
       title,
-      operation: converge('slurm/converge-entity', 'set', `${slurmPlaces(config).bin}sacctmgr`, ...which, ...words),
+      operation: converge('slurm/converge-entity', 'set', `${slurmPaths(config).bin}sacctmgr`, ...which, ...words),
     });
   };
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
@@ -191,7 +191,7 @@ export function gpuSteps(
   config: ClusterConfig,
   nodes: readonly ComputeNodeConfig[],
 ): readonly Step[] {
-  const {etc, bin} = slurmPlaces(config);
+  const {etc, bin} = slurmPaths(config);
   const able = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
   const on = controllersOf(config, 'slurm')[0]?.hostname;
   if (able.length === 0 || on === undefined) return [];

@@ -38,7 +38,7 @@ import {
 } from './deploy-daemons.ts';
 import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
 import {associationSteps, gpuNotes, gpuSteps, lacksGpus, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
-import {accountingHosts, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 
 // What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.
 
@@ -66,7 +66,7 @@ function onController(snapshot: Snapshot, config: ClusterConfig, host: string): 
     findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
   }
   const location = seenValue(readingOf(snapshot, 'slurm', host))?.conf?.stateSaveLocation ?? null;
-  const {state, prefix} = slurmPlaces(config);
+  const {state, prefix} = slurmPaths(config);
   if (location !== null && location !== state) {
     // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
     findings.push({...base, code: 'SlurmStateElsewhere', params: {found: location, wanted: state}});
@@ -177,8 +177,8 @@ export const slurmPhase: Phase = {
 function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (controllersOf(config, 'slurm').length === 0)
     return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const against = slurmRefusals(snapshot, config);
-  if (against.length > 0) return {kind: 'refusal', findings: against};
+  const blockers = slurmRefusals(snapshot, config);
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const nodes = plannedComputeNodes(snapshot, config);
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
@@ -213,8 +213,8 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     slurm: slurmConf(config, tracking, scriptKeeping(snapshot, config)),
     cgroup: cgroupConf(config, tracking),
   };
-  const places = slurmPlaces(config);
-  const own = places.prefix !== null;
+  const paths = slurmPaths(config);
+  const own = paths.prefix !== null;
   const packages = (host: string, set: PackageSet) =>
     packageStep(stage, host, distributionOn(snapshot, host)?.packages[own ? 'munge' : set] ?? []);
   const dbds = accountingHosts(config);
@@ -229,7 +229,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   ];
   const daemons = (host: string, names: readonly Daemon[]) => [
     ...siteFileSteps(stage, host, snapshot, config, names),
-    ...configurationSteps(stage, host, places, texts, names),
+    ...configurationSteps(stage, host, paths, texts, names),
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
   ];
   return [

@@ -16,7 +16,7 @@ import {databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
-import {accountingHosts, slurmPlaces} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 import {nodeOperation} from './slurm-work.ts';
 import {nextStandby} from './takeover-slurm.ts';
 
@@ -40,7 +40,7 @@ export function stopSlurm({config}: ActionContext<StopInput>): StopPart {
       ...unitStops({stage: nodes, unit: 'slurmd.service', hosts: computing}),
       ...unitStops({stage: accounting, unit: 'slurmdbd.service', hosts}),
     ],
-    against: [],
+    blockers: [],
     decidedBy: {},
   };
 }
@@ -66,13 +66,7 @@ export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] 
 export function drainSteps(on: HostName, nodes: string, reason: string, config: ClusterConfig): readonly Step[] {
   const stage = leaveNodeStage.id;
   const states = '--states=running,suspended,completing';
-  const jobs = [
-    `${slurmPlaces(config).bin}squeue`,
-    '--noheader',
-    `--nodelist=${nodes}`,
-    states,
-    '--format=%i',
-  ] as const;
+  const jobs = [`${slurmPaths(config).bin}squeue`, '--noheader', `--nodelist=${nodes}`, states, '--format=%i'] as const;
   return [
     step({
       ...{stage, on, title: t('let it take no new jobs')},
@@ -93,7 +87,7 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
 
 export function returnNode(on: HostName, config: ClusterConfig): readonly Step[] {
   if (!isComputeNode(config, on)) return [];
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   return [
     back('return-slurm', on, 'slurmd.service', []),
     step({
@@ -118,7 +112,7 @@ function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName,
 }
 
 function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const [other] = others(config, 'slurm', on);
   const held = other === undefined ? [] : [checkOn(other, 'slurm-in-control', {bin})];
   const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
@@ -129,7 +123,7 @@ function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
 }
 
 export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer): readonly Step[] {
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
   // Without its database slurmdbd goes on trying and answers nobody yet.
   const runs = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];

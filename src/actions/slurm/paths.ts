@@ -7,7 +7,7 @@ import {slurmFolder} from '../../core/written-files.ts';
 /** Debian's and Ubuntu's packages make `slurm` with this number, so that it is the same on all machines; ours does too. */
 export const slurmId = 64030;
 
-export type SlurmPlaces = {
+export type SlurmPaths = {
   readonly prefix: string | null;
   /** Directory of slurm.conf, slurmdbd.conf and cgroup.conf. */
   readonly etc: string;
@@ -19,7 +19,7 @@ export type SlurmPlaces = {
   readonly logs: string;
 };
 
-export function slurmPlaces(config: ClusterConfig): SlurmPlaces {
+export function slurmPaths(config: ClusterConfig): SlurmPaths {
   const prefix = config.slurm.prefix ?? null;
   return {
     prefix,

@@ -3,7 +3,7 @@
 import {programText} from '../../assets.ts';
 import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -24,7 +24,7 @@ import {t} from '../../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from '../action.ts';
 import {check, never, shellProgram, step, succeeds} from '../step.ts';
 import {slurmControl} from './control.ts';
-import {slurmPlaces} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 export const slurmWorkNeeds: readonly ProbeId[] = ['reach', 'slurm'];
 
@@ -68,7 +68,7 @@ export function planNodes(context: ActionContext<NodeInput>): PlanResult {
 
 /** Drains nodes or lets them take jobs again; nothing to do where all of them are there already. */
 export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeInput['mode'], why: string): Operation {
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const drain = mode === 'drain';
   const state = `State=${drain ? 'DRAIN' : 'RESUME'}`;
   return {
@@ -84,7 +84,7 @@ export function planJob(context: ActionContext<JobInput>): PlanResult {
   const cancel = mode === 'cancel';
   const back = {hold: 'release', release: 'hold', cancel: null} as const;
   const way = back[mode];
-  const {bin} = slurmPlaces(context.config);
+  const {bin} = slurmPaths(context.config);
   return work(context, {
     action: 'slurm-job',
     title: t(`${mode} job {job}`, {job}),
@@ -104,7 +104,7 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
   const {job, mode, limits = []} = context.input;
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is no job id of Slurm`);
-  const words = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
+  const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
   return work(context, {
     action: 'slurm-job',
     title:
@@ -113,8 +113,8 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
         : t('give job {job} the limits {limits}', {job, limits: limits.join(' ')}),
     danger: 'disruptive',
     target: job,
-    ...told(
-      shellProgram('slurm/change-job', slurmPlaces(context.config).bin, tasksToQuery(id), ...words),
+    ...reported(
+      shellProgram('slurm/change-job', slurmPaths(context.config).bin, tasksToQuery(id), ...args),
       context.config,
     ),
     mayLose:
@@ -147,8 +147,8 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
     title: t('reboot {nodes} when their jobs have ended', {nodes}),
     danger: 'disruptive',
     target: nodes,
-    ...told(
-      [`${slurmPlaces(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
+    ...reported(
+      [`${slurmPaths(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
       config,
     ),
     mayLose: t('Nothing: running jobs end, no new ones begin there.'),
@@ -157,7 +157,7 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
 
 export function planReservation(context: ActionContext<ReservationInput>): PlanResult {
   const {name, settings} = context.input;
-  const scontrol = `${slurmPlaces(context.config).bin}scontrol`;
+  const scontrol = `${slurmPaths(context.config).bin}scontrol`;
   const creates = settings.length > 0;
   return work(context, {
     action: 'slurm-reservation',
@@ -166,16 +166,16 @@ export function planReservation(context: ActionContext<ReservationInput>): PlanR
       : t('end the reservation {name}', {name}),
     danger: 'safe',
     target: name,
-    ...told([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
+    ...reported([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
     mayLose: t('Nothing.'),
   });
 }
 
 /** An order that slurmctld carries out before it answers, and whose answer is shown. */
-function told(argv: Argv, config: ClusterConfig): Pick<Work, 'operation' | 'after'> {
+function reported(argv: Argv, config: ClusterConfig): Pick<Work, 'operation' | 'after'> {
   return {
     operation: {kind: 'exec', argv, unless: never, tells: true},
-    after: [check('slurm-in-control', {bin: slurmPlaces(config).bin})],
+    after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
   };
 }
 
@@ -337,7 +337,7 @@ const settled = {
 
 const jobCommand = programText('slurm/read-job.sh');
 
-const stepLook = programText('slurm/read-step.sh');
+const stepQuery = programText('slurm/read-step.sh');
 
 const orderWaiting = programText('slurm/order-waiting.sh');
 
@@ -348,7 +348,7 @@ export function jobOperation(bin: string, job: string, mode: JobOrder): Operatio
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is no job id of Slurm`);
   if (id.step !== null) {
-    const unless = ['sh', '-c', stepLook, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
+    const unless = ['sh', '-c', stepQuery, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
     return {
       kind: 'exec',
       argv: orderArgs(bin, id, mode),

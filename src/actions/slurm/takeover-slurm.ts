@@ -15,8 +15,14 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {allOf, t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, shellProgram, step} from '../step.ts';
-import {type SlurmControl, silentWriter, slurmControl, standbyAgainst, unresponsiveControllers} from './control.ts';
-import {slurmPlaces} from './paths.ts';
+import {
+  type SlurmControl,
+  slurmControl,
+  standbyBlockers,
+  unresponsiveControllers,
+  unresponsiveWriter,
+} from './control.ts';
+import {slurmPaths} from './paths.ts';
 
 // Steps that give control of Slurm to a standby: the takeover itself, and the proof that it is there and kept everything.
 
@@ -32,7 +38,7 @@ export const takeoverStages: readonly Stage[] = [
 const jobsFile = '/run/hpcha/slurm-jobs-before';
 
 export function takeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
-  const {bin, state} = slurmPlaces(config);
+  const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
   const [first] = control.order;
   const yields = control.inControl === first && first !== undefined && to !== first ? [first] : [];
@@ -40,7 +46,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
   );
   const count = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
-  const kept = [
+  const retained = [
     `${bin}squeue --noheader --all --states=all --array --format=%i | sort > ${jobsFile}.now || exit 1`,
     `gone=$(comm -23 ${jobsFile} ${jobsFile}.now | wc -l)`,
     `id=$(${bin}sbatch --parsable --hold --job-name=hpcha-takeover --output=/dev/null --chdir=/tmp --wrap=true) || exit 1`,
@@ -60,7 +66,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       .map((host) => endStep(host, config)),
     ...yields.map((each) => yieldStep(each, to, config)),
     ...(to === control.inControl ? [] : [to === first ? takeBackStep(to, config) : takeStep(to, index, config)]),
-    ...yields.filter((host) => host === silentWriter(control)).map(endMaskedStep),
+    ...yields.filter((host) => host === unresponsiveWriter(control)).map(endMaskedStep),
     ...yields.map((on) =>
       step({
         stage: 'slurm-back',
@@ -89,7 +95,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       stage: 'slurm-kept',
       on: to,
       title: t('submit a held job and cancel it'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', kept, 'hpcha-slurm-kept']}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', retained, 'hpcha-slurm-kept']}},
       after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index})],
       timeoutMs: 60_000,
     }),
@@ -110,7 +116,7 @@ function endStep(on: HostName, config: ClusterConfig): Step {
       unless: {
         argv: shellProgram(
           'slurm/answers',
-          `${slurmPlaces(config).bin}scontrol`,
+          `${slurmPaths(config).bin}scontrol`,
           pingConfPath(hostOf(config, on)?.ip_address ?? ''),
         ),
         expect: {kind: 'exit', codes: [0]},
@@ -125,7 +131,7 @@ function endStep(on: HostName, config: ClusterConfig): Step {
  * soon as it runs (seen in the lab, 22.05.8): the takeover would last five seconds. Masked, it stays away until it is called.
  */
 function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
-  const {bin, state} = slurmPlaces(config);
+  const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-yield',
     on,
@@ -181,7 +187,7 @@ function endMaskedStep(on: HostName): Step {
 }
 
 function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
-  const {bin, state} = slurmPlaces(config);
+  const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-takeover',
     on,
@@ -202,7 +208,7 @@ function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
 
 /** The first of SlurmctldHost takes control by being started: no takeover is needed, nor would one be obeyed. */
 function takeBackStep(on: HostName, config: ClusterConfig): Step {
-  const {bin, state} = slurmPlaces(config);
+  const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-takeover',
     on,
@@ -227,12 +233,12 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
   const evidence = tableOf(control, snapshot);
   const ends = endsBeside(control);
   const to = input.to ?? (ends.length > 0 ? control.inControl : successorOf(control, snapshot));
-  const against = [
-    ...controlAgainst(control),
-    ...splitBrainAgainst(context),
-    ...targetAgainst(to, control, snapshot, ends),
+  const blockers = [
+    ...controlBlockers(control),
+    ...splitBrainBlockers(context),
+    ...targetBlockers(to, control, snapshot, ends),
   ];
-  if (to === undefined || against.length > 0) return {kind: 'refusal', findings: against, evidence};
+  if (to === undefined || blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence};
   const steps = takeoverSteps(to, control, config);
   const used = new Set(steps.map(({stage}) => stage));
   const plan: Plan = {
@@ -247,7 +253,7 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
     evidence,
     decidedBy: {
       ...{from: control.inControl ?? 'none', to, order: control.order.join(' '), ends: ends.join(' ')},
-      silent: silentWriter(control) ?? '',
+      silent: unresponsiveWriter(control) ?? '',
     },
   };
   return {kind: 'plan', plan};
@@ -255,32 +261,32 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
 
 /** Beside a writer that answers nobody, whoever wrote the heartbeat as well is in control already; else the next in the succession. */
 function successorOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']): HostName | undefined {
-  const also = silentWriter(control) === undefined ? [] : control.writers;
+  const also = unresponsiveWriter(control) === undefined ? [] : control.writers;
   const inControlToo = also.find(
-    (host) => host !== control.inControl && standbyAgainst(host, control, snapshot).length === 0,
+    (host) => host !== control.inControl && standbyBlockers(host, control, snapshot).length === 0,
   );
   return inControlToo ?? nextStandby(control, snapshot);
 }
 
 function notesOf(to: HostName, control: SlurmControl): readonly Finding[] {
-  const silent = silentWriter(control);
+  const unresponsive = unresponsiveWriter(control);
   const {inControl, order, writers} = control;
   return [
-    ...(silent === undefined ? [] : [writesAndIsSilent(silent, writers)]),
+    ...(unresponsive === undefined ? [] : [writesUnresponsive(unresponsive, writers)]),
     ...(inControl !== undefined && inControl === order[0] && to !== inControl ? [staysAway(inControl, to)] : []),
   ];
 }
 
 function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[]): Text {
   const {inControl} = control;
-  const silent = (hosts: Text): Text => t('{hosts}, which answers nobody', {hosts});
-  const ended = silent(allOf(ends));
+  const unresponsive = (hosts: Text): Text => t('{hosts}, which answers nobody', {hosts});
+  const ended = unresponsive(allOf(ends));
   if (to === inControl) return t('end the slurmctld of {ended}, and keep control of Slurm on {to}', {ended, to});
   const from = inControl ?? '?';
   const given =
-    silentWriter(control) === undefined
+    unresponsiveWriter(control) === undefined
       ? t('give control of Slurm from {from} to {to}', {from, to})
-      : t('give control of Slurm from {from}, to {to}', {from: silent(from), to});
+      : t('give control of Slurm from {from}, to {to}', {from: unresponsive(from), to});
   return ends.length === 0 ? given : t('end the slurmctld of {ended}, and {given}', {ended, given});
 }
 
@@ -296,13 +302,13 @@ export function nextStandby(
 ): HostName | undefined {
   return control.order.find(
     (host) =>
-      host !== control.inControl && !except.includes(host) && standbyAgainst(host, control, snapshot).length === 0,
+      host !== control.inControl && !except.includes(host) && standbyBlockers(host, control, snapshot).length === 0,
   );
 }
 
 type TakeoverContext = ActionContext<TakeoverInput>;
 
-function targetAgainst(
+function targetBlockers(
   to: HostName | undefined,
   control: SlurmControl,
   snapshot: TakeoverContext['snapshot'],
@@ -311,15 +317,15 @@ function targetAgainst(
   if (to === undefined)
     return control.order
       .filter((host) => host !== control.inControl)
-      .flatMap((host) => standbyAgainst(host, control, snapshot));
+      .flatMap((host) => standbyBlockers(host, control, snapshot));
   if (to === control.inControl && ends.length > 0) return [];
   if (to === control.inControl)
     return [{code: 'SlurmTargetInControl', level: 'critical', where: to, service: 'slurm', params: {}}];
-  return standbyAgainst(to, control, snapshot);
+  return standbyBlockers(to, control, snapshot);
 }
 
 /** Nobody in control is a failure to look at, not a reason for a takeover: the standbys take over by themselves in time. */
-function controlAgainst({inControl, order}: SlurmControl): readonly Finding[] {
+function controlBlockers({inControl, order}: SlurmControl): readonly Finding[] {
   if (order.length < 2)
     return [{code: 'SlurmNoStandby', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
   return inControl === undefined
@@ -328,7 +334,7 @@ function controlAgainst({inControl, order}: SlurmControl): readonly Finding[] {
 }
 
 /** The state directory must be one and whole before another reads it. */
-function splitBrainAgainst({snapshot, config}: TakeoverContext): readonly Finding[] {
+function splitBrainBlockers({snapshot, config}: TakeoverContext): readonly Finding[] {
   if (controllersOf(config, 'glusterfs').length === 0) return [];
   const split =
     seenValue(snapshot.shared.glusterVolume)?.volume?.bricks.reduce((sum, brick) => sum + (brick.splitBrain ?? 0), 0) ??
@@ -351,18 +357,18 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
     head: ['', t('controller'), t('place'), 'slurmctld', t('heartbeat'), t('against it')],
     rows: control.order.map((host, index) => {
       const facts = control.nodes.find((node) => node.host === host)?.facts ?? null;
-      const beat = facts?.heartbeat ?? null;
+      const heartbeat = facts?.heartbeat ?? null;
       return [
         host === control.inControl ? '●' : '',
         host,
         String(index),
         facts === null ? t('NOT SEEN') : facts.slurmctld.active,
-        beat === null
+        heartbeat === null
           ? '-'
-          : t('by {index}, {seconds} s ago', {index: beat.index, seconds: Math.round(beat.ageSeconds)}),
+          : t('by {index}, {seconds} s ago', {index: heartbeat.index, seconds: Math.round(heartbeat.ageSeconds)}),
         host === control.inControl
           ? t('in control')
-          : standbyAgainst(host, control, snapshot)
+          : standbyBlockers(host, control, snapshot)
               .map(({code}) => code)
               .join(' ') || t('nothing'),
       ];
@@ -371,7 +377,7 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
 }
 
 /** Said before anybody confirms: where it is just taking control, the takeover is better left until it has. */
-function writesAndIsSilent(host: HostName, writers: readonly HostName[]): Finding {
+function writesUnresponsive(host: HostName, writers: readonly HostName[]): Finding {
   const others = writers.filter((each) => each !== host).join(', ');
   const code = others === '' ? 'SlurmWriterSilent' : 'SlurmWriterSilentBeside';
   return {code, level: 'warning', where: host, service: 'slurm', params: {others}};

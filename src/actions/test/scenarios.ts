@@ -13,7 +13,7 @@ import {testAccount} from '../../core/web/accounts.ts';
 import {webServices} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import {backupProgram, backupProof} from '../mariadb/backup.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {check, checkOn} from '../step.ts';
 import {jobScript, redisProof} from '../verify.ts';
 import {program} from '../web/paths.ts';
@@ -99,7 +99,7 @@ export function slurmScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'slurm').map(({hostname}) => hostname);
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return nothing;
-  const {bin} = slurmPlaces(config);
+  const {bin} = slurmPaths(config);
   const prove = stage('slurm', 'prove', t('a job submitted on each controller, seen on all'));
   const run = stage('slurm', 'run', t('a job run through each controller'), 'rolling');
   const clean = stage('slurm', 'clean', t('the held jobs are cancelled'));
@@ -273,7 +273,7 @@ export function webScenario(config: ClusterConfig, account: string | null = null
   const services = webServices.map(({name, path}) => `${name}:${path}`);
   const withAddress = controllersOf(config, 'keepalived').length > 0;
   const wish = wishOf(config, account ?? testAccount.name);
-  const trip = (...words: readonly string[]) => [program, 'web-round-trip', ...words, ...wish.words] as const;
+  const trip = (...args: readonly string[]) => [program, 'web-round-trip', ...args, ...wish.words] as const;
   const steps = controllers.flatMap(({hostname: on, ip_address: own}): readonly Step[] => {
     const ways = withAddress ? [own, vip] : [own];
     const way = withAddress ? vip : own;
@@ -316,11 +316,11 @@ function wishOf(config: ClusterConfig, account: string): Wish {
   if (controllersOf(config, 'glusterfs').length === 0) {
     return {account: null, words: [], note: note('TestWebPartly', {})};
   }
-  const words = ['--account', account];
+  const args = ['--account', account];
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   const hasSlurm = controllersOf(config, 'slurm').length > 0 && config.nodes.compute_nodes.length > 0;
-  if (!hasSlurm || partition === undefined) return {account, words, note: note('TestWebWithoutJob', {account})};
-  return {account, words: [...words, '--partition', partition.name], note: note('TestWebTraces', {account})};
+  if (!hasSlurm || partition === undefined) return {account, words: args, note: note('TestWebWithoutJob', {account})};
+  return {account, words: [...args, '--partition', partition.name], note: note('TestWebTraces', {account})};
 }
 
 function nameOf(address: string, vip: string): Text {

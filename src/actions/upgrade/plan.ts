@@ -1,6 +1,6 @@
 // upgrade: several runs, each planned from the marks that those before it left on the machines, so that it goes on after any failure.
 
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import {slurmSeries} from '../../core/capabilities.ts';
 import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
 import type {PlanResult} from '../../core/plan.ts';

@@ -34,7 +34,7 @@ import {copyTimeoutMs, upToDate} from '../mariadb/backup.ts';
 import {distributionOn, plannedHosts, platformNotes, surveyOf} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {goneSettings} from '../slurm/deploy-site.ts';
-import {accountingHosts, slurmPlaces} from '../slurm/paths.ts';
+import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 import {check, converge, type StepSpec, shellProgram, timeouts} from '../step.ts';
 import {planStop} from '../stop.ts';
 
@@ -254,7 +254,7 @@ function preparation(context: Context): Part {
               ...everyTime(
                 shellProgram(
                   'upgrade/close-queue',
-                  slurmPlaces(config).bin,
+                  slurmPaths(config).bin,
                   input.emptyQueue ? 'INACTIVE' : 'DOWN',
                   jobsInTheWay(input.emptyQueue).join(),
                 ),
@@ -344,7 +344,7 @@ function accounting(context: Context, verb: string): Argv {
     verb,
     exportFolder(context),
     slurmClusterName(context.config),
-    slurmPlaces(context.config).state,
+    slurmPaths(context.config).state,
   );
 }
 

@@ -1,7 +1,7 @@
 // test-alerts and silence: what an operator does about the messages that the controllers send.
 
 import {controllerNamed, observersOf} from '../../config/order.ts';
-import type {ActionInput} from '../../core/action-offer.ts';
+import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';

@@ -14,7 +14,7 @@ import {appFolders, appPackages, type CredentialName, sessionPackages} from '../
 import {t} from '../../text/phrases.ts';
 import {plannedComputeNodes} from '../platform.ts';
 import {authPassword, redisPassword, render, sessionSecret, text, tokenSecret} from '../render.ts';
-import {slurmPlaces} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {check, converge, packageStep, step, timeouts} from '../step.ts';
 import {account, folder, program, prometheus, scripts, secrets, system, tls} from './paths.ts';
 
@@ -52,7 +52,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     },
     slurm: {
       enabled: controller.services.slurm,
-      bin: config.slurm.prefix === undefined ? '/usr/bin' : slurmPlaces(config).bin.replace(/\/$/, ''),
+      bin: config.slurm.prefix === undefined ? '/usr/bin' : slurmPaths(config).bin.replace(/\/$/, ''),
     },
     prometheus: web.metrics.prometheus ? {url: `http://${prometheus.address}`} : null,
     oidc:
@@ -226,7 +226,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
   return [
     ...Object.values(paths).map((path) => directory(folders, first, path, path === paths.templates ? '1777' : '0755')),
     ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
-      const words = [paths.nodes, on, apps.images];
+      const args = [paths.nodes, on, apps.images];
       const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
       return [
         packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
@@ -235,7 +235,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
           file(script, [programText('apps/inventory.sh'), '\n']),
           file(
             `${system}/hpcha-inventory.service`,
-            render('web/inventory.service', {words: [script, 'write', ...words]}),
+            render('web/inventory.service', {words: [script, 'write', ...args]}),
           ),
           file(`${system}/${timer}`, render('web/inventory.timer', {})),
         ]),
@@ -243,7 +243,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
           stage: nodes,
           on,
           title: t('list programs and images'),
-          operation: converge('apps/inventory', 'write', ...words),
+          operation: converge('apps/inventory', 'write', ...args),
         }),
         step({
           stage: nodes,

@@ -71,8 +71,8 @@ const script = `${scripts}/grafana-password`;
 
 /** Not one that somebody else has made: its address and its password would change under those who use it. */
 export function deploysGrafana(snapshot: Snapshot, config: ClusterConfig, on: HostName): boolean {
-  const standing = surveyOf(snapshot, on)?.grafana ?? null;
-  return config.web.grafana_password !== undefined && (standing === 'ours' || standing === 'offered');
+  const presence = surveyOf(snapshot, on)?.grafana ?? null;
+  return config.web.grafana_password !== undefined && (presence === 'ours' || presence === 'offered');
 }
 
 /** Info, one a controller: a password for Grafana was given, and there is no Grafana of ours. */
@@ -84,9 +84,9 @@ export function grafanaNotes(snapshot: Snapshot, config: ClusterConfig): readonl
     unread: 'GrafanaSourcesUnread',
   } as const;
   return controllersOf(config, 'web').flatMap(({hostname: where}): readonly Finding[] => {
-    const standing = surveyOf(snapshot, where)?.grafana ?? null;
-    if (standing === null || standing === 'ours' || standing === 'offered') return [];
-    return [{code: codes[standing], level: 'info', where, service: 'web', params: {}}];
+    const presence = surveyOf(snapshot, where)?.grafana ?? null;
+    if (presence === null || presence === 'ours' || presence === 'offered') return [];
+    return [{code: codes[presence], level: 'info', where, service: 'web', params: {}}];
   });
 }
 

@@ -33,7 +33,7 @@ export function stopWeb(context: ActionContext<StopInput>): StopPart {
         }),
       ),
     ],
-    against: [],
+    blockers: [],
     decidedBy: everywhere ? {web: 'nowhere in service'} : {},
   };
 }

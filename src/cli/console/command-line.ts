@@ -7,14 +7,14 @@ import {concat} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
-import {type PageWord, pageWords} from '../../state/reduce-pages.ts';
-import {offerOf} from '../../text/offers.ts';
+import {type PageWord, pageNames} from '../../state/reduce-pages.ts';
+import {formOf} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
 import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
-import {addLookCommands} from '../look-commands.ts';
 import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareArgs} from '../options.ts';
+import {addReadCommands} from '../read-commands.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
@@ -23,15 +23,15 @@ import {setupRange, startRange, stopInput} from '../setup.ts';
 
 /** Throws HpchaError `usage` for a quote that is not closed. */
 export function splitWords(line: string): readonly string[] {
-  const words: string[] = [];
+  const args: string[] = [];
   for (const match of line.matchAll(/"([^"]*)"|'([^']*)'|(["'])|(\S+)/g)) {
     const [, double, single, open, plain] = match;
     if (open !== undefined) {
       throw new HpchaError({code: 'usage', where: 'console', what: t('a {quote} is not closed', {quote: open})});
     }
-    words.push(double ?? single ?? plain ?? '');
+    args.push(double ?? single ?? plain ?? '');
   }
-  return words;
+  return args;
 }
 
 /** A command as it was typed: the words of its name, its flags, and its other words. */
@@ -72,7 +72,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
 
 /** A page, a service or a controller by its bare name. */
 function aloneMeaning(word: string, {controllers}: ConsoleSummary): LineMeaning | undefined {
-  const page: PageWord | undefined = pageWords.find((one) => one === word);
+  const page: PageWord | undefined = pageNames.find((one) => one === word);
   if (page !== undefined) return {kind: 'page', page};
   const service = services.find((one) => one === word);
   if (service !== undefined) return {kind: 'service', service};
@@ -94,33 +94,33 @@ function pageOf(
   return {kind: 'wrong', what: t('{given}: one of {names}', {given: `${kind} ${name ?? ''}`, names: known.join(', ')})};
 }
 
-function parse(words: readonly string[], summary: ConsoleSummary): Typed {
+function parse(args: readonly string[], summary: ConsoleSummary): Typed {
   let typed: Typed | undefined;
   const program = commandTree((command) => {
     typed = command;
   });
-  program.parse([...words], {from: 'user'});
+  program.parse([...args], {from: 'user'});
   // The program without a command is the console itself: the first word was meant to be a command.
   if (typed === undefined || typed.name === '')
-    throw new CommanderError(64, 'unknown', unknownText(words[0] ?? '', program, summary));
+    throw new CommanderError(64, 'unknown', unknownText(args[0] ?? '', program, summary));
   return typed;
 }
 
 /** The commands of the command line, each of which only says that it was typed. */
 export function commandTree(found: (typed: Typed) => void): Command {
-  const silent = {writeOut: () => undefined, writeErr: () => undefined};
+  const unresponsive = {writeOut: () => undefined, writeErr: () => undefined};
   const bind: Bind = (command) =>
     command
       .exitOverride()
-      .configureOutput(silent)
+      .configureOutput(unresponsive)
       .action((...given: readonly unknown[]) => {
-        const words = given
+        const args = given
           .slice(0, -2)
           .flatMap((word) => (typeof word === 'string' ? [word] : Array.isArray(word) ? word.map(String) : []));
-        found({name: fullName(command), options: readOptions(command), words});
+        found({name: fullName(command), options: readOptions(command), words: args});
       });
-  const program = new Command('').exitOverride().configureOutput(silent).helpCommand(false);
-  addLookCommands(program, bind);
+  const program = new Command('').exitOverride().configureOutput(unresponsive).helpCommand(false);
+  addReadCommands(program, bind);
   addRunCommands(program, bind);
   addActionCommands(program, bind);
   addConfigCommands(program, bind);
@@ -157,17 +157,17 @@ function meaningOf({name, options, words}: Typed): LineMeaning {
 }
 
 /** An action's own word. What it needs and was not given is asked for, as from the menu. */
-function generatedMeaning(name: string, options: CommandOptions, words: readonly string[]): LineMeaning {
-  const offer = offerOf(name) ?? offerOf(name.replace(/ run$/, ''));
-  if (offer === undefined) {
-    return {kind: 'elsewhere', command: [name, ...words].join(' ')};
+function generatedMeaning(name: string, options: CommandOptions, args: readonly string[]): LineMeaning {
+  const form = formOf(name) ?? formOf(name.replace(/ run$/, ''));
+  if (form === undefined) {
+    return {kind: 'elsewhere', command: [name, ...args].join(' ')};
   }
   // `drill run D01`: what the command line takes as a word is the action's first field.
-  const [first] = offer.fields;
-  const given = first === undefined || words[0] === undefined ? options : {...options, [first.name]: words[0]};
-  const missing = offer.fields.some((field) => field.required && given[field.name] === undefined);
-  if (missing) return {kind: 'begin', action: offer.id};
-  return planOf(offer.id, inputOf(offer, given), given);
+  const [first] = form.fields;
+  const given = first === undefined || args[0] === undefined ? options : {...options, [first.name]: args[0]};
+  const missing = form.fields.some((field) => field.required && given[field.name] === undefined);
+  if (missing) return {kind: 'begin', action: form.id};
+  return planOf(form.id, inputOf(form, given), given);
 }
 
 function planOf(action: string, input: Readonly<Record<string, unknown>>, options: CommandOptions): LineMeaning {
@@ -189,7 +189,7 @@ export function firstWords(program: Command, {controllers}: ConsoleSummary): rea
   const all = [
     ...commands,
     ...Object.keys(shortWords),
-    ...pageWords,
+    ...pageNames,
     ...services,
     ...controllers,
     'service',
@@ -204,7 +204,7 @@ function isHelp({code}: CommanderError): boolean {
 
 /** A word that wants more, or its help: an action asks for what it wants to know, a group of commands says which there are. */
 function helpMeaning(word: string): LineMeaning {
-  if (offerOf(word) !== undefined) return {kind: 'begin', action: word};
+  if (formOf(word) !== undefined) return {kind: 'begin', action: word};
   const group = commandTree(() => undefined).commands.find((command) => command.name() === word);
   const names = group?.commands.map((command) => command.name()) ?? [];
   if (names.length === 0) return {kind: 'elsewhere', command: `${word} --help`};
@@ -247,8 +247,8 @@ function followers(before: readonly string[], last: string, summary: ConsoleSumm
 /** The console shows the plan and asks by itself, whatever the line says. */
 const confirming: ReadonlySet<string> = new Set(['--yes', '--confirm', '--reason', '--dry-run']);
 
-function commonStart(words: readonly string[]): string {
-  return words.reduce((start, word) => {
+function commonStart(args: readonly string[]): string {
+  return args.reduce((start, word) => {
     let length = 0;
     while (length < start.length && start[length] === word[length]) length += 1;
     return start.slice(0, length);

@@ -5,7 +5,7 @@ import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
 import type {Incident} from '../../core/incident.ts';
-import {causeKinds, incidentStages, keptIncidents, withIncidents} from '../../core/incident.ts';
+import {causeKinds, incidentStages, retainedIncidents, withIncidents} from '../../core/incident.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
 import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
@@ -17,14 +17,14 @@ import {parseAnyStored} from '../../text/stored.ts';
 
 // Files of JSON or text lines in the state directory that only grow by appending, readable by their owner alone, bounded.
 
-export type KeptLines = {
+export type StoredLines = {
   /** The newest lines, oldest first; [] where there is no file yet. */
   read(): Promise<readonly string[]>;
   append(line: string): Promise<void>;
 };
 
 /** At most twice `limit` lines lie in the file: then the newest `limit` are written anew. Consoles side by side only append. */
-export function keptLines(path: string, limit: number): KeptLines {
+export function storedLines(path: string, limit: number): StoredLines {
   let written = Promise.resolve();
   const read = async (): Promise<readonly string[]> => {
     const text = await readIfThere(path);
@@ -109,8 +109,8 @@ export async function openMemory(
 /** Reads what is there. A damaged line (a console that was killed while it wrote) is left out: the others still count. */
 async function readMemory(cluster: string, env: Readonly<Record<string, string | undefined>>): Promise<ConsoleMemory> {
   const state = stateDirectory(env);
-  const lines = keptLines(join(state, 'command-history'), historyLimit);
-  const alerts = keptLines(join(state, 'alerts', `${fileName(cluster)}.jsonl`), alertLimit);
+  const lines = storedLines(join(state, 'command-history'), historyLimit);
+  const alerts = storedLines(join(state, 'alerts', `${fileName(cluster)}.jsonl`), alertLimit);
   const incidents = incidentLog(cluster, env);
   const records = (await alerts.read()).flatMap((line): readonly AlertRecord[] => {
     const parsed = record.safeParse(jsonOrUndefined(line, parseAnyStored));
@@ -122,7 +122,7 @@ async function readMemory(cluster: string, env: Readonly<Record<string, string |
     incidents: await incidents.read(),
     keepIncident: incidents.keep,
     keepLine: (line) => lines.append(line),
-    keepAlert: (kept) => alerts.append(storedJson(kept)),
+    keepAlert: (stored) => alerts.append(storedJson(stored)),
   };
 }
 
@@ -150,7 +150,10 @@ const incidentLine = z.object({
 
 /** A line whenever an incident takes a turn; the last one of an id counts (docs/formats.md). */
 export function incidentLog(cluster: string, env: Readonly<Record<string, string | undefined>>) {
-  const lines = keptLines(join(stateDirectory(env), 'incidents', `${fileName(cluster)}.jsonl`), 5 * keptIncidents);
+  const lines = storedLines(
+    join(stateDirectory(env), 'incidents', `${fileName(cluster)}.jsonl`),
+    5 * retainedIncidents,
+  );
   return {
     read: async (): Promise<readonly Incident[]> =>
       withIncidents(

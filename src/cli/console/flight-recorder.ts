@@ -12,7 +12,7 @@ import {version} from '../../version.ts';
 /** A file is closed when it is this long or this old, and only so many are kept: at most 64 MiB a cluster. */
 const fileBytes = 8 * 1024 * 1024;
 const fileMs = 6 * 60 * 60_000;
-const keptFiles = 8;
+const retainedFiles = 8;
 /** What is not written after this long is lost with a crash. */
 const flushMs = 5000;
 /** A disk that takes no more is not waited for: beyond this nothing is recorded until it does. */
@@ -142,5 +142,7 @@ class RecordingFile {
 
 async function removeOldest(directory: string): Promise<void> {
   const names = (await readdir(directory)).filter((name) => name.endsWith('.hpcha')).sort();
-  await Promise.all(names.slice(0, Math.max(0, names.length - keptFiles + 1)).map((name) => rm(join(directory, name))));
+  await Promise.all(
+    names.slice(0, Math.max(0, names.length - retainedFiles + 1)).map((name) => rm(join(directory, name))),
+  );
 }

@@ -27,12 +27,12 @@ import {
   type RunSummary,
   type Stop,
 } from '../../state/console-deps.ts';
-import {offers} from '../../text/offers.ts';
+import {forms} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
-import {tellWarnings} from '../loaded-config.ts';
+import {printWarnings} from '../loaded-config.ts';
 import {type FlightRecorder, startFlightRecorder} from './flight-recorder.ts';
 
 /** One configuration with its connections. Passwords are asked for before the console has the keyboard, never afterwards. */
@@ -46,7 +46,7 @@ export type OpenCluster = {
 
 export async function openCluster(path: string | undefined, io: CliIo, language: Language): Promise<OpenCluster> {
   const loaded = await loadConfig(findConfig(path, io.env, io.cwd), io.env);
-  tellWarnings(io, loaded.warnings, language);
+  printWarnings(io, loaded.warnings, language);
   const answers = new Map<string, Secret>();
   let asked = false;
   const transport = openTransport(loaded.config, {
@@ -108,7 +108,7 @@ async function askForPasswords(
   for (const {hostname} of asking) {
     const {inspector, reader} = transport.connection(hostname);
     try {
-      if (watchOnly) await reader.look(hostTablesCommand(), signal);
+      if (watchOnly) await reader.read(hostTablesCommand(), signal);
       else await inspector.inspect(['true'], {timeoutMs: 20_000}, signal);
     } catch {
       // Not reachable, or refused: the console says so on its own screen, for every controller.
@@ -144,7 +144,7 @@ export function summaryOf({config}: LoadedConfig, actor: string): ConsoleSummary
     controllers: config.nodes.controllers.map(({hostname}) => hostname),
     computeNodes: config.nodes.compute_nodes.length,
     nodes: config.nodes.compute_nodes.slice(0, nodeNameLimit).map(({hostname}) => hostname),
-    actions: offers,
+    actions: forms,
     phases: phases.map(({number, name, title}) => ({number, name, title})),
   };
 }

@@ -21,41 +21,41 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
   const {changeLines, pageLines} = await import('../../views/plain-lines.ts');
   const {makeStyle} = await import('../../views/kit/style.ts');
   const style = makeStyle({...options.choice, theme: 'mono'});
-  const say = (lines: readonly string[]): void => {
+  const report = (lines: readonly string[]): void => {
     for (const line of lines) options.print(`${line}\n`);
   };
   const ended = Promise.withResolvers<number>();
   const targets: SiteTargets = {
     quit: () => ended.resolve(0),
     redraw: () => undefined,
-    ring: (text) => say([text]),
+    ring: (text) => report([text]),
     enterSite: (name) => front.enter(name),
   };
   const life = {choice: options.choice, mode: options.mode, size: {columns: 160, rows: 300}, isStalled: () => false};
-  const [firstSite, ...otherSites] = options.sites.map((site) => withRunLines(site, say, style.language));
+  const [firstSite, ...otherSites] = options.sites.map((site) => withRunLines(site, report, style.language));
   if (firstSite === undefined) return 0;
   const first = openSite(firstSite, life, targets);
   const sites = [first, ...otherSites.map((site) => openSite(site, life, targets))];
   const front = siteFront(first, sites.slice(1));
-  let told = front.store.current();
+  let reported = front.store.current();
   let items: readonly string[] = [];
   const showPage = (): void => {
     const page = pageLines(front.store.current(), style);
     items = page.items;
-    say([...page.lines, ...asking(front.store.current(), style.say('plain.confirm'))]);
+    report([...page.lines, ...asking(front.store.current(), style.text('plain.confirm'))]);
   };
-  const tell = (): void => {
+  const announce = (): void => {
     const now = front.store.current();
     // Between two clusters nothing has changed: what is wrong in one would be told as over because the other is well.
-    if (told.summary.cluster === now.summary.cluster) say(changeLines(told, now, style));
-    const turned = pageOf(told) !== pageOf(now);
-    told = now;
+    if (reported.summary.cluster === now.summary.cluster) report(changeLines(reported, now, style));
+    const turned = pageOf(reported) !== pageOf(now);
+    reported = now;
     if (turned) showPage();
   };
   const stopListening = onSignals((code) => ended.resolve(code));
   const stopFeeding = sites.map(feedSite);
-  front.store.subscribe(tell);
-  const telling = setInterval(() => front.tellSites(), tickMs);
+  front.store.subscribe(announce);
+  const telling = setInterval(() => front.reportSites(), tickMs);
   const lines = createInterface({input: options.input, terminal: false});
   lines.on('line', (line) => {
     const at = front.store.current().now;
@@ -69,7 +69,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
     takeLine(line.trim(), {state: front.store.current(), items, command, showPage, front});
   });
   lines.on('close', () => ended.resolve(0));
-  say([style.say('plain.welcome')]);
+  report([style.text('plain.welcome')]);
   try {
     return await ended.promise;
   } finally {
@@ -83,7 +83,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
 }
 
 /** What the run that is followed says, as it says it: the same lines as on the command line. */
-function withRunLines(site: ConsoleSite, say: (lines: readonly string[]) => void, language: Language): ConsoleSite {
+function withRunLines(site: ConsoleSite, report: (lines: readonly string[]) => void, language: Language): ConsoleSite {
   const {deps} = site;
   return {
     ...site,
@@ -95,7 +95,7 @@ function withRunLines(site: ConsoleSite, say: (lines: readonly string[]) => void
           runId,
           (event) => {
             if (event.type === 'run-started') plan = event.plan;
-            say(linesOf(event, plan, {verbose: false, language}));
+            report(linesOf(event, plan, {verbose: false, language}));
             listener(event);
           },
           failed,

@@ -89,7 +89,7 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
   keepHeapSmall();
   const stopFeeding = sites.map((site) => feed(site, terminal));
   const stopMending = mendAfterResize(terminal.stdout, isStalled, () => ui.redraw());
-  const stopTelling = tellSites(front, sites.length > 1);
+  const stopTelling = reportSites(front, sites.length > 1);
   const leave = (code: number): void => {
     exitCode = code;
     ui.close();
@@ -114,16 +114,16 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
     stopListening();
     stopMinding();
   }
-  for (const {store} of sites) sayWhatGoesOn(store, terminal);
+  for (const {store} of sites) printProgress(store, terminal);
   return exitCode;
 }
 
 /** Several clusters begin with the list of them; how they are is told with every tick and whenever one of them changes. */
-function tellSites(front: SiteFront, several: boolean): () => void {
-  front.tellSites();
+function reportSites(front: SiteFront, several: boolean): () => void {
+  front.reportSites();
   const nowhere = {items: null, last: 0, page: 1};
   if (several) front.store.dispatch({type: 'command', id: 'sites', at: front.store.current().now, extent: nowhere});
-  const telling = setInterval(() => front.tellSites(), tickMs);
+  const telling = setInterval(() => front.reportSites(), tickMs);
   return () => clearInterval(telling);
 }
 
@@ -188,7 +188,7 @@ function onHangUp({stdin, stdout, stderr}: ConsoleTerminal, leave: () => void): 
 }
 
 /** Leaving never stops a run; the last line says how to see it again. */
-export function sayWhatGoesOn(store: Store, terminal: Pick<ConsoleTerminal, 'stderr'>): void {
+export function printProgress(store: Store, terminal: Pick<ConsoleTerminal, 'stderr'>): void {
   const runId = runGoingOn(store.current());
   if (runId !== null) terminal.stderr.write(`run ${runId} continues: hpcha-tui runs attach ${runId}\n`);
 }

@@ -1,6 +1,6 @@
 // The clusters of one console: each has its own state, polling and mode; one of them is shown, and all of them are heard.
 
-import {vipPlaceOf} from '../../core/verdict.ts';
+import {vipLocationOf} from '../../core/verdict.ts';
 import {openAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {type ConsoleState, initialState, type SiteSummary, topLayer} from '../../state/console-state.ts';
@@ -22,7 +22,7 @@ export type SiteFront = {
   /** Reads a line with the words of the site that is shown. */
   read(line: string): LineMeaning;
   /** Tells the site that is shown how all of them are. */
-  tellSites(): void;
+  reportSites(): void;
 };
 
 const nothing: ReadonlySet<string> = new Set();
@@ -33,7 +33,7 @@ export function siteFront(first: OpenSite, others: readonly OpenSite[]): SiteFro
   const sites = [first, ...others];
   let active = first;
   const listeners = new Set<() => void>();
-  const tellSites = (): void => {
+  const reportSites = (): void => {
     const summaries = sites.map(({store}) => summarise(store.current()));
     const {sites: known} = active.store.current();
     // When a cluster was last judged moves all the time; that is told to whoever looks at the list, and to nobody else.
@@ -44,7 +44,7 @@ export function siteFront(first: OpenSite, others: readonly OpenSite[]): SiteFro
   for (const site of sites) {
     site.store.subscribe(() => {
       if (site === active) for (const listener of listeners) listener();
-      else tellSites();
+      else reportSites();
     });
   }
   return {
@@ -64,11 +64,11 @@ export function siteFront(first: OpenSite, others: readonly OpenSite[]): SiteFro
       const wanted = sites.find(({deps}) => deps.summary.cluster === name);
       if (wanted === undefined) return;
       active = wanted;
-      tellSites();
+      reportSites();
       for (const listener of listeners) listener();
     },
     read: (line) => active.deps.commandLine.read(line),
-    tellSites,
+    reportSites,
   };
 }
 
@@ -77,7 +77,7 @@ function summarise({summary, judgement, alerts, runs, mode, ...rest}: ConsoleSta
     name: summary.cluster,
     level: judgement?.level ?? null,
     tolerance: judgement?.tolerance ?? null,
-    vip: judgement === null ? null : vipPlaceOf(judgement),
+    vip: judgement === null ? null : vipLocationOf(judgement),
     at: judgement?.at ?? null,
     openAlerts: openAlerts({summary, judgement, alerts, runs, mode, ...rest}),
     runId: runs?.find((run) => run.state === 'running')?.runId ?? null,

@@ -17,10 +17,10 @@ export function translateLine(program: Command, argv: readonly string[]): Todays
   if (script === undefined) return new Line(program, commandOf(program, argv)).read(argv);
   const {means} = script;
   if ('answer' in means) throw answered(name, means, '');
-  const words = 'becomes' in means ? means.becomes : [];
+  const args = 'becomes' in means ? means.becomes : [];
   const rest = argv.toSpliced(at, 1);
-  const {argv: read, notes, command} = new Line(program, commandOf(program, words), name).read(rest);
-  return {argv: command.length === 0 ? [...words, ...read] : read, notes};
+  const {argv: read, notes, command} = new Line(program, commandOf(program, args), name).read(rest);
+  return {argv: command.length === 0 ? [...args, ...read] : read, notes};
 }
 
 /** How an exit code of today reads for the callers of the old script whose name stands on the line. Codes of signals stay. */
@@ -54,21 +54,21 @@ class Line {
     this.#names = [...(script === undefined ? [] : [script]), command.name()];
   }
 
-  read(words: readonly string[]): {argv: readonly string[]; notes: readonly Text[]; command: readonly string[]} {
-    const said: string[] = [];
-    for (let index = 0; index < words.length; index += 1) {
-      const word = words[index] ?? '';
+  read(args: readonly string[]): {argv: readonly string[]; notes: readonly Text[]; command: readonly string[]} {
+    const lines: string[] = [];
+    for (let index = 0; index < args.length; index += 1) {
+      const word = args[index] ?? '';
       if (word === '--') {
-        said.push(...words.slice(index));
+        lines.push(...args.slice(index));
         break;
       }
-      const {flag, value, inOne} = split(word, words[index + 1]);
+      const {flag, value, inOne} = split(word, args[index + 1]);
       const old = this.#find(flag, value);
       const takesNext = !inOne && (old === undefined ? this.#takesValue(flag) : old.value !== undefined);
       if (takesNext) index += 1;
-      said.push(...(old === undefined ? this.#todays(word, flag, value, takesNext) : this.#meant(old, value ?? '')));
+      lines.push(...(old === undefined ? this.#todays(word, flag, value, takesNext) : this.#meant(old, value ?? '')));
     }
-    return {argv: [...this.#front, ...said], notes: this.#notes, command: this.#front};
+    return {argv: [...this.#front, ...lines], notes: this.#notes, command: this.#front};
   }
 
   #find(flag: string, value: string | undefined): OldWord | undefined {
@@ -124,10 +124,10 @@ function answered(where: string, {answer, type, refused}: Extract<Meaning, {answ
 }
 
 /** The command that the words lead to. */
-function commandOf(program: Command, words: readonly string[]): Command {
+function commandOf(program: Command, args: readonly string[]): Command {
   let command = program;
-  for (const [index, word] of words.entries()) {
-    if (word.startsWith('-') || takesValue(words[index - 1] ?? '', [command, program])) continue;
+  for (const [index, word] of args.entries()) {
+    if (word.startsWith('-') || takesValue(args[index - 1] ?? '', [command, program])) continue;
     const next = command.commands.find((one) => one.name() === word);
     if (next === undefined) break;
     command = next;

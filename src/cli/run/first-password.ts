@@ -13,13 +13,13 @@ import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {loginText} from '../../text/commands.ts';
 import type {CliIo} from '../io.ts';
 
-type Told = {
+type Reported = {
   readonly says: 'firstPassword' | 'newPassword';
   /** Whose it is, by the run's target. */
   readonly name: (target: string) => string;
 };
 
-const passwords: Readonly<Record<string, Told>> = {
+const passwords: Readonly<Record<string, Reported>> = {
   [firstPassword]: {
     says: 'firstPassword',
     name: () => 'admin',
@@ -50,7 +50,7 @@ function stateOf({started, steps}: RunProgress, secret: string): string | undefi
 
 // What runs of this console made for one use: told in the plain terminal when the console has closed, never on a screen that is recorded.
 
-export class ToldOnce {
+export class ShownOnce {
   readonly #runs = new Map<string, SecretValues>();
 
   note({runId, once}: StartedRun): void {

@@ -90,8 +90,8 @@ function stepLines(
   if (step === undefined) return [];
   const {language} = options;
   // What a proof or a measurement has seen is the reason for making it.
-  const tells = saw !== undefined && saw !== '' && isTold(step.operation, result);
-  if (!options.verbose && !tells && (result === 'unchanged' || result === 'skipped')) return [];
+  const reports = saw !== undefined && saw !== '' && isReported(step.operation, result);
+  if (!options.verbose && !reports && (result === 'unchanged' || result === 'skipped')) return [];
   const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
   const title = padTo(translate(step.title, language), 44);
   const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
@@ -100,7 +100,7 @@ function stepLines(
   return [
     line,
     ...(options.verbose && diff !== undefined ? indented(diff, language) : []),
-    ...((bad || tells || options.verbose) && saw !== undefined ? indented(saw, language) : []),
+    ...((bad || reports || options.verbose) && saw !== undefined ? indented(saw, language) : []),
   ];
 }
 
@@ -128,7 +128,7 @@ function indented(text: Text, language: Language): readonly string[] {
 }
 
 /** What a proof saw, and what a command says that was asked for its answer. */
-function isTold(operation: Operation, result: StepResult): boolean {
+function isReported(operation: Operation, result: StepResult): boolean {
   if (operation.kind === 'verify') return result === 'unchanged';
   return operation.kind === 'exec' && operation.tells === true;
 }

@@ -157,13 +157,13 @@ const settleMs = 180_000;
 async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPlan): Promise<number> {
   const {signal} = session.io;
   const until = performance.now() + settleMs;
-  for (let said = ''; performance.now() < until && !signal.aborted; await pauseUnlessAborted(3000, signal)) {
+  for (let text = ''; performance.now() < until && !signal.aborted; await pauseUnlessAborted(3000, signal)) {
     const {answer} = await session.plan(wish.request);
     if (answer.kind !== 'refusal') break;
     const [first] = answer.findings;
-    if (first !== undefined && first.code !== said)
+    if (first !== undefined && first.code !== text)
       session.io.stderr(`… ${findingText(first, languageOf(wish.options, session.io.env))}\n`);
-    said = first?.code ?? '';
+    text = first?.code ?? '';
   }
   if (signal.aborted) return 130;
   return carryOut(

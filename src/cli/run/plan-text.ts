@@ -30,8 +30,8 @@ export function lossText({mayLose}: Plan, language: Language): string {
 /** What was seen, with heads and judgements in that language. */
 export function evidenceLines(table: EvidenceTable | undefined, language: Language): readonly string[] {
   if (table === undefined) return [];
-  const said = (cells: readonly Text[]): readonly string[] => cells.map((cell) => translate(cell, language));
-  return tableLines({head: said(table.head), rows: table.rows.map(said)});
+  const textOf = (cells: readonly Text[]): readonly string[] => cells.map((cell) => translate(cell, language));
+  return tableLines({head: textOf(table.head), rows: table.rows.map(textOf)});
 }
 
 /** Columns as wide as their widest cell. */
@@ -50,7 +50,7 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
   const table = evidenceLines(evidence, language);
   const lines = findings.flatMap((finding, at) => [
     `✖ ${findingText(finding, language)}`,
-    ...(tellsOverride(findings, at, language)
+    ...(namesOverride(findings, at, language)
       ? [`    ${runText(language, 'override')} --override ${finding.code}:${finding.where}`]
       : []),
   ]);
@@ -61,7 +61,7 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
  * How to override is said once: most sentences say it themselves, with what it costs, and one override counts for every finding
  * of its code and place (two earlier runs that ended badly).
  */
-function tellsOverride(findings: readonly Finding[], at: number, language: Language): boolean {
+function namesOverride(findings: readonly Finding[], at: number, language: Language): boolean {
   const finding = findings[at];
   if (finding?.overridable !== true) return false;
   const {code, where} = finding;

@@ -147,7 +147,7 @@ async function drillSupport(config: ClusterConfig, transport: Transport, state: 
     config,
     power,
     program: existingProgram,
-    look: rememberingLook(config, transport),
+    read: rememberingRead(config, transport),
     ask(word, signal) {
       const {action, input} = recoveries[word] ?? {action: word, input: {}};
       return askAction({action, input, overrides: []}, {config, transport, state}, signal);
@@ -156,16 +156,16 @@ async function drillSupport(config: ClusterConfig, transport: Transport, state: 
 }
 
 /** So many looks show that two write in turn; one alone cannot (docs/services.md#slurm-control). */
-const rememberedLooks = 4;
+const rememberedReads = 4;
 
 /** A whole look, judged; what only several looks together show (two slurmctld in control at once) is judged over the last ones. */
-function rememberingLook(config: ClusterConfig, transport: Transport): DrillSupport['look'] {
+function rememberingRead(config: ClusterConfig, transport: Transport): DrillSupport['read'] {
   let history: readonly Snapshot[] = [];
   const tracker = new IncidentTracker(config);
   return async (signal) => {
     const {judgement, snapshot} = await readTwice(statusProbes, {config, transport, now: () => Date.now()}, signal);
     const together = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
-    history = [snapshot, ...history].slice(0, rememberedLooks);
+    history = [snapshot, ...history].slice(0, rememberedReads);
     const known = judgement.findings.some(({code}) => code === 'SlurmDualControl');
     // A drill ends on the first sign of harm, so its findings are never held back; incidents are for its report.
     const {incidents = []} = tracker.follow(judgement, snapshot);

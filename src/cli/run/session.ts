@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport, type PasswordLogin, type TransportOptions} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
-import {sudoAnswer, tellWarnings} from '../loaded-config.ts';
+import {printWarnings, sudoAnswer} from '../loaded-config.ts';
 import {type CommandOptions, languageOf, oneConfig} from '../options.ts';
 
 export type Session = {
@@ -36,7 +36,7 @@ export async function withSession<T>(
   {loaded: before, ...first}: Known = {},
 ): Promise<T> {
   const loaded = before ?? (await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env));
-  if (before === undefined) tellWarnings(io, loaded.warnings, languageOf(options, io.env));
+  if (before === undefined) printWarnings(io, loaded.warnings, languageOf(options, io.env));
   const answerSudo = sudoAnswer(io, loaded, first.login?.password);
   const answers = new Map<string, Secret>();
   const transport = openTransport(loaded.config, {

@@ -23,31 +23,31 @@ import {
   unseenFindings,
 } from './evidence.ts';
 
-type Placed = {readonly node: SeenNode; readonly host: HostName; readonly position: Position};
-type Known = Placed & {readonly position: Extract<Position, {kind: 'known'}>};
+type Located = {readonly node: SeenNode; readonly host: HostName; readonly position: Position};
+type Known = Located & {readonly position: Extract<Position, {kind: 'known'}>};
 
 export function decideAtRest(given: BootstrapCase): BootstrapDecision {
-  const placed = given.seen.map(
-    (node): Placed => ({node, host: node.host, position: positionOf(node, given.recovery[node.host])}),
+  const located = given.seen.map(
+    (node): Located => ({node, host: node.host, position: positionOf(node, given.recovery[node.host])}),
   );
-  const nothing = nothingToLead(given, placed);
+  const nothing = nothingToLead(given, located);
   if (nothing !== undefined) return nothing;
-  const together = savedViewAgain(given, placed);
+  const together = savedViewAgain(given, located);
   if (together !== undefined) return together;
-  const known = placed.filter((each): each is Known => each.position.kind === 'known');
+  const known = located.filter((each): each is Known => each.position.kind === 'known');
   const objections = [
     ...unseenFindings(given),
-    ...placed.flatMap((each) => settingsAgainst(each.node, given)),
-    ...historiesApart(placed),
-    ...placed.flatMap(failedRecovery),
-    ...(placed.some(({position}) => position.kind === 'unknown') ? [] : damagedLeader(ranked(known, given))),
+    ...located.flatMap((each) => settingsBlockers(each.node, given)),
+    ...historiesApart(located),
+    ...located.flatMap(failedRecovery),
+    ...(located.some(({position}) => position.kind === 'unknown') ? [] : damagedLeader(ranked(known, given))),
   ];
-  const {against, accepted} = applyOverrides(objections, given.overrides);
-  const unknown = placed.filter(({position}) => position.kind === 'unknown').map(({host}) => host);
+  const {blockers, accepted} = applyOverrides(objections, given.overrides);
+  const unknown = located.filter(({position}) => position.kind === 'unknown').map(({host}) => host);
   // What is objected is said at once, also while positions are unknown: but they are worth knowing only if nothing else stands against it.
-  if (against.length > 0) return {kind: 'refuse', row: rowOf(against), findings: against};
+  if (blockers.length > 0) return {kind: 'refuse', row: rowOf(blockers), findings: blockers};
   if (unknown.length > 0) return {kind: 'recover', row: 'B11', on: unknown};
-  return lead(given, placed, known, [...accepted, ...doubtfulFlags(placed, known)]);
+  return lead(given, located, known, [...accepted, ...doubtfulFlags(located, known)]);
 }
 
 const rows: readonly (readonly [string, RegExp])[] = [
@@ -63,35 +63,35 @@ function rowOf(findings: readonly Finding[]): string {
 }
 
 /** B7: a first bootstrap is a setup's business, which sees that really everybody is empty. */
-function nothingToLead(given: BootstrapCase, placed: readonly Placed[]): BootstrapDecision | undefined {
-  if (placed.some(({position}) => position.kind !== 'empty')) return undefined;
+function nothingToLead(given: BootstrapCase, located: readonly Located[]): BootstrapDecision | undefined {
+  if (located.some(({position}) => position.kind !== 'empty')) return undefined;
   const findings = [galeraFinding('GaleraNothingToLead', 'cluster', {}, 'start'), ...unseenFindings(given)];
   return {kind: 'refuse', row: 'B7', findings};
 }
 
 /** B10: Galera re-forms the component itself when all of its members come back within its time; it needs no opinion of ours. */
-function savedViewAgain(given: BootstrapCase, placed: readonly Placed[]): BootstrapDecision | undefined {
-  if (given.unseen.length > 0 || given.bare.length > 0 || placed.some(({node}) => claimsLastOut(node)))
+function savedViewAgain(given: BootstrapCase, located: readonly Located[]): BootstrapDecision | undefined {
+  if (given.unseen.length > 0 || given.bare.length > 0 || located.some(({node}) => claimsLastOut(node)))
     return undefined;
-  if (placed.some(({node}) => settingsAgainst(node, given).length > 0)) return undefined;
+  if (located.some(({node}) => settingsBlockers(node, given).length > 0)) return undefined;
   // A start with an empty list of members is a bootstrap, and a node without its history re-forms nothing.
-  const unfit = ({node}: Placed): boolean =>
+  const unfit = ({node}: Located): boolean =>
     lacksState(node) || isDamaged(node) || addressMembers(node.facts.configuredAddress ?? '')?.length === 0;
-  if (historiesApart(placed).length > 0 || placed.some(unfit)) return undefined;
-  const views = placed.map(({host}) => given.recovery[host]?.savedView ?? null);
+  if (historiesApart(located).length > 0 || located.some(unfit)) return undefined;
+  const views = located.map(({host}) => given.recovery[host]?.savedView ?? null);
   const [first] = views;
   // A member beyond the servers is an arbitrator, which may come back as a stranger: then the view never completes.
-  if (first === undefined || first === null || first.members.length !== placed.length) return undefined;
+  if (first === undefined || first === null || first.members.length !== located.length) return undefined;
   const same = views.every(
     (view) => view !== null && view.id === first.id && view.members.join() === first.members.join(),
   );
-  const tried = placed.some(({host}) => given.recovery[host]?.viewTried === first.id);
+  const tried = located.some(({host}) => given.recovery[host]?.viewTried === first.id);
   if (!same || tried) return undefined;
-  return {kind: 'pc-recovery', row: 'B10', hosts: placed.map(({host}) => host), view: first.id};
+  return {kind: 'pc-recovery', row: 'B10', hosts: located.map(({host}) => host), view: first.id};
 }
 
 /** B6a: what is fixed first. Run-time leftovers are cleared by the plan itself; a file is somebody's intent. */
-export function settingsAgainst(node: SeenNode, {clusterName, recovery}: BootstrapCase): readonly Finding[] {
+export function settingsBlockers(node: SeenNode, {clusterName, recovery}: BootstrapCase): readonly Finding[] {
   const {host, facts} = node;
   const findings = facts.bootstrapLeftovers
     .filter((leftover) => leftover.includes('/etc/'))
@@ -107,16 +107,16 @@ export function settingsAgainst(node: SeenNode, {clusterName, recovery}: Bootstr
 }
 
 /** B6: whoever joins another history loses the own one. Which one lives is for people (resolve-split-brain). */
-function historiesApart(placed: readonly Placed[]): readonly Finding[] {
-  const of = ({node, position}: Placed) => (position.kind === 'known' ? position.uuid : historyOf(node.facts));
-  const histories = new Set(placed.flatMap((each) => of(each) ?? []));
+function historiesApart(located: readonly Located[]): readonly Finding[] {
+  const of = ({node, position}: Located) => (position.kind === 'known' ? position.uuid : historyOf(node.facts));
+  const histories = new Set(located.flatMap((each) => of(each) ?? []));
   if (histories.size < 2) return [];
-  const sides = placed.map((each) => `${each.host}: ${shortUuid(of(each))} ${seqnoText(each.position)}`).join(', ');
+  const sides = located.map((each) => `${each.host}: ${shortUuid(of(each))} ${seqnoText(each.position)}`).join(', ');
   return [galeraFinding('GaleraHistoriesApart', 'cluster', {sides}, 'resolve-split-brain')];
 }
 
 /** B11: a position that could not be recovered makes its node one that cannot be judged, like one that cannot be seen. */
-function failedRecovery({host, position}: Placed): readonly Finding[] {
+function failedRecovery({host, position}: Located): readonly Finding[] {
   if (position.kind !== 'failed') return [];
   return [overridable(galeraFinding('GaleraRecoveryFailed', host, {why: position.why}))];
 }
@@ -132,8 +132,8 @@ function ranked(known: readonly Known[], given: BootstrapCase): readonly Known[]
 }
 
 /** B8: flags can be old or set by hand, the order of commits is one for all. Positions decide, and the plan says so. */
-function doubtfulFlags(placed: readonly Placed[], known: readonly Known[]): readonly Finding[] {
-  const flagged = placed.filter(({node}) => claimsLastOut(node));
+function doubtfulFlags(located: readonly Located[], known: readonly Known[]): readonly Finding[] {
+  const flagged = located.filter(({node}) => claimsLastOut(node));
   const [candidate, ...more] = flagged;
   if (candidate === undefined) return [];
   if (more.length > 0) {
@@ -156,7 +156,7 @@ function doubtfulFlags(placed: readonly Placed[], known: readonly Known[]): read
 /** B9, B12, B13: the furthest leads; of equals the one that says it left last, then column order. */
 function lead(
   given: BootstrapCase,
-  placed: readonly Placed[],
+  located: readonly Located[],
   known: readonly Known[],
   accepted: readonly Finding[],
 ): BootstrapDecision {
@@ -168,12 +168,12 @@ function lead(
   }
   const tie = order.filter(({position}) => position.seqno === best.position.seqno);
   const flag = claimsLastOut(best.node);
-  const failed = placed.filter(({position}) => position.kind === 'failed').map(({host}) => host);
+  const failed = located.filter(({position}) => position.kind === 'failed').map(({host}) => host);
   // A full copy from a damaged node would overwrite the only other data there are.
   const aside = isDamaged(best.node) ? [...order.slice(1).map(({host}) => host), ...failed] : failed;
   const joining = [
     ...order.slice(1).map(({host}) => host),
-    ...placed.filter(({position}) => position.kind === 'empty').map(({host}) => host),
+    ...located.filter(({position}) => position.kind === 'empty').map(({host}) => host),
   ];
   return {
     kind: 'bootstrap',

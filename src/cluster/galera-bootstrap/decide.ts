@@ -4,9 +4,8 @@ import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {decideAtRest, settingsAgainst} from './at-rest.ts';
+import {decideAtRest, settingsBlockers} from './at-rest.ts';
 import {
-  againstJoin,
   type BootstrapCase,
   caseOf,
   type GaleraEvidence,
@@ -15,6 +14,7 @@ import {
   isFresh,
   isPrimary,
   isUp,
+  joinBlockers,
   lacksState,
   overridable,
   positionOf,
@@ -36,10 +36,10 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
   const notSeen = given.unseen.map(({host, why}) =>
     galeraFinding('GaleraUnseenWithPrimary', host, {why, names: names.join(', ')}),
   );
-  const {against, accepted} = applyOverrides(wantedForLock(given), given.overrides);
+  const {blockers, accepted} = applyOverrides(wantedForLock(given), given.overrides);
   const findings = [
-    ...outside.flatMap((node) => againstStart(node, primary, given)),
-    ...(missing.length === 0 ? notSeen : against),
+    ...outside.flatMap((node) => startBlockers(node, primary, given)),
+    ...(missing.length === 0 ? notSeen : blockers),
   ];
   if (missing.length === 0 || findings.length > 0) {
     const exists = galeraFinding('GaleraPrimaryExists', 'cluster', {names: names.join(', ')});
@@ -60,18 +60,18 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
   };
 }
 
-function againstStart(node: SeenNode, primary: readonly SeenNode[], given: BootstrapCase): readonly Finding[] {
+function startBlockers(node: SeenNode, primary: readonly SeenNode[], given: BootstrapCase): readonly Finding[] {
   const {host, facts} = node;
   if (isUp(facts)) return [galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)})];
-  const settings = settingsAgainst(node, given);
+  const settings = settingsBlockers(node, given);
   if (settings.length > 0) return settings;
   const position = positionOf(node, given.recovery[host]);
   const reached = position.kind === 'known' ? position.seqno : -1n;
-  if (!lacksState(node)) return againstJoin(node, reached, primary);
+  if (!lacksState(node)) return joinBlockers(node, reached, primary);
   if (position.kind === 'failed') return [galeraFinding('GaleraGrastateUnreadable', host, {})];
   if (position.kind !== 'known') return [];
   const grastate = {uuid: position.uuid, seqno: reached, safeToBootstrap: null};
-  return againstJoin({...node, facts: {...facts, grastate}}, reached, primary);
+  return joinBlockers({...node, facts: {...facts, grastate}}, reached, primary);
 }
 
 /** A minority gets the lock only without the others (`Plan.without`), and that takes the operator's word that they are off. */
@@ -95,7 +95,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   const everywhere = [
     ...unseenFindings(given),
     ...historiesApart([...running, ...stopped], given),
-    ...stopped.filter(lacksState).flatMap((node) => settingsAgainst(node, given)),
+    ...stopped.filter(lacksState).flatMap((node) => settingsBlockers(node, given)),
   ];
   const ahead = stopped.filter((node) => isAhead(node, best.seqno, given)).map(({host}) => host);
   const members = running.map(({host}) => host);
@@ -109,11 +109,11 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   const objections = [
     ...everywhere,
     ...componentsApart(running, given),
-    ...deafTo(running, given),
+    ...unresponsiveTo(running, given),
     ...stopped.flatMap((node) => failedRecovery(node, given)),
   ];
-  const {against, accepted} = applyOverrides(objections, given.overrides);
-  if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
+  const {blockers, accepted} = applyOverrides(objections, given.overrides);
+  if (blockers.length > 0) return {kind: 'refuse', row: 'B4', findings: blockers};
   // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
   if (given.unseen.length > 0) {
     const why = t('{hosts} may be ahead, so the others begin a new history, which takes a start', {
@@ -184,7 +184,7 @@ function componentsApart(running: readonly SeenNode[], {arbitrators}: BootstrapC
 }
 
 /** The network between members must carry in both directions, or the new Primary falls apart again. */
-function deafTo(running: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
+function unresponsiveTo(running: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
   return running.flatMap(({host}) =>
     running
       .filter((peer) => peer.host !== host && recovery[host]?.answers[peer.host] !== true)
@@ -202,9 +202,9 @@ function stopFirst(
   objections: readonly Finding[],
   given: BootstrapCase,
 ): BootstrapDecision {
-  const settings = given.seen.flatMap((node) => settingsAgainst(node, given));
-  const {against} = applyOverrides([...objections, ...settings], given.overrides);
-  if (against.length > 0) return {kind: 'refuse', row: 'B4', findings: against};
+  const settings = given.seen.flatMap((node) => settingsBlockers(node, given));
+  const {blockers} = applyOverrides([...objections, ...settings], given.overrides);
+  if (blockers.length > 0) return {kind: 'refuse', row: 'B4', findings: blockers};
   const on = running.map(({host}) => host);
   return {kind: 'stop', row: 'B4', on, why};
 }
@@ -307,9 +307,9 @@ function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
 function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
   const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
-  const {against} = applyOverrides(unseenFindings(given), given.overrides);
+  const {blockers} = applyOverrides(unseenFindings(given), given.overrides);
   const on = busy.map(({host}) => host);
-  if (against.length === 0 && busy.every((node) => waitsInVain(node, given)))
+  if (blockers.length === 0 && busy.every((node) => waitsInVain(node, given)))
     return {
       kind: 'stop',
       row: 'B3',
@@ -317,7 +317,7 @@ function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
       why: t('{hosts} wait for members of their last component that do not come', {hosts: on.join(', ')}),
     };
   const findings = busy.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
-  return {kind: 'refuse', row: 'B3', findings: [...findings, ...against]};
+  return {kind: 'refuse', row: 'B3', findings: [...findings, ...blockers]};
 }
 
 /**

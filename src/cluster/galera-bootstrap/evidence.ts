@@ -157,7 +157,7 @@ function membersOf({facts}: SeenNode): readonly string[] | undefined {
 // What keeps a stopped server from being started into a Primary component: data that the join would overwrite, or that the cluster lacks.
 
 /** `reached`: how far its data are known to have come; -1 where that is not known. */
-export function againstJoin(
+export function joinBlockers(
   {host, facts}: SeenNode,
   reached: bigint,
   primary: readonly SeenNode[],

@@ -177,9 +177,9 @@ export function usualNames(file: object): UsualNames {
   return {
     tree,
     written: (path) => {
-      const place = path[2];
-      if (Array.isArray(viz) && startsWith(path, computeNodes) && typeof place === 'number' && place >= first) {
-        return [...vizNodes, place - first, ...path.slice(3)];
+      const location = path[2];
+      if (Array.isArray(viz) && startsWith(path, computeNodes) && typeof location === 'number' && location >= first) {
+        return [...vizNodes, location - first, ...path.slice(3)];
       }
       const move = done.find(({to}) => startsWith(path, to));
       return move === undefined ? path : [...move.from, ...path.slice(move.to.length)];
@@ -309,9 +309,10 @@ export function matchPath(pattern: KeyPattern, path: KeyPath): KeyPath | undefin
 /** The path that a target names: each `*` and `[]` takes the next key and the next place of what was found. */
 export function targetPath(target: KeyPattern, found: KeyPath): KeyPath {
   const keys = found.filter((part) => typeof part === 'string').values();
-  const places = found.filter((part) => typeof part === 'number').values();
+  const locations = found.filter((part) => typeof part === 'number').values();
   return target.map((segment) => {
-    const part = segment.kind === 'names' ? segment.names[0] : (segment.kind === 'index' ? places : keys).next().value;
+    const part =
+      segment.kind === 'names' ? segment.names[0] : (segment.kind === 'index' ? locations : keys).next().value;
     if (part === undefined) throw new Error('a target has more holes than its pattern');
     return part;
   });

@@ -117,7 +117,7 @@ export const rules: readonly Rule[] = [
 
   // Slurm
   check('translated', 'slurm_config.install_path', to.checkInstallation),
-  check('translated', 'slurm_config.state_save_location', to.checkStatePlace),
+  check('translated', 'slurm_config.state_save_location', to.checkStateLocation),
   translate('slurm_config.accounting.storage_type', {'slurm.accounting': to.accounting}),
   take('slurm_config.partitions[].{name,default,max_time}', 'slurm.partitions[].*'),
   translate('slurm_config.partitions[].nodes', {'slurm.partitions[].nodes': to.partitionNodes}),

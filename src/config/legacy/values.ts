@@ -219,10 +219,10 @@ export const checkInstallation: Convert = (value, {old, warn}) => {
   warn(t("the distribution's Slurm runs, as it did with the old scripts"), hint);
 };
 
-export const checkStatePlace: Convert = (value, {old, refuse}) => {
-  const place = filled(value);
+export const checkStateLocation: Convert = (value, {old, refuse}) => {
+  const location = filled(value);
   const expected = `${old.mountPoint().replace(/\/+$/, '')}/slurm/state`;
-  if (place === undefined || place.replace(/\/+$/, '') === expected) return;
+  if (location === undefined || location.replace(/\/+$/, '') === expected) return;
   refuse(
     t('Slurm keeps its state in {path}, below the shared volume', {path: expected}),
     t('write {path}, and move the state there before', {path: expected}),

@@ -106,10 +106,10 @@ export function serviceReports({spec, moments, attempts, reads, controllerWatche
   return {services, streams};
 }
 
-function worstOf(list: readonly StreamReport[], vantage: 'console' | 'controller') {
-  const values = list.filter((each) => each.vantage === vantage).map(({measure}) => measure.rtoMs);
+function worstOf(list: readonly StreamReport[], observer: 'console' | 'controller') {
+  const values = list.filter((each) => each.vantage === observer).map(({measure}) => measure.rtoMs);
   if (values.length === 0) return {};
-  return {[vantage]: values.includes(null) ? null : Math.max(...values.map((value) => value ?? 0))};
+  return {[observer]: values.includes(null) ? null : Math.max(...values.map((value) => value ?? 0))};
 }
 
 function lossCounts({acked, lost, unexpected, recovered, differ}: Loss): ServiceReport['loss'] {
@@ -209,7 +209,7 @@ export type LastDrill = Pick<DrillReport, 'drill' | 'runId' | 'startedAt' | 'tar
  * As `info`: it says something of the predictions, nothing of the cluster as it is now. As a warning it would also keep every
  * further drill from beginning (preflight wants all green), and so the one that could agree.
  */
-export function standingFindings(last: readonly LastDrill[]): readonly Finding[] {
+export function historyFindings(last: readonly LastDrill[]): readonly Finding[] {
   const findings = last.flatMap(({drill, runId, startedAt, target, findings}) =>
     findings
       .filter(({code}) => code === 'DrillRtoDisagrees')
@@ -231,8 +231,6 @@ export function standingFindings(last: readonly LastDrill[]): readonly Finding[]
 }
 
 /** The same judgement with what drills have left standing among its findings; its level stays. */
-export function withStanding(judgement: Judgement, standing: readonly Finding[]): Judgement {
-  return standing.length === 0
-    ? judgement
-    : {...judgement, findings: sortFindings([...judgement.findings, ...standing])};
+export function withHistory(judgement: Judgement, status: readonly Finding[]): Judgement {
+  return status.length === 0 ? judgement : {...judgement, findings: sortFindings([...judgement.findings, ...status])};
 }

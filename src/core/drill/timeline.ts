@@ -74,7 +74,7 @@ export type LiveDrill = {
 };
 
 /** Ten minutes of a time line. */
-export const keptTicks = 600;
+export const retainedTicks = 600;
 
 /** null until a run with a drill has begun. */
 export function foldDrill(before: LiveDrill | null, event: RunEvent): LiveDrill | null {
@@ -89,7 +89,7 @@ export function foldDrill(before: LiveDrill | null, event: RunEvent): LiveDrill 
   }
   if (event.type === 'drill-tick') {
     const tick = {at: event.elapsedMs, streams: event.streams};
-    return {...before, ticks: [...before.ticks, tick].slice(-keptTicks)};
+    return {...before, ticks: [...before.ticks, tick].slice(-retainedTicks)};
   }
   return before;
 }
@@ -143,7 +143,7 @@ function streamRow(drill: LiveDrill, stream: StreamSpec, count: number, columnOf
   const patience = patienceOf(stream);
   const faultAt = drill.states.find(({state}) => state === 'inject')?.at ?? null;
   let longest = 0;
-  let silent: number | null = null;
+  let unresponsive: number | null = null;
   let began = false;
   for (const {at, streams} of drill.ticks) {
     const tick = streams.find(({id}) => id === stream.id);
@@ -153,14 +153,14 @@ function streamRow(drill: LiveDrill, stream: StreamSpec, count: number, columnOf
     if (!began) continue;
     const column = columnOf(at);
     slices[column] = together(slices[column] ?? 'idle', kindOf(tick, patience));
-    silent = tick.sinceAckMs > patience ? tick.sinceAckMs : null;
+    unresponsive = tick.sinceAckMs > patience ? tick.sinceAckMs : null;
     if (faultAt !== null && at > faultAt)
       longest = Math.max(longest, tick.longestMs ?? 0, Math.min(tick.sinceAckMs, at - faultAt));
   }
   const ended = drill.state === 'verify' || drill.state === 'reported';
   return {
     ...{service: stream.service, through: throughOf(stream), vantage: stream.vantage, slices},
-    silentMs: ended ? null : silent,
+    silentMs: ended ? null : unresponsive,
     longestMs: faultAt === null ? null : longest > Math.max(300, 3 * stream.periodMs) ? Math.round(longest) : 0,
   };
 }

@@ -122,14 +122,14 @@ export type SurveyFacts = {
   /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */
   readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: Text};
   /** null: it was not asked, because the configuration wants no Grafana there. */
-  readonly grafana: GrafanaStanding | null;
+  readonly grafana: GrafanaStatus | null;
 };
 
 /**
  * `ours`: deployed by phase 6; `foreign`: it serves and phase 6 has not deployed it; `offered`: the package sources have it (or it lies there
  * unused); `not-offered`: they do not; `unread`: this machine has not read its package sources yet.
  */
-export type GrafanaStanding = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'unread';
+export type GrafanaStatus = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'unread';
 
 /** `gid`: of the group of the same name; null where there is none. */
 export type AccountNumbers = {readonly uid: number; readonly gid: number | null};

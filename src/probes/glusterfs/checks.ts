@@ -8,19 +8,19 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
-import {lookAt} from '../host/checks.ts';
+import {inspect} from '../host/checks.ts';
 import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type VolumeInfo} from './parse.ts';
 
 /** Heal summaries ask every brick. */
 const slowMs = 20_000;
 
-const standing = programText('glusterfs/standing.sh');
+const status = programText('glusterfs/standing.sh');
 
 const nearestMount = programText('glusterfs/nearest-mount.sh');
 
 async function xml(context: CheckContext, words: readonly string[], signal: AbortSignal): Promise<string> {
   const argv: Argv = ['gluster', '--xml', '--mode=script', ...words];
-  return (await lookAt(context, argv, signal, slowMs)).stdout;
+  return (await inspect(context, argv, signal, slowMs)).stdout;
 }
 
 async function volumeNamed(context: CheckContext, name: string, signal: AbortSignal): Promise<VolumeInfo | undefined> {
@@ -69,7 +69,7 @@ export const glusterChecks: CheckGroup = {
   /** volume, leaving: nobody waits for what the brick of that controller holds. One without a process gives nothing to anybody. */
   'gluster-brick-spare': async (context, args, signal) => {
     const host = textArg(args, 'leaving');
-    const {exitCode} = await lookAt({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
+    const {exitCode} = await inspect({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
     if (exitCode === 1) return yes(t('no brick runs on {host}', {host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
@@ -77,7 +77,7 @@ export const glusterChecks: CheckGroup = {
   /** volume, path: this controller has received what it missed. A brick that is gone receives nothing until it is replaced. */
   'gluster-caught-up': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const found = await standingOf(context, path, signal);
+    const found = await presenceOf(context, path, signal);
     if (found === 'absent' || found === 'blank')
       return yes(t('{path} waits for replace-brick --host {host}', {path, host: context.host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
@@ -90,18 +90,18 @@ export const glusterChecks: CheckGroup = {
   'gluster-brick-disk': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const mountOf = async (host: HostName): Promise<string> => {
-      const output = await lookAt({...context, host}, ['sh', '-c', nearestMount, 'hpcha-brick-disk', path], signal);
+      const output = await inspect({...context, host}, ['sh', '-c', nearestMount, 'hpcha-brick-disk', path], signal);
       return output.exitCode === 0 ? output.stdout.trim() : '';
     };
     const own = await mountOf(context.host);
     if (own === '') return unknown(t('{host} does not tell on which disk {path} lies', {host: context.host, path}));
     if (own !== '/') return yes(`${path} lies on ${own}`);
     const others = await Promise.all(listArg(args, 'others').map(async (host) => ({host, mount: await mountOf(host)})));
-    const silent = others.filter(({mount}) => mount === '').map(({host}) => host);
+    const unresponsive = others.filter(({mount}) => mount === '').map(({host}) => host);
     if (others.some(({mount}) => mount === '/'))
       return yes(t("{path} lies on the system's disk, as on others", {path}));
-    if (silent.length > 0)
-      return unknown(t('no word from {hosts} on which disk {path} lies', {hosts: silent.join(', '), path}));
+    if (unresponsive.length > 0)
+      return unknown(t('no word from {hosts} on which disk {path} lies', {hosts: unresponsive.join(', '), path}));
     const there = others.map(({host, mount}) => `${host}: ${mount}`).join(', ');
     return no(
       t(
@@ -117,7 +117,7 @@ export const glusterChecks: CheckGroup = {
    */
   'gluster-brick-known': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const found = await standingOf(context, path, signal);
+    const found = await presenceOf(context, path, signal);
     const {host} = context;
     if (found === 'used') return yes(t('{path} is a brick', {path}));
     if (found === 'absent') return yes(t('{path} is not there, so nothing is started on it', {path}));
@@ -131,7 +131,11 @@ export const glusterChecks: CheckGroup = {
   /** path, volume: no volume has ever used the directory, and nothing lies in it. */
   'gluster-brick-unused': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const output = await lookAt(context, ['find', path, '-mindepth', '1', '-maxdepth', '1', '-print', '-quit'], signal);
+    const output = await inspect(
+      context,
+      ['find', path, '-mindepth', '1', '-maxdepth', '1', '-print', '-quit'],
+      signal,
+    );
     if (output.exitCode !== 0 && !/No such file/.test(output.stderr))
       return unknown(output.stderr.trim().slice(0, 200));
     const found = output.stdout.trim();
@@ -139,16 +143,16 @@ export const glusterChecks: CheckGroup = {
   },
 };
 
-async function standingOf(context: CheckContext, path: string, signal: AbortSignal): Promise<string> {
-  return (await lookAt(context, ['sh', '-c', standing, 'hpcha-brick', path], signal)).stdout.trim();
+async function presenceOf(context: CheckContext, path: string, signal: AbortSignal): Promise<string> {
+  return (await inspect(context, ['sh', '-c', status, 'hpcha-brick', path], signal)).stdout.trim();
 }
 
 function nothingToHeal(context: CheckContext, volume: string, signal: AbortSignal): Promise<CheckResult> {
   return waitingForLock(async () => {
     const words = ['volume', 'heal', volume, 'info', 'summary'];
     const bricks = [...parseHealSummary(await xml(context, words, signal), context.host)];
-    const silent = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);
-    if (silent.length > 0) return unknown(t('no count from {hosts}', {hosts: silent.join(', ')}));
+    const unresponsive = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);
+    if (unresponsive.length > 0) return unknown(t('no count from {hosts}', {hosts: unresponsive.join(', ')}));
     const pending = bricks.reduce((sum, [, each]) => sum + (each.pending ?? 0), 0);
     const split = bricks.reduce((sum, [, each]) => sum + (each.splitBrain ?? 0), 0);
     return holds(

@@ -13,7 +13,7 @@ import {confirmation, type JudgeInput, type LostReading} from '../judge-kit.ts';
 
 export type Volume = NonNullable<GlusterVolumeFacts['volume']>;
 
-export function volumeFindings(input: JudgeInput, {volume, unseen}: ToldVolume): readonly Finding[] {
+export function volumeFindings(input: JudgeInput, {volume, unseen}: ReportedVolume): readonly Finding[] {
   if (!volume.started) return [found('GlusterVolumeStopped', 'critical', 'cluster', {volume: volume.name}, 'start')];
   return [
     ...brickFindings(volume, unseen),
@@ -121,20 +121,20 @@ function optionFindings(volume: Volume): readonly Finding[] {
   if (volume.replicaCount < 2) return [];
   const option = (name: string): string | undefined => volume.options[name];
   const wrong: Finding[] = [];
-  const say = (name: string, value: string, wanted: string, level: FindingLevel): void => {
+  const finding = (name: string, value: string, wanted: string, level: FindingLevel): void => {
     wrong.push(found('GlusterOption', level, 'cluster', {option: name, value, wanted, volume: volume.name}, 'start'));
   };
   const quorum = option('cluster.quorum-type');
-  if (quorum !== undefined && quorum !== 'auto') say('cluster.quorum-type', quorum, 'auto', 'warning');
+  if (quorum !== undefined && quorum !== 'auto') finding('cluster.quorum-type', quorum, 'auto', 'warning');
   if (volume.replicaCount === 2 && quorum !== 'auto')
     wrong.push(found('GlusterTwoCopies', 'warning', 'cluster', {volume: volume.name}));
   const server = option('cluster.server-quorum-type');
   if (server !== 'server' && volume.replicaCount >= 3)
-    say('cluster.server-quorum-type', server ?? 'not set', 'server', 'warning');
+    finding('cluster.server-quorum-type', server ?? 'not set', 'server', 'warning');
   const policy = option('cluster.favorite-child-policy');
-  if (policy !== undefined && policy !== 'none') say('cluster.favorite-child-policy', policy, 'none', 'warning');
+  if (policy !== undefined && policy !== 'none') finding('cluster.favorite-child-policy', policy, 'none', 'warning');
   if (/^(off|false|no|0|disable)$/.test(option('cluster.self-heal-daemon') ?? '')) {
-    say('cluster.self-heal-daemon', 'off', 'on', 'warning');
+    finding('cluster.self-heal-daemon', 'off', 'on', 'warning');
   }
   return wrong;
 }
@@ -151,7 +151,7 @@ function found(
 
 // Bricks that the vantage could not tell of: their own controllers and the peers are asked instead.
 
-export type ToldVolume = {
+export type ReportedVolume = {
   readonly volume: Volume;
   /** Controllers whose bricks nobody can tell of: not online for any count, and not down either. */
   readonly unseen: readonly HostName[];
@@ -161,20 +161,20 @@ export type ToldVolume = {
  * The volume as its clients have it. An untold brick counts as its own controller sees it: a brick process that runs there is online, one that does not
  * is down. Where that controller is silent too, only peers that confirm its loss make it down; else it is unseen.
  */
-export function tellBricks(
+export function reportBricks(
   given: {readonly snapshot: Snapshot; readonly config: ClusterConfig},
   volume: Volume,
-): ToldVolume {
+): ReportedVolume {
   const unseen: HostName[] = [];
   const bricks = volume.bricks.map((brick) => {
     // The volume's word may be twenty seconds older than the loss that the peers confirm: nobody serves that brick now.
-    if (brick.online && witnessOf(given, brick.host).standing === 'lost') return {...brick, online: false};
+    if (brick.online && witnessOf(given, brick.host).presence === 'lost') return {...brick, online: false};
     // Its process runs, and nobody can read or write through it: for the volume it is down.
     if (brick.untold !== true && brick.clientsConnect === false) return {...brick, online: false};
     if (brick.untold !== true) return brick;
     const facts = seenValue(readingOf(given.snapshot, 'glusterfs', brick.host));
     if (facts !== undefined) return {...brick, online: facts.brickProcesses.includes(brick.path)};
-    if (witnessOf(given, brick.host).standing !== 'lost') unseen.push(brick.host);
+    if (witnessOf(given, brick.host).presence !== 'lost') unseen.push(brick.host);
     return brick;
   });
   return {volume: {...volume, bricks}, unseen};
@@ -225,7 +225,7 @@ export function brickView(input: JudgeInput, volume: Volume | null): BrickView {
  */
 export function lostVolumeFindings(input: JudgeInput, reading: LostReading): readonly Finding[] {
   const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
-  const gone = members.filter((host) => witnessOf(input, host).standing === 'lost');
+  const gone = members.filter((host) => witnessOf(input, host).presence === 'lost');
   const explained =
     gone.length > 0 &&
     mountsAnswer(

@@ -37,8 +37,8 @@ import {
   brickView,
   entriesOf,
   lostVolumeFindings,
-  type ToldVolume,
-  tellBricks,
+  type ReportedVolume,
+  reportBricks,
   type Volume,
   volumeFindings,
 } from './judge-volume.ts';
@@ -124,15 +124,15 @@ function selfHealFindings(input: JudgeInput, host: HostName, facts: GlusterFacts
 
 function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
   const path = input.config.storage.gluster.mount_point;
-  const say = (code: string, level: Finding['level'], params: Finding['params'], raw: string): Finding => {
+  const finding = (code: string, level: Finding['level'], params: Finding['params'], raw: string): Finding => {
     const evidence = {command: 'grep /proc/mounts; stat -f', raw};
     return {code, level, where: host, service: 'glusterfs', params: {path, ...params}, evidence, remedy: 'start'};
   };
   if (facts.mount === null)
-    return [say('GlusterMountMissing', slurmRunsOn(input, host) ? 'critical' : 'warning', {}, 'not mounted')];
+    return [finding('GlusterMountMissing', slurmRunsOn(input, host) ? 'critical' : 'warning', {}, 'not mounted')];
   if (facts.mount.fstype !== 'fuse.glusterfs') {
     return [
-      say(
+      finding(
         'GlusterMountForeign',
         'critical',
         {fstype: facts.mount.fstype},
@@ -141,10 +141,10 @@ function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): 
     ];
   }
   if (facts.mountAnswers === false)
-    return [say('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, String(facts.mountError ?? ''))];
+    return [finding('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, String(facts.mountError ?? ''))];
   return [
-    ...writeCheckFindings(facts, say),
-    ...(facts.mountInFstab ? oneServer(input, facts, say) : [say('GlusterMountNotInFstab', 'info', {}, '')]),
+    ...writeCheckFindings(facts, finding),
+    ...(facts.mountInFstab ? oneServer(input, facts, finding) : [finding('GlusterMountNotInFstab', 'info', {}, '')]),
   ];
 }
 
@@ -152,21 +152,21 @@ function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): 
 function oneServer(
   {config}: JudgeInput,
   {fstabOptions = ''}: GlusterFacts,
-  say: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
+  finding: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
 ): readonly Finding[] {
   const alone = config.nodes.controllers.filter(({services}) => services.glusterfs).length < 2;
   if (alone || fstabOptions === '' || /(^|,)backup-?volfile-servers?=/.test(fstabOptions)) return [];
-  return [say('GlusterMountOneServer', 'info', {}, fstabOptions)];
+  return [finding('GlusterMountOneServer', 'info', {}, fstabOptions)];
 }
 
 function writeCheckFindings(
   facts: GlusterFacts,
-  say: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
+  finding: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
 ): readonly Finding[] {
   const age = facts.writeCheckAgeSeconds;
   if (age === null || age < writeCheckWarningSeconds) return [];
   const level = mountFault(facts)?.kind === 'refuses-writes' ? 'critical' : 'warning';
-  return [say('GlusterWriteCheckStale', level, {seconds: Math.round(age)}, `last success ${age} s ago`)];
+  return [finding('GlusterWriteCheckStale', level, {seconds: Math.round(age)}, `last success ${age} s ago`)];
 }
 
 /** slurmctld there is active or standby: it would take over without its state. */
@@ -223,9 +223,9 @@ export function judgeGluster(input: JudgeInput): JudgePart {
   const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
   const deployed = isPoolDeployed(input, members);
   const asked = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
-  const told = asked === null ? null : tellBricks(input, asked);
-  const volume = told?.volume ?? null;
-  const findings: Finding[] = deployed ? [...peerFindings(input), ...sharedFindings(input, told)] : [];
+  const reported = asked === null ? null : reportBricks(input, asked);
+  const volume = reported?.volume ?? null;
+  const findings: Finding[] = deployed ? [...peerFindings(input), ...sharedFindings(input, reported)] : [];
   const bricks = brickView(input, volume);
   const cells: Record<HostName, Cell> = {};
   for (const {hostname} of input.config.nodes.controllers) {
@@ -256,10 +256,10 @@ function isPoolDeployed(input: JudgeInput, members: readonly HostName[]): boolea
   return any || (seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null) !== null;
 }
 
-function sharedFindings(input: JudgeInput, told: ToldVolume | null): readonly Finding[] {
+function sharedFindings(input: JudgeInput, reported: ReportedVolume | null): readonly Finding[] {
   const reading = input.snapshot.shared.glusterVolume;
   if (reading.kind === 'lost') return lostVolumeFindings(input, reading);
-  if (told !== null) return volumeFindings(input, told);
+  if (reported !== null) return volumeFindings(input, reported);
   if (reading.kind !== 'seen') return [];
   const params = {volume: input.config.storage.gluster.volume_name, volumes: reading.value.volumes.join(', ') || '–'};
   const evidence = {command: 'gluster volume info', raw: params.volumes, at: reading.at};

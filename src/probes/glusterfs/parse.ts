@@ -249,9 +249,9 @@ function sumOf(pending: number | null, healing: number | null): number | null {
 }
 
 /** Names of hosts as this cluster's configuration has them: gluster may know them by address, and the vantage as localhost. */
-export function hostNamer(config: ClusterConfig, vantage: HostName): (name: string) => HostName {
+export function hostNamer(config: ClusterConfig, observer: HostName): (name: string) => HostName {
   return (name) => {
-    if (name === 'localhost') return vantage;
+    if (name === 'localhost') return observer;
     return controllerNamed(config, name)?.hostname ?? name;
   };
 }

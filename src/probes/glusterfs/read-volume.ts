@@ -9,7 +9,7 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {withAliases} from '../host-names.ts';
-import {type ClusterProbeContext, type OwnWords, type PerClusterProbeDefinition, pause} from '../probe.ts';
+import {type ClusterProbeContext, type OwnReports, type PerClusterProbeDefinition, pause} from '../probe.ts';
 import {answersOf, mustHave} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 import {
@@ -48,16 +48,16 @@ type Asked = Pick<ClusterProbeContext<'glusterVolume'>, 'config' | 'now' | 'befo
  */
 export function healBySigns(
   volumes: readonly VolumeInfo[],
-  own: OwnWords,
-  vantage: HostName,
+  own: OwnReports,
+  observer: HostName,
   {config, now, before}: Asked,
 ): QuietBricks | null {
   const info = volumes.find((volume) => volume.name === config.storage.gluster.volume_name);
   if (info === undefined) return null;
   const fresh = (host: HostName): GlusterFacts | null => freshWord(own[host], now());
-  const links = fresh(vantage)?.brickLinks ?? [];
+  const links = fresh(observer)?.brickLinks ?? [];
   if (links.length !== info.bricks.length || links.includes(false)) return null;
-  const nameOf = hostNamer(config, vantage);
+  const nameOf = hostNamer(config, observer);
   const counts = new Map<string, HealCounts>();
   let isWritten = false;
   for (const brick of info.bricks) {
@@ -94,12 +94,12 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   intervalMs: 10_000,
   watchedMs: 20_000,
   timeoutMs: 9_000,
-  vantages,
+  observers,
   isWhole,
   read: async (reader, context, signal) => {
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
-      Promise.race([context.ownWords(), pause(quickWordsMs, signal).then(() => null)]),
+      Promise.race([context.ownReports(), pause(quickReportsMs, signal).then(() => null)]),
     ]);
     const volumes = parseVolumeFiles(
       mustHave(answersOf(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
@@ -109,8 +109,10 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const quiet = own === null ? null : healBySigns(volumes, own, reader.host, {...context, config});
     const well = quiet === null ? null : bySigns(volumes, quiet.counts, reader, config);
     if (quiet !== null && well !== null) return {...well, nothingPendingAt: quiet.since};
-    const told = await askClient(volumes, reader, config, signal);
-    return told === 'not-deployed' || !isAllQuiet(told) ? told : {...told, nothingPendingAt: context.now()};
+    const reported = await askClient(volumes, reader, config, signal);
+    return reported === 'not-deployed' || !isAllQuiet(reported)
+      ? reported
+      : {...reported, nothingPendingAt: context.now()};
   },
 };
 
@@ -120,7 +122,7 @@ function isAllQuiet({volume}: GlusterVolumeFacts): boolean {
 }
 
 /** What the controllers say of their own bricks is there within this on a healthy cluster; whoever takes longer is a doubt. */
-const quickWordsMs = 1_000;
+const quickReportsMs = 1_000;
 
 /** glfsheal, a real client, tells what is pending; where it finds a doubt too, glusterd has the word. */
 async function askClient(
@@ -135,11 +137,11 @@ async function askClient(
   const early = await Promise.race([heal, pause(quickHealMs, signal).then(() => 'slow' as const)]);
   const well = early === 'slow' ? null : bySigns(volumes, early, reader, config);
   if (well !== null) return well;
-  const told = await askDaemonPatiently(reader, config, signal);
-  if (told === 'not-deployed') return told;
+  const reported = await askDaemonPatiently(reader, config, signal);
+  if (reported === 'not-deployed') return reported;
   // A brick that is down makes glfsheal wait for it (10 s and more); its counts then decide nothing that must be known now.
-  const summary = early !== 'slow' ? early : told.status === null || hasGap(told) ? null : await heal;
-  return joined(told, summary, reader, config);
+  const summary = early !== 'slow' ? early : reported.status === null || hasGap(reported) ? null : await heal;
+  return joined(reported, summary, reader, config);
 }
 
 /** A healthy volume's heal summary takes a tenth of this. */
@@ -162,7 +164,7 @@ async function askDaemonPatiently(
 }
 
 /** Controllers whose glusterd was last seen running come first; the order is otherwise the columns'. */
-function vantages(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const hosts = controllersOf(config, 'glusterfs').map((controller) => controller.hostname);
   const runs = (host: HostName): boolean => {
     const reading = readingOf(snapshot, 'glusterfs', host);
@@ -174,8 +176,8 @@ function vantages(snapshot: Snapshot, config: ClusterConfig): readonly HostName[
 /** One node's opinion is never the cluster's state (docs/services.md#principles): a vantage that reaches a minority of bricks may be cut off. */
 function isWhole({volume}: GlusterVolumeFacts): boolean {
   if (volume === null || !volume.started) return true;
-  const told = volume.bricks.filter((brick) => brick.untold !== true).length;
-  return told > volume.bricks.length / 2;
+  const reported = volume.bricks.filter((brick) => brick.untold !== true).length;
+  return reported > volume.bricks.length / 2;
 }
 
 type HealSummary = ReadonlyMap<string, HealCounts> | null;
@@ -204,8 +206,8 @@ async function askDaemon(
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<DaemonWord | 'not-deployed'> {
-  const looks = [catalogue.glusterVolumeInfoCommand(), catalogue.glusterVolumeStatusCommand(config)];
-  const answers = answersOf(await reader.readAll(looks, signal));
+  const commands = [catalogue.glusterVolumeInfoCommand(), catalogue.glusterVolumeStatusCommand(config)];
+  const answers = answersOf(await reader.readAll(commands, signal));
   const asked = answers.get(catalogue.glusterVolumeInfoCommand().name);
   if (asked?.kind === 'error' && asked.error.code === 'missing') return 'not-deployed';
   const text = mustHave(answers, catalogue.glusterVolumeInfoCommand(), reader.host).stdout;
@@ -221,8 +223,13 @@ function hasGap({info, status}: DaemonWord): boolean {
   return info === undefined || info.bricks.some((brick) => status?.bricks.get(brick)?.online !== true);
 }
 
-function joined(told: DaemonWord, heal: HealSummary, reader: HostReader, config: ClusterConfig): GlusterVolumeFacts {
-  const {info, status, volumes} = told;
+function joined(
+  reported: DaemonWord,
+  heal: HealSummary,
+  reader: HostReader,
+  config: ClusterConfig,
+): GlusterVolumeFacts {
+  const {info, status, volumes} = reported;
   const volume = info === undefined ? null : joinVolume(info, status, heal, hostNamer(config, reader.host));
   return {askedOf: reader.host, volumes, volume};
 }
@@ -230,7 +237,7 @@ function joined(told: DaemonWord, heal: HealSummary, reader: HostReader, config:
 /** A heal summary that fails leaves the counts unknown; the bricks are still worth knowing. */
 async function askHeal(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<HealSummary> {
   try {
-    return parseHealSummary((await reader.look(catalogue.glusterHealCommand(config), signal)).stdout, reader.host);
+    return parseHealSummary((await reader.read(catalogue.glusterHealCommand(config), signal)).stdout, reader.host);
   } catch (thrown) {
     if (!isHpchaError(thrown)) throw thrown;
     return null;

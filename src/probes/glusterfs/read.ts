@@ -246,7 +246,7 @@ function signsOf(
 
 /** glusterd runs, so it must say who its peers are: no answer is a lost reading, never "no peers". */
 async function askPool(reader: HostReader, signal: AbortSignal): Promise<PoolView> {
-  return parsePool((await reader.look(catalogue.glusterPoolCommand(), signal)).stdout, reader.host);
+  return parsePool((await reader.read(catalogue.glusterPoolCommand(), signal)).stdout, reader.host);
 }
 
 function indexOf(answers: Answers, reader: HostReader, config: ClusterConfig): GlusterFacts['brickIndex'] {
@@ -257,7 +257,7 @@ function indexOf(answers: Answers, reader: HostReader, config: ClusterConfig): G
 /** A mount that does not say it is the mount's fault and is judged elsewhere; here it only means that we do not know. */
 async function askClients(reader: HostReader, config: ClusterConfig, signal: AbortSignal) {
   try {
-    return brickLinks((await reader.look(catalogue.glusterClientsCommand(config), signal)).stdout);
+    return brickLinks((await reader.read(catalogue.glusterClientsCommand(config), signal)).stdout);
   } catch (thrown) {
     if (!isHpchaError(thrown) || (thrown.code !== 'command' && thrown.code !== 'timeout')) throw thrown;
     return null;
@@ -269,7 +269,7 @@ type MountAnswer = {readonly answers: boolean; readonly error: Text | null};
 /** A mount that fails or hangs is a fact about the mount; it must not cost us the other facts. */
 async function askMount(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<MountAnswer> {
   try {
-    const output = await reader.look(catalogue.glusterMountCommand(config), signal);
+    const output = await reader.read(catalogue.glusterMountCommand(config), signal);
     return {answers: true, error: output.stderr.trim() || null};
   } catch (thrown) {
     if (!isHpchaError(thrown) || (thrown.code !== 'command' && thrown.code !== 'timeout')) throw thrown;

@@ -7,14 +7,14 @@ import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 
-const lookTimeoutMs = 10_000;
+const readTimeoutMs = 10_000;
 
 /** One look of a check on its own host; output that was cut is not an answer. */
-export async function lookAt(
+export async function inspect(
   context: CheckContext,
   argv: Argv,
   signal: AbortSignal,
-  timeoutMs = lookTimeoutMs,
+  timeoutMs = readTimeoutMs,
 ): Promise<Output> {
   const output = await context.inspector(context.host).inspect(argv, {timeoutMs}, signal);
   if (output.truncated) {
@@ -28,7 +28,7 @@ export async function lookAt(
 }
 
 async function unitState(context: CheckContext, unit: string, signal: AbortSignal): Promise<string> {
-  const output = await lookAt(context, ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', unit], signal);
+  const output = await inspect(context, ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', unit], signal);
   const state = output.stdout.trim();
   if (output.exitCode === 0 && state !== '') return state;
   throw new HpchaError({
@@ -54,7 +54,7 @@ export const hostChecks: CheckGroup = {
   /** names: all of them are installed, says dpkg. */
   'packages-installed': async (context, args, signal) => {
     const names = listArg(args, 'names');
-    const output = await lookAt(
+    const output = await inspect(
       context,
       ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', ...names],
       signal,
@@ -74,7 +74,7 @@ export const hostChecks: CheckGroup = {
   },
   'path-exists': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const output = await lookAt(context, ['test', '-e', path], signal);
+    const output = await inspect(context, ['test', '-e', path], signal);
     return holds(
       output.exitCode === 0,
       output.exitCode === 0 ? t('{path} is there', {path}) : t('{path} is not there', {path}),
@@ -85,7 +85,7 @@ export const hostChecks: CheckGroup = {
   'file-fresh': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const within = numberArg(args, 'seconds');
-    const output = await lookAt(
+    const output = await inspect(
       context,
       ['sh', '-c', 'echo $(($(date +%s) - $(stat -c %Y "$1")))', 'hpcha-age', path],
       signal,
@@ -98,7 +98,7 @@ export const hostChecks: CheckGroup = {
   /** port: something listens on it. */
   'port-open': async (context, args, signal) => {
     const port = numberArg(args, 'port');
-    const output = await lookAt(context, ['ss', '-Hltn', `sport = :${port}`], signal);
+    const output = await inspect(context, ['ss', '-Hltn', `sport = :${port}`], signal);
     const open = output.exitCode === 0 && output.stdout.trim() !== '';
     return holds(open, open ? t('port {port} is open', {port}) : t('nothing listens on port {port}', {port}));
   },
@@ -118,7 +118,7 @@ export const hostChecks: CheckGroup = {
   },
 
   'firewall-loaded': async (context, _args, signal) => {
-    const output = await lookAt(context, ['nft', 'list', 'table', 'inet', 'hpcha'], signal);
+    const output = await inspect(context, ['nft', 'list', 'table', 'inet', 'hpcha'], signal);
     const loaded = output.exitCode === 0;
     return holds(
       loaded,
@@ -130,7 +130,7 @@ export const hostChecks: CheckGroup = {
 };
 
 async function mountedTypes(context: CheckContext, path: string, signal: AbortSignal): Promise<readonly string[]> {
-  const output = await lookAt(context, ['cat', '/proc/mounts'], signal);
+  const output = await inspect(context, ['cat', '/proc/mounts'], signal);
   const lines = output.stdout.split('\n').map((line) => line.split(' '));
   return lines.filter(([, target]) => target === path).flatMap(([, , type]) => (type === undefined ? [] : [type]));
 }

@@ -281,11 +281,11 @@ function wordOf(facts: HostFacts, findings: readonly Finding[], host: HostName):
   if (worst === undefined)
     return word('host.load', {load: facts.load1 < facts.cpus ? `<${facts.cpus}` : Math.round(facts.load1)});
   if (worst.code.startsWith('Disk')) return word('host.disk', {percent: worst.params['percent'] ?? ''});
-  const id = wordsOfCodes[worst.code];
+  const id = textsOfCodes[worst.code];
   return id === undefined ? verbatim(worst.code) : word(id);
 }
 
-const wordsOfCodes: Readonly<Record<string, WordId>> = {
+const textsOfCodes: Readonly<Record<string, WordId>> = {
   FilesystemReadOnly: 'host.read-only',
   InodesFilling: 'host.inodes',
   MemoryLow: 'host.memory',

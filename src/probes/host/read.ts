@@ -244,7 +244,7 @@ function surelyOff(clock: string, asked: {readonly from: number; readonly to: nu
 async function failedUnits(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
   const count = /^NFailedUnits=(\d+)$/m.exec(mustHave(answers, managerCommand(), reader.host).stdout)?.[1];
   if (count === '0') return [];
-  return parseFailedUnits((await reader.look(catalogue.hostFailedUnitsCommand(), signal)).stdout);
+  return parseFailedUnits((await reader.read(catalogue.hostFailedUnitsCommand(), signal)).stdout);
 }
 
 /** A chronyd that is stopped corrects no clock. One that runs and does not talk to us, or none at all, is not accused. */

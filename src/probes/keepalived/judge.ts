@@ -167,7 +167,7 @@ export function judgeKeepalived(input: JudgeInput): JudgePart {
     else if (reading.kind === 'lost') {
       const judged = lostCell(input, 'keepalived', host.host, reading);
       cells[host.host] = judged.cell;
-      lost.push(...judged.findings, ...(judged.standing === 'lost' ? [daemonLost(view, host)] : []));
+      lost.push(...judged.findings, ...(judged.presence === 'lost' ? [daemonLost(view, host)] : []));
     } else {
       const shown = {word: wordOf(host, reading.value), facts: factsOf(host, reading.value)};
       cells[host.host] = seenCell(host.host, reading.at, seen, shown);
@@ -266,8 +266,8 @@ function factsOf(host: VipHost, facts: KeepalivedFacts): CellFacts {
 function lineOf(view: VipView): Message {
   const hosts = view.owners.map((owner) => owner.host).join(' + ');
   const nobody = view.unseen.length > 0 ? word('vip.unseen') : word('vip.nobody');
-  const place = hosts === '' ? nobody : word('vip.on', {hosts});
-  return joined([place, word('vip.ready', {count: view.backups.length})]);
+  const location = hosts === '' ? nobody : word('vip.on', {hosts});
+  return joined([location, word('vip.ready', {count: view.backups.length})]);
 }
 
 /** Controllers in BACKUP, not FAULT (docs/services.md#failure-tolerance); null where none was seen. */

@@ -182,9 +182,9 @@ export function parseMarks(stdout: string, stderr: string, where: string): Marks
 /** keepalived takes any other number than 0 for a failure (weight 0 track_file), so do we. */
 function parseMaintenance(flag: string | undefined, note: string | undefined): KeepalivedFacts['maintenance'] {
   if (flag === undefined || flag.trim() === '' || Number(flag.trim()) === 0) return null;
-  const said = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
-  if (!said.success) return {owner: '?', reason: '?', since: 0};
-  return {owner: said.data.owner, reason: said.data.reason, since: said.data.since};
+  const reported = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
+  if (!reported.success) return {owner: '?', reason: '?', since: 0};
+  return {owner: reported.data.owner, reason: reported.data.reason, since: reported.data.since};
 }
 
 const noteSchema = z.looseObject({
@@ -257,7 +257,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
   timeoutMs: 5000,
   async read(reader, {config, controller}, signal) {
     const {vip} = config.network;
-    const looks = [
+    const commands = [
       keepalivedUnitCommand,
       addressesCommand,
       vipNeighbourCommand(vip),
@@ -266,7 +266,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
       keepalivedClockCommand,
       keepalivedSetupCommand,
     ];
-    const [conf, ...results] = await reader.readAll([keepalivedConfCommand(), ...looks], signal);
+    const [conf, ...results] = await reader.readAll([keepalivedConfCommand(), ...commands], signal);
     // All of it is local and quick: whatever fails here leaves no picture that could be trusted, so it fails as a whole.
     const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
@@ -275,7 +275,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const files = await withIncludes(
       reader,
       wholeText(conf) ?? '',
-      {includeOf: keepalivedInclude, look: keepalivedConfCommand},
+      {includeOf: keepalivedInclude, read: keepalivedConfCommand},
       signal,
     );
     const setup =

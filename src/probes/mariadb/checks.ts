@@ -5,7 +5,7 @@ import type {CheckResult} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
-import {lookAt} from '../host/checks.ts';
+import {inspect} from '../host/checks.ts';
 import {
   datadir,
   galeraFilesCommand,
@@ -103,11 +103,11 @@ export const galeraChecks: CheckGroup = {
 
   /** No server process, no state transfer, and systemd does not hold it for running. */
   'galera-at-rest': async (context, _args, signal) => {
-    const processes = await lookAt(context, galeraProcessesCommand().argv, signal);
+    const processes = await inspect(context, galeraProcessesCommand().argv, signal);
     if (processes.exitCode === 0) return no(`runs: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
     if (processes.exitCode !== 1) return unknown(t('the process table cannot be read'));
     const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', 'mariadb.service'] as const;
-    const state = (await lookAt(context, argv, signal)).stdout.trim();
+    const state = (await inspect(context, argv, signal)).stdout.trim();
     return holds(['inactive', 'failed'].includes(state), t('mariadb.service is {state}', {state}));
   },
 
@@ -151,8 +151,8 @@ export const galeraChecks: CheckGroup = {
 
 async function recorded(context: CheckContext, signal: AbortSignal): Promise<CheckResult> {
   const [records, times] = await Promise.all([
-    lookAt(context, galeraRecordsCommand().argv, signal),
-    lookAt(context, galeraRecordTimesCommand().argv, signal),
+    inspect(context, galeraRecordsCommand().argv, signal),
+    inspect(context, galeraRecordTimesCommand().argv, signal),
   ]);
   const {recovered} = parseGaleraRecords(records.stdout, times.stdout);
   if (recovered === null) return no(t('no position was recorded'));
@@ -162,8 +162,8 @@ async function recorded(context: CheckContext, signal: AbortSignal): Promise<Che
 
 async function files(context: CheckContext, signal: AbortSignal) {
   const [listing, state] = await Promise.all([
-    lookAt(context, galeraFilesCommand().argv, signal),
-    lookAt(context, galeraStateCommand().argv, signal),
+    inspect(context, galeraFilesCommand().argv, signal),
+    inspect(context, galeraStateCommand().argv, signal),
   ]);
   const {databases, files: names} = parseDatadir(listing, context.host);
   const prefix = `${datadir}/grastate.dat:`;

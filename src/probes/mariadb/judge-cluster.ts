@@ -103,7 +103,7 @@ function oneMember(input: JudgeInput, view: GaleraView, main: PrimaryView, membe
     return [found('GaleraPartitionMinority', 'critical', host, {status: outsideAs(facts)}, proof, remedy)];
   }
   if (speaks) return [];
-  return silentFindings(input, host, facts, listed, proof);
+  return unresponsiveFindings(input, host, facts, listed, proof);
 }
 
 /** Why it is outside: cut off from the others, or voted out by them. */
@@ -115,13 +115,13 @@ function outsideAs({status}: GaleraFacts): string {
 
 /** Not reachable, and not in the component either. Which of the two reasons it is, is the controller's own finding. */
 function absentFindings(input: JudgeInput, host: HostName, proof: string): readonly Finding[] {
-  const {standing} = witnessOf(input, host);
-  if (standing === 'reached') return [];
-  return [found('GaleraNodeLost', 'warning', host, {}, proof, standing === 'lost' ? 'start' : undefined)];
+  const {presence} = witnessOf(input, host);
+  if (presence === 'reached') return [];
+  return [found('GaleraNodeLost', 'warning', host, {}, proof, presence === 'lost' ? 'start' : undefined)];
 }
 
 /** Reached, and its server does not speak. */
-function silentFindings(
+function unresponsiveFindings(
   input: JudgeInput,
   host: HostName,
   facts: GaleraFacts,
@@ -234,17 +234,17 @@ function differentHistories(view: GaleraView): Finding {
 
 /** Two views of one history: a change of view looks so for a moment, so only the second sample makes it a split brain. */
 function twoPrimaries(input: JudgeInput, view: GaleraView): readonly Finding[] {
-  if (!looksTorn(view)) return [];
+  if (!seemsTorn(view)) return [];
   const raw = view.views.map((each) => `${each.hosts.join(',')}: ${each.key} size ${each.size}`).join('\n');
   const names = view.views.map((each) => each.hosts.join('+')).join(' / ');
-  const before = (earlier: Snapshot): boolean => looksTorn(galeraView(earlier, input.config));
+  const before = (earlier: Snapshot): boolean => seemsTorn(galeraView(earlier, input.config));
   return confirmation(input, before) === 'confirmed'
     ? [clusterFinding('GaleraSplitBrain', 'critical', {kind: 'TwoPrimariesSameHistory', names}, raw)]
     : [clusterFinding('GaleraViewsDiffer', 'warning', {names}, raw)];
 }
 
 /** Several views whose members are disjoint, or that count more members than there can be. */
-function looksTorn(view: GaleraView): boolean {
+function seemsTorn(view: GaleraView): boolean {
   if (view.views.length < 2) return false;
   const all = view.views.flatMap((each) => each.incoming);
   const disjoint = new Set(all).size === all.length;
@@ -269,9 +269,11 @@ function allDown({snapshot, config}: JudgeInput, view: GaleraView): Finding {
 
 /** Some are silent, so nobody may say "all down" (unreachable is not down). */
 function unobservable(view: GaleraView): Finding {
-  const silent: HostName[] = view.members.filter((member) => !isObservedDown(member)).map((member) => member.host);
+  const unresponsive: HostName[] = view.members
+    .filter((member) => !isObservedDown(member))
+    .map((member) => member.host);
   const raw = view.members.map(({host, reading}) => `${host} ${seenState(reading)}`).join('\n');
-  return clusterFinding('GaleraUnobservable', 'unknown', {names: silent.join(', ')}, raw);
+  return clusterFinding('GaleraUnobservable', 'unknown', {names: unresponsive.join(', ')}, raw);
 }
 
 function seenState(reading: GaleraView['members'][number]['reading']): string {

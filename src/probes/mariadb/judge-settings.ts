@@ -56,7 +56,7 @@ function leftoverFindings(input: JudgeInput, host: HostName, facts: GaleraFacts)
 function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts): readonly Finding[] {
   const variables = facts.variables;
   if (variables === null) return [];
-  const say = (code: string, level: FindingLevel, params: Finding['params'], remedy?: string): Finding =>
+  const finding = (code: string, level: FindingLevel, params: Finding['params'], remedy?: string): Finding =>
     found(
       code,
       level,
@@ -72,13 +72,13 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
   const reject = variables['wsrep_reject_queries'] ?? 'NONE';
   const asked = input.config.database.flush_at_commit === 0;
   return [
-    ...dangerous.map((name) => say('GaleraIgnoresQuorum', 'critical', {option: name})),
+    ...dangerous.map((name) => finding('GaleraIgnoresQuorum', 'critical', {option: name})),
     ...(variables['innodb_flush_log_at_trx_commit'] === '0'
-      ? [say('GaleraFlushOff', asked ? 'info' : 'warning', {}, asked ? undefined : 'start')]
+      ? [finding('GaleraFlushOff', asked ? 'info' : 'warning', {}, asked ? undefined : 'start')]
       : []),
-    ...slowDetection(options).map((params) => say('GaleraSlowDetection', 'info', params, 'start')),
-    ...(variables['read_only'] === 'ON' ? [say('GaleraReadOnly', 'warning', {})] : []),
-    ...(reject === 'NONE' ? [] : [say('GaleraRejectsQueries', 'warning', {value: reject})]),
+    ...slowDetection(options).map((params) => finding('GaleraSlowDetection', 'info', params, 'start')),
+    ...(variables['read_only'] === 'ON' ? [finding('GaleraReadOnly', 'warning', {})] : []),
+    ...(reject === 'NONE' ? [] : [finding('GaleraRejectsQueries', 'warning', {value: reject})]),
   ];
 }
 

@@ -68,12 +68,12 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   intervalMs: 0,
   timeoutMs: 10_000,
   read: async (reader, {config, controller}, signal) => {
-    const looks = [catalogue.galeraRecordsCommand(), catalogue.galeraRecordTimesCommand()];
+    const commands = [catalogue.galeraRecordsCommand(), catalogue.galeraRecordTimesCommand()];
     const [records, answers] = await Promise.all([
-      reader.readAll(looks, signal).then(answersOf),
+      reader.readAll(commands, signal).then(answersOf),
       askPeers(reader, controller.hostname, config, signal),
     ]);
-    const texts = looks.map((look) => mustHave(records, look, reader.host).stdout);
+    const texts = commands.map((command) => mustHave(records, command, reader.host).stdout);
     return {...parseGaleraRecords(texts[0] ?? '', texts[1] ?? ''), answers};
   },
 };

@@ -119,7 +119,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     const listing = parseDatadir(mustHave(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
     const first = wholeText(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
-    const fetching = {includeOf: mariadbInclude, look: catalogue.galeraOptionsCommand, covered: catalogue.optionRoots};
+    const fetching = {includeOf: mariadbInclude, read: catalogue.galeraOptionsCommand, covered: catalogue.optionRoots};
     const options = first === '' ? null : await withIncludes(reader, first, fetching, signal);
     const facts = {
       unit,

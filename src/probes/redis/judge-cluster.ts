@@ -8,7 +8,7 @@ import {
   type ClusterView,
   clusterView,
   goodReplicasOf,
-  placeOf,
+  locationOf,
   slotTable,
 } from '../../cluster/redis-cluster.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -31,12 +31,12 @@ export function judgeCluster(input: JudgeInput, view: ClusterView): readonly Fin
 /** No node answers anywhere. Down only where every controller was seen, or is confirmed to be gone. */
 function judgeNobody(input: JudgeInput, view: ClusterView): readonly Finding[] {
   const seen = view.hosts.some((host) => host.reading.kind === 'seen');
-  const silent = view.hosts.some(
+  const unresponsive = view.hosts.some(
     (host) =>
-      (host.reading.kind === 'lost' && witnessOf(input, host.host).standing !== 'lost') ||
+      (host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost') ||
       host.facts?.instances.some((instance) => instance.unit === null || isRunning(instance.unit)),
   );
-  if (!seen || silent) return [];
+  if (!seen || unresponsive) return [];
   const evidence = {command: 'systemctl show redis-server', raw: 'no instance runs'};
   return [{code: 'RedisClusterDown', level: 'critical', where: 'cluster', service: 'redis', params: {}, evidence}];
 }
@@ -115,8 +115,8 @@ function disagrees(view: ClusterView): boolean {
  */
 function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Finding[] {
   const worst = new Map<string, Finding>();
-  const heard = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
-  for (const opinion of [reference, ...heard]) {
+  const received = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
+  for (const opinion of [reference, ...received]) {
     for (const node of opinion.nodes) {
       const code = codeOfNode(node);
       if (code === null || isExplained(view, node)) continue;
@@ -168,7 +168,8 @@ function judgePlacement(view: ClusterView): readonly Finding[] {
   const evidence = {command: 'CLUSTER NODES', raw};
   const alone = view.masters
     .filter(
-      (master) => master.alive && !goodReplicasOf(view, master).some((replica) => placeOf(replica) !== placeOf(master)),
+      (master) =>
+        master.alive && !goodReplicasOf(view, master).some((replica) => locationOf(replica) !== locationOf(master)),
     )
     .map((master): Finding => {
       const params = {node: `${master.ip}:${master.port}`};

@@ -24,8 +24,8 @@ export function judgeInstance(
   instance: RedisInstanceFacts,
   before: RedisInstanceFacts | null,
 ): readonly Finding[] {
-  const silent = judgeSilence(host, instance);
-  if (silent !== null) return [silent];
+  const unresponsive = judgeSilence(host, instance);
+  if (unresponsive !== null) return [unresponsive];
   return [...judgePersistence(host, instance), ...judgeMemory(host, instance, before), ...judgeLoading(host, instance)];
 }
 
@@ -220,11 +220,11 @@ export function lagBytes(view: SentinelView, host: RedisHost): number | null {
   const head = numberIn(masterInfo, 'master_repl_offset');
   const own = numberIn(dataInstance(host)?.info, 'slave_repl_offset');
   if (head === null || own === null) return null;
-  const told = Object.entries(masterInfo ?? {})
+  const reported = Object.entries(masterInfo ?? {})
     .filter(([key, value]) => /^slave\d+$/.test(key) && value.includes(`ip=${host.address},`))
     .map(([, value]) => Number(/offset=(\d+)/.exec(value)?.[1] ?? Number.NaN))
     .filter((offset) => Number.isFinite(offset));
-  return Math.max(0, head - Math.max(own, ...told));
+  return Math.max(0, head - Math.max(own, ...reported));
 }
 
 function judgeMaster(input: JudgeInput, view: SentinelView): readonly Finding[] {
@@ -252,7 +252,7 @@ const goodLagSeconds = 10;
 /** A replica that we cannot see, and that its master feeds all the same: unreachable for us is not gone. */
 function isFedUnseen(input: JudgeInput, view: SentinelView, master: RedisHost, host: RedisHost): boolean {
   if (roleOf(host) !== null || isStopped(host) || peerWord(view.opinions, host, 'data') === 'down') return false;
-  if (witnessOf(input, host.host).standing === 'lost') return false;
+  if (witnessOf(input, host.host).presence === 'lost') return false;
   return Object.entries(dataInstance(master)?.info ?? {}).some(([key, value]) => {
     if (!/^slave\d+$/.test(key) || !value.includes(`ip=${host.address},`) || !value.includes('state=online'))
       return false;

@@ -85,7 +85,7 @@ function isNamedDown(input: JudgeInput, view: SentinelView): boolean {
   // `s_down` of one sentinel is its own trouble while another one hears the master; `o_down` is the word of a quorum.
   const agreed = view.opinions.some((opinion) => opinion.flags.includes('o_down'));
   return (
-    agreed || peerWord(view.opinions, named, 'data') === 'down' || witnessOf(input, named.host).standing === 'lost'
+    agreed || peerWord(view.opinions, named, 'data') === 'down' || witnessOf(input, named.host).presence === 'lost'
   );
 }
 
@@ -128,9 +128,9 @@ function judgeNamedDown(view: SentinelView, named: RedisHost): Finding {
 
 /** Not seen or not answering us, and nobody confirms that it is gone: it may be serving. */
 function mayBeAlive(input: JudgeInput, view: SentinelView, host: RedisHost): boolean {
-  if (host.reading.kind === 'lost') return witnessOf(input, host.host).standing !== 'lost';
-  const mute = dataInstance(host)?.info === null && !isStopped(host);
-  return mute && peerWord(view.opinions, host, 'data') !== 'down';
+  if (host.reading.kind === 'lost') return witnessOf(input, host.host).presence !== 'lost';
+  const unresponsive = dataInstance(host)?.info === null && !isStopped(host);
+  return unresponsive && peerWord(view.opinions, host, 'data') !== 'down';
 }
 
 function clusterFinding(view: SentinelView, given: Pick<Finding, 'code' | 'level' | 'params'>): Finding {
@@ -168,12 +168,12 @@ export function judgeSentinels(input: JudgeInput, view: SentinelView): readonly 
 /** A sentinel that answers says itself that it has no quorum; where none does, the units of all of them tell the same. */
 function judgeTooFew(input: JudgeInput, view: SentinelView): readonly Finding[] {
   const sentinels = view.hosts.flatMap((host) => sentinelOf(host) ?? []);
-  const told = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
+  const reported = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
   const mayRunUnseen = view.hosts.some(
-    ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).standing !== 'lost',
+    ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost',
   );
   const running = sentinels.filter(({unit}) => isRunning(unit)).length;
-  if (sentinels.length === 0 || told || mayRunUnseen || running >= neededSentinels(view)) return [];
+  if (sentinels.length === 0 || reported || mayRunUnseen || running >= neededSentinels(view)) return [];
   const params = {running, all: view.hosts.length};
   return [{code: 'RedisSentinelsTooFew', level: 'critical', where: 'cluster', service: 'redis', params}];
 }

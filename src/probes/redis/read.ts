@@ -130,16 +130,16 @@ export function parseClusterNodes(reply: RedisReply, where: string): readonly Re
 
 function parseClusterNode(line: string, where: string): RedisClusterNodeFacts {
   const [id, address, flags, master, , , epoch, linkState, ...slotWords] = line.trim().split(' ');
-  const place = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
-  if (id === undefined || place === null || flags === undefined || linkState === undefined) {
+  const location = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
+  if (id === undefined || location === null || flags === undefined || linkState === undefined) {
     throw notAnAnswer(where, `a line of CLUSTER NODES that is none: ${line.slice(0, 80)}`);
   }
   // `[93-<-id]` and `[77->-id]` are slots on the move; they are not owned on account of that word.
   const owned = slotWords.filter((word) => /^\d+(-\d+)?$/.test(word));
   return {
     id,
-    ip: place[1] ?? '',
-    port: integer(place[2] ?? '', where),
+    ip: location[1] ?? '',
+    port: integer(location[2] ?? '', where),
     flags: flags.split(',').filter((flag) => flag !== '' && flag !== 'noflags'),
     masterId: master === undefined || master === '-' ? null : master,
     linkState,
@@ -220,7 +220,7 @@ async function readUnits(
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, UnitFacts>> {
-  const output = await reader.look(redisUnitsCommand(config), signal);
+  const output = await reader.read(redisUnitsCommand(config), signal);
   return parseUnitShow(output.stdout, redisUnits(config), reader.host);
 }
 
@@ -267,15 +267,17 @@ async function readInstance(
   unit: UnitFacts,
   signal: AbortSignal,
 ): Promise<RedisInstanceFacts> {
-  const silent = {port, unit, info: null, config: null, clusterInfo: null, clusterNodes: null};
+  const unresponsive = {port, unit, info: null, config: null, clusterInfo: null, clusterNodes: null};
   // Nothing listens where nothing runs; asking would only cost a connection that is refused.
-  if (unit.active === 'not-found') return {...silent, error: t('{path} does not exist', {path: unit.unit})};
+  if (unit.active === 'not-found') return {...unresponsive, error: t('{path} does not exist', {path: unit.unit})};
   const ask = asker(reader, port, signal);
   const [info, config] = await Promise.all([
     ask(redisInfoQuery, (reply) => parseInfo(reply, reader.host)),
     readSettings(ask, reader.host),
   ]);
-  return 'error' in info ? {...silent, error: info.error} : {...silent, info: info.value, config, error: null};
+  return 'error' in info
+    ? {...unresponsive, error: info.error}
+    : {...unresponsive, info: info.value, config, error: null};
 }
 
 async function readClusterInstance(
@@ -304,8 +306,8 @@ async function readSentinel(
   unit: UnitFacts,
   signal: AbortSignal,
 ): Promise<SentinelFacts> {
-  const silent = {unit, master: null, sentinels: null, replicas: null, quorumCheck: null, tilt: null};
-  if (!isRunning(unit)) return {...silent, error: `${unit.unit} is ${unit.active}`};
+  const unresponsive = {unit, master: null, sentinels: null, replicas: null, quorumCheck: null, tilt: null};
+  if (!isRunning(unit)) return {...unresponsive, error: `${unit.unit} is ${unit.active}`};
   const ask = asker(reader, sentinelPort, signal);
   const {host} = reader;
   const [master, sentinels, replicas, quorum, info] = await Promise.all([

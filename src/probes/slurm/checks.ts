@@ -17,7 +17,7 @@ function inspect(context: CheckContext, argv: Argv, signal: AbortSignal): Promis
 }
 
 /** The first line of what a command complained about, or of what it said. */
-function said(output: Output): string {
+function textOf(output: Output): string {
   const text = output.stderr.trim() === '' ? output.stdout : output.stderr;
   return text.trim().split('\n')[0]?.slice(0, 200) ?? '';
 }
@@ -25,18 +25,18 @@ function said(output: Output): string {
 /** A credential made here is accepted here; the same key on other machines is the digests' business. */
 async function mungeWorks(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['sh', '-c', 'munge -n | unmunge'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('munge accepts its own credential') : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('munge accepts its own credential') : textOf(output));
 }
 
 /** The key in use is the one that this program keeps: only then may it be written on another machine. */
 async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
-  const [used, kept] = await Promise.all([
+  const [used, retained] = await Promise.all([
     inspector.readFile(textArg(args, 'file'), signal),
     inspector.readFile('/etc/hpcha/secrets/munge', signal),
   ]);
   if (used === null) return unknown(t('{path} is not there', {path: textArg(args, 'file')}));
-  const same = kept !== null && kept.content.trim() === used.content.trim();
+  const same = retained !== null && retained.content.trim() === used.content.trim();
   const advice = 'copy it to the new machine by hand: install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
   return holds(
     same,
@@ -47,7 +47,7 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
 /** The unit runs, and accounting answers from here (through the active slurmdbd, wherever that is). */
 async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const units = ['slurmdbd.service'] as const;
-  const shown = await context.reader(context.host).look(unitShowCommand('slurmdbd-unit', units), signal);
+  const shown = await context.reader(context.host).read(unitShowCommand('slurmdbd-unit', units), signal);
   const unit = parseUnitShow(shown.stdout, units, context.host).get('slurmdbd.service');
   if (!isRunning(unit)) return no(t('slurmdbd is {state}', {state: unit?.active ?? 'unknown'}));
   const sacctmgr = `${textArg(args, 'bin')}sacctmgr`;
@@ -56,7 +56,7 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
     [sacctmgr, '--noheader', '--parsable2', 'show', 'cluster', 'format=cluster'],
     signal,
   );
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting answers') : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting answers') : textOf(output));
 }
 
 /** This controller answers a ping, whether it is in control or stands by. */
@@ -79,14 +79,14 @@ async function slurmctldAnswers(context: CheckContext, args: Args, signal: Abort
 /** Some controller is in control: it answers what a standby refuses to answer. */
 async function inControl(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%D'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('slurmctld answers for the cluster') : said(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('slurmctld answers for the cluster') : textOf(output));
 }
 
 /** path, index: the newest heartbeat was written by that controller (0 is the first SlurmctldHost). */
 async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', textArg(args, 'path')], signal);
   const index = output.stdout.trim();
-  if (output.exitCode !== 0 || index === '') return unknown(said(output) || t('no heartbeat can be read'));
+  if (output.exitCode !== 0 || index === '') return unknown(textOf(output) || t('no heartbeat can be read'));
   return holds(index === textArg(args, 'index'), t('the heartbeat is written by controller {index}', {index}));
 }
 
@@ -95,7 +95,7 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
   const wanted = listArg(args, 'nodes');
   const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%E'] as const;
   const output = await inspect(context, argv, signal);
-  if (output.exitCode !== 0) return no(said(output));
+  if (output.exitCode !== 0) return no(textOf(output));
   const states = new Map(
     output.stdout.split('\n').flatMap((line) => {
       const [nodes = '', state = '', reason = ''] = line.split('|');
@@ -124,8 +124,9 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
       return {host, output, present: output.stdout.trim() !== ''};
     }),
   );
-  const silent = seen.filter(({output}) => output.exitCode !== 0);
-  if (silent.length > 0) return unknown(silent.map(({host, output}) => `${host}: ${said(output)}`).join(', '));
+  const unresponsive = seen.filter(({output}) => output.exitCode !== 0);
+  if (unresponsive.length > 0)
+    return unknown(unresponsive.map(({host, output}) => `${host}: ${textOf(output)}`).join(', '));
   const wrong = seen.filter(({present}) => present !== wanted).map(({host}) => host);
   const word = wanted ? 'does not see' : 'still sees';
   return holds(

@@ -10,17 +10,17 @@ import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {slurmInclude} from './conf.ts';
 
-type SlurmPlace = Pick<ClusterConfig['slurm'], 'prefix'>;
+type SlurmLocation = Pick<ClusterConfig['slurm'], 'prefix'>;
 
 export const slurmUnits = ['slurmctld.service', 'slurmdbd.service', 'munge.service'] as const;
 
 /** A program of Slurm: the distribution's, or the one under `slurm.prefix`. */
-export function slurmProgram(slurm: SlurmPlace, name: string): string {
+export function slurmProgram(slurm: SlurmLocation, name: string): string {
   return slurm.prefix === undefined ? name : `${slurm.prefix}/bin/${name}`;
 }
 
 /** slurm.conf: where the distribution's packages have it, or under `slurm.prefix`. */
-export function slurmConfPath(slurm: SlurmPlace): string {
+export function slurmConfPath(slurm: SlurmLocation): string {
   return `${slurmFolder(slurm.prefix)}/slurm.conf`;
 }
 
@@ -47,12 +47,15 @@ export const slurmctldFilesCommand: ReadCommand = defineCommand(
 );
 
 /** All but comments, passwords and the lines of nodes, of which there may be thousands. Exit 1, 2: nothing, no file. */
-export function slurmConfCommand(slurm: SlurmPlace, targets: readonly string[] = [slurmConfPath(slurm)]): ReadCommand {
+export function slurmConfCommand(
+  slurm: SlurmLocation,
+  targets: readonly string[] = [slurmConfPath(slurm)],
+): ReadCommand {
   const unwanted = '^[[:space:]]*(#|$|(NodeName|PartitionName|NodeSet|DownNodes)[[:space:]]*=)|Pass[[:space:]]*=';
   return defineCommand('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {answers: [0, 1, 2]});
 }
 
-export function slurmConfDigestCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmConfDigestCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
 }
 
@@ -67,13 +70,13 @@ export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-diges
  * waits ten seconds for a controller that accepts but cannot answer (munge stopped there), so it is ended before that (124),
  * and writes line by line, so that what it has learned by then is not lost.
  */
-export function slurmPingCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmPingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
   return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 4000});
 }
 
 /** One controller alone. Where phase 4 wrote no such file, it says nothing. */
-export function slurmOwnPingCommand(slurm: SlurmPlace, address: string): ReadCommand {
+export function slurmOwnPingCommand(slurm: SlurmLocation, address: string): ReadCommand {
   const argv = [
     'timeout',
     '2.5',
@@ -96,7 +99,7 @@ export const slurmctldLogCommand: ReadCommand = defineCommand(
 export const olderSlurmConfPath = '/etc/slurm-llnl/slurm.conf';
 
 /** Of `auth/slurm`, which needs no munge: slurm.jwks where there is one, else slurm.key. */
-export function slurmKeyDigestCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmKeyDigestCommand(slurm: SlurmLocation): ReadCommand {
   const files = ['jwks', 'key'].map((ending) => slurmConfPath(slurm).replace(/conf$/, ending));
   return defineCommand('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
 }
@@ -104,7 +107,7 @@ export function slurmKeyDigestCommand(slurm: SlurmPlace): ReadCommand {
 /** Exit code of timeout(1). */
 export const slurmPingCutOff = 124;
 
-export function slurmVersionCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmVersionCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-version', [slurmProgram(slurm, 'scontrol'), '--version']);
 }
 
@@ -123,23 +126,23 @@ export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
 export const slurmClockCommand: ReadCommand = defineCommand('slurm-clock', ['date', '+%s.%N']);
 
 /** Nodes grouped by state and reason: as many lines as there are groups, whatever the number of nodes. */
-export function slurmNodesCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmNodesCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-o', '%T|%D|%N|%E'] as const;
   return defineCommand('slurm-nodes', argv, {timeoutMs: 3500});
 }
 
-export function slurmPartitionsCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmPartitionsCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'scontrol'), '-a', '-o', 'show', 'partition'] as const;
   return defineCommand('slurm-partitions', argv, {timeoutMs: 3500});
 }
 
 /** Job counts (slurmctld counts them anew every half minute) and queues; squeue would ship every job to count them. */
-export function slurmLoadCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmLoadCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-load', [slurmProgram(slurm, 'sdiag')], {timeoutMs: 3500});
 }
 
 /** Exit code 1: slurmdbd does not answer. */
-export function slurmAccountingCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'sacctmgr'), '-n', '-P', 'show', 'cluster', 'format=Cluster,ControlHost'] as const;
   return defineCommand('slurm-accounting', argv, {answers: [0, 1], timeoutMs: 3500});
 }
@@ -156,26 +159,26 @@ export const slurmJobsWidths = {state: 14, name: 19} as const;
  * that the answer fits for some twenty thousand jobs; beyond that it is cut, and `slurm-begun-jobs` is asked instead. Asked by one controller
  * at a time, for job events; nothing is judged by it.
  */
-export function slurmJobsCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmJobsCommand(slurm: SlurmLocation): ReadCommand {
   return jobsCommand(slurm, 'slurm-jobs', 'all');
 }
 
 /** The same without the jobs that wait: of a long queue nearly all do. squeue takes these names in every version since 20.11. */
-export function slurmBegunJobsCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmBegunJobsCommand(slurm: SlurmLocation): ReadCommand {
   const begun = 'RUNNING,COMPLETING,CONFIGURING,SUSPENDED,STOPPED';
   const ended = 'COMPLETED,FAILED,CANCELLED,TIMEOUT,NODE_FAIL,PREEMPTED,BOOT_FAIL,DEADLINE,OUT_OF_MEMORY';
   return jobsCommand(slurm, 'slurm-begun-jobs', `${begun},${ended}`);
 }
 
-function jobsCommand(slurm: SlurmPlace, look: string, states: string): ReadCommand {
+function jobsCommand(slurm: SlurmLocation, inspection: string, states: string): ReadCommand {
   const {state, name} = slurmJobsWidths;
   const format = `%i|%.${state}T|%u|%.${name}j`;
   const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', states, '-o', format] as const;
-  return defineCommand(look, argv, {timeoutMs: 10_000});
+  return defineCommand(inspection, argv, {timeoutMs: 10_000});
 }
 
 /** Nodes that have and use the same are one line. */
-export function slurmGpusCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmGpusCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand(
     'slurm-gpus',
     [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-e', '-O', 'Nodes:|,Gres:|,GresUsed:|'],
@@ -186,7 +189,7 @@ export function slurmGpusCommand(slurm: SlurmPlace): ReadCommand {
 }
 
 /** In the order of the scheduler; without names, which users choose. */
-export function slurmQueueCommand(slurm: SlurmPlace): ReadCommand {
+export function slurmQueueCommand(slurm: SlurmLocation): ReadCommand {
   const columns = 'JobArrayID:|,UserName:|,State:|,StartTime:|,tres-alloc:|,Reason:|';
   return defineCommand('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
     timeoutMs: 3500,
@@ -195,33 +198,33 @@ export function slurmQueueCommand(slurm: SlurmPlace): ReadCommand {
 
 /** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
 export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
-  const place = config.slurm;
+  const location = config.slurm;
   return [
     slurmUnitsCommand,
-    slurmConfCommand(place),
+    slurmConfCommand(location),
     ...slurmIncludes(config).map((path, index) => ({
-      ...slurmConfCommand(place, grepTargets(path)),
+      ...slurmConfCommand(location, grepTargets(path)),
       name: `slurm-include-${index}`,
     })),
-    slurmConfDigestCommand(place),
+    slurmConfDigestCommand(location),
     mungeKeyDigestCommand,
-    slurmPingCommand(place),
-    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(place, ip_address)),
+    slurmPingCommand(location),
+    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(location, ip_address)),
     slurmctldLogCommand,
-    slurmKeyDigestCommand(place),
-    slurmVersionCommand(place),
+    slurmKeyDigestCommand(location),
+    slurmVersionCommand(location),
     slurmMountsCommand,
     slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
     slurmClockCommand,
     slurmctldFilesCommand,
-    slurmNodesCommand(place),
-    slurmPartitionsCommand(place),
-    slurmLoadCommand(place),
-    slurmGpusCommand(place),
-    slurmQueueCommand(place),
-    slurmAccountingCommand(place),
-    slurmJobsCommand(place),
-    slurmBegunJobsCommand(place),
+    slurmNodesCommand(location),
+    slurmPartitionsCommand(location),
+    slurmLoadCommand(location),
+    slurmGpusCommand(location),
+    slurmQueueCommand(location),
+    slurmAccountingCommand(location),
+    slurmJobsCommand(location),
+    slurmBegunJobsCommand(location),
   ];
 }
 

@@ -28,13 +28,13 @@ export async function wholeSlurmConf(
   reader: HostReader,
   path: string,
   first: string,
-  look: (targets: readonly string[]) => ReadCommand,
+  read: (targets: readonly string[]) => ReadCommand,
   signal: AbortSignal,
 ): Promise<string | null> {
   const includeOf = slurmInclude(
     parseSlurmConf(linesByFile(first).get(path)?.join('\n') ?? '').clusterName?.toLowerCase() ?? '',
   );
-  const files = await withIncludes(reader, first, {includeOf, look}, signal);
+  const files = await withIncludes(reader, first, {includeOf, read}, signal);
   return files === null
     ? null
     : inReadingOrder(files, path, includeOf)
@@ -48,11 +48,11 @@ export function parseSlurmConf(text: string): SlurmConfFacts {
     settings.flatMap(([name, value]) => (name.toLowerCase() === key ? [value] : []));
   const last = (key: string): string | null => all(key).at(-1) ?? null;
   const hosts = all('slurmctldhost').map((value) => value.split('(')[0] ?? '');
-  const places = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);
-  const shared = places[0]?.split(',') ?? [];
+  const locations = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);
+  const shared = locations[0]?.split(',') ?? [];
   return {
     clusterName: last('clustername'),
-    controllers: places.map((place) => place.split(',')[0] ?? ''),
+    controllers: locations.map((location) => location.split(',')[0] ?? ''),
     ...(shared.length > 1 ? {movedBetween: shared} : {}),
     stateSaveLocation: last('statesavelocation')?.replace(/(?<=[^/])\/$/, '') ?? null,
     controllerTimeoutSeconds: wholeNumber(last('slurmctldtimeout')) ?? defaultControllerTimeout,

@@ -44,7 +44,7 @@ function judgeAbsence(input: JudgeInput, view: SlurmView): readonly Finding[] {
 }
 
 function mayBeAlive(input: JudgeInput, host: SlurmHost): boolean {
-  return host.reading.kind === 'lost' && witnessOf(input, host.host).standing !== 'lost';
+  return host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost';
 }
 
 function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] {
@@ -92,10 +92,12 @@ function judgeNoHeartbeat(view: SlurmView): readonly Finding[] {
 function judgeDualControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!isDualControl(input)) return [];
   const beats = recentBeats(input);
-  const names = [...new Set(beats.map((beat) => beat.index))]
+  const names = [...new Set(beats.map((heartbeat) => heartbeat.index))]
     .map((index) => view.order[index] ?? `#${index}`)
     .join(', ');
-  const raw = beats.map((beat) => `${beat.from}: index ${beat.index} written ${beat.writtenAt}`).join('\n');
+  const raw = beats
+    .map((heartbeat) => `${heartbeat.from}: index ${heartbeat.index} written ${heartbeat.writtenAt}`)
+    .join('\n');
   return [
     {
       code: 'SlurmDualControl',
@@ -110,25 +112,25 @@ function judgeDualControl(input: JudgeInput, view: SlurmView): readonly Finding[
 }
 
 /** How many seconds lie between the first and the last of them. */
-function spanOf(beats: readonly Beat[]): number {
+function spanOf(beats: readonly Heartbeat[]): number {
   return (beats.at(-1)?.writtenAt ?? 0) - (beats[0]?.writtenAt ?? 0);
 }
 
-type Beat = {readonly from: HostName; readonly index: number; readonly writtenAt: number};
+type Heartbeat = {readonly from: HostName; readonly index: number; readonly writtenAt: number};
 
 /** What all controllers read in this snapshot and the ones before, oldest first, no older than a takeover takes. */
-function recentBeats(input: JudgeInput): readonly Beat[] {
+function recentBeats(input: JudgeInput): readonly Heartbeat[] {
   const beats = [input.snapshot, ...input.history].flatMap((snapshot) =>
-    slurmView({...input, snapshot}).hosts.flatMap((host): readonly Beat[] => {
-      const beat = host.facts?.heartbeat;
-      return beat === null || beat === undefined
+    slurmView({...input, snapshot}).hosts.flatMap((host): readonly Heartbeat[] => {
+      const heartbeat = host.facts?.heartbeat;
+      return heartbeat === null || heartbeat === undefined
         ? []
-        : [{from: host.host, index: beat.index, writtenAt: beat.writtenAt}];
+        : [{from: host.host, index: heartbeat.index, writtenAt: heartbeat.writtenAt}];
     }),
   );
-  const newest = Math.max(...beats.map((beat) => beat.writtenAt));
+  const newest = Math.max(...beats.map((heartbeat) => heartbeat.writtenAt));
   const {timeout} = slurmView(input);
-  return beats.filter((beat) => newest - beat.writtenAt <= timeout).sort((a, b) => a.writtenAt - b.writtenAt);
+  return beats.filter((heartbeat) => newest - heartbeat.writtenAt <= timeout).sort((a, b) => a.writtenAt - b.writtenAt);
 }
 
 /**
@@ -137,10 +139,11 @@ function recentBeats(input: JudgeInput): readonly Beat[] {
  */
 export function isDualControl(input: JudgeInput): boolean {
   const beats = recentBeats(input);
-  const turns = beats.filter((beat, at) => at > 0 && beat.index !== beats[at - 1]?.index).length;
-  const hosts = [...new Set(beats.map((beat) => beat.from))];
+  const turns = beats.filter((heartbeat, at) => at > 0 && heartbeat.index !== beats[at - 1]?.index).length;
+  const hosts = [...new Set(beats.map((heartbeat) => heartbeat.from))];
   const sawBoth = hosts.some(
-    (host) => new Set(beats.filter((beat) => beat.from === host).map((beat) => beat.index)).size > 1,
+    (host) =>
+      new Set(beats.filter((heartbeat) => heartbeat.from === host).map((heartbeat) => heartbeat.index)).size > 1,
   );
   return turns >= 2 && sawBoth;
 }
@@ -171,10 +174,10 @@ export function heartbeatEvidence(view: SlurmView): NonNullable<Finding['evidenc
   const raw = view.hosts
     .filter((host) => host.facts !== null)
     .map((host) => {
-      const beat = host.facts?.heartbeat;
-      if (beat === null || beat === undefined)
+      const heartbeat = host.facts?.heartbeat;
+      if (heartbeat === null || heartbeat === undefined)
         return `${host.host}: ${host.facts?.heartbeatError ?? t('no such file')}`;
-      return `${host.host}: index ${beat.index} written ${beat.writtenAt} age ${beat.ageSeconds}s ${beat.digest}`;
+      return `${host.host}: index ${heartbeat.index} written ${heartbeat.writtenAt} age ${heartbeat.ageSeconds}s ${heartbeat.digest}`;
     })
     .join('\n');
   return {command: 'od -An -v -tx1 -N16 StateSaveLocation/heartbeat', raw};
@@ -185,14 +188,14 @@ export function heartbeatEvidence(view: SlurmView): NonNullable<Finding['evidenc
 export function judgeStateDir(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!hasStandbys(view)) return [];
   return [
-    ...view.hosts.flatMap((host) => judgePlace(view, host)),
+    ...view.hosts.flatMap((host) => judgeLocation(view, host)),
     ...view.hosts.flatMap(judgeWaits),
-    ...judgeSamePlace(view),
+    ...judgeSameLocation(view),
     ...judgeSameContent(input, view),
   ];
 }
 
-function judgePlace(view: SlurmView, host: SlurmHost): readonly Finding[] {
+function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
   const {facts} = host;
   if (facts === null) return [];
   const base = {where: host.host, service: 'slurm' as const};
@@ -222,25 +225,25 @@ function judgePlace(view: SlurmView, host: SlurmHost): readonly Finding[] {
 /** L17: started before its mount, slurmctld finds an empty state directory, and begins without a single job (docs/services.md#gluster-mount). */
 function judgeWaits({host, facts}: SlurmHost): readonly Finding[] {
   const waits = facts?.waitsForMounts;
-  const place = facts?.stateLocation;
-  if (waits === undefined || place == null || place.fstype !== 'fuse.glusterfs') return [];
-  const path = `${place.path}/`;
+  const location = facts?.stateLocation;
+  if (waits === undefined || location == null || location.fstype !== 'fuse.glusterfs') return [];
+  const path = `${location.path}/`;
   if (waits.some((each) => each.endsWith('.mount') || (each.startsWith('/') && path.startsWith(`${each}/`)))) return [];
   const evidence = {command: 'systemctl cat slurmctld', raw: waits.join('\n')};
-  const params = {path: place.path};
+  const params = {path: location.path};
   return [
     {code: 'SlurmMountNotAwaited', level: 'warning', where: host, service: 'slurm', params, evidence, remedy: 'start'},
   ];
 }
 
 /** Two paths are two states: the standby would start without the jobs. */
-function judgeSamePlace(view: SlurmView): readonly Finding[] {
-  const places = view.hosts.flatMap((host) =>
+function judgeSameLocation(view: SlurmView): readonly Finding[] {
+  const locations = view.hosts.flatMap((host) =>
     host.facts?.conf?.stateSaveLocation == null ? [] : [`${host.host}: ${host.facts.conf.stateSaveLocation}`],
   );
-  const paths = new Set(places.map((place) => place.slice(place.indexOf(': ') + 2)));
+  const paths = new Set(locations.map((location) => location.slice(location.indexOf(': ') + 2)));
   return paths.size > 1
-    ? [diverged('critical', {command: 'grep StateSaveLocation slurm.conf', raw: places.join('\n')})]
+    ? [diverged('critical', {command: 'grep StateSaveLocation slurm.conf', raw: locations.join('\n')})]
     : [];
 }
 
@@ -268,11 +271,13 @@ function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean
   );
   if (all.length > 0 && without) return true;
   // The last beat of one that is gone beside the first of its successor is a takeover, not a difference.
-  const beats = all.filter((beat) => !isGoneIndex(given, view, beat.index));
+  const beats = all.filter((heartbeat) => !isGoneIndex(given, view, heartbeat.index));
   // By age, not by what the file says: readings are not made at the same moment, and each one's beat may be new.
-  const ages = beats.map((beat) => beat.ageSeconds);
+  const ages = beats.map((heartbeat) => heartbeat.ageSeconds);
   const spread = Math.max(...ages) - Math.min(...ages);
-  return beats.length > 1 && (spread > 2 * view.beat + 2 || new Set(beats.map((beat) => beat.index)).size > 1);
+  return (
+    beats.length > 1 && (spread > 2 * view.beat + 2 || new Set(beats.map((heartbeat) => heartbeat.index)).size > 1)
+  );
 }
 
 function isGoneIndex(given: Pick<JudgeInput, 'snapshot' | 'config'>, view: SlurmView, index: number): boolean {

@@ -51,8 +51,8 @@ export function parseNodes(text: string, where: string): NodeSummary {
   return {
     nodesByState: byState,
     nodesTotal: sum(groups),
-    nodesNotResponding: sum(groups.filter(isSilent)),
-    nodesDown: sum(groups.filter((group) => isSilent(group) || group.base === 'down')),
+    nodesNotResponding: sum(groups.filter(isUnresponsive)),
+    nodesDown: sum(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
     badNodes: bad.slice(0, mostGroups).map((group) => ({
       node: group.nodes.length > longestNodeList ? `${group.nodes.slice(0, longestNodeList)}…` : group.nodes,
       state: `${group.base}${group.flags}`,
@@ -93,7 +93,7 @@ function sum(groups: readonly NodeGroup[]): number {
 }
 
 /** `*`: slurmctld gets no answer from it. */
-function isSilent(group: NodeGroup): boolean {
+function isUnresponsive(group: NodeGroup): boolean {
   return group.flags.includes('*');
 }
 
@@ -112,7 +112,7 @@ const badStates = new Set([
 ]);
 
 function isBad(group: NodeGroup): boolean {
-  return isSilent(group) || badStates.has(group.base);
+  return isUnresponsive(group) || badStates.has(group.base);
 }
 
 /** One partition a line, `PartitionName=normal … State=UP … TotalNodes=1 …`. */
@@ -157,39 +157,39 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
   intervalMs: 5000,
   watchedMs: 20_000,
   timeoutMs: 5000,
-  vantages,
+  observers,
   async read(reader, {config, now, before}, signal) {
     const {slurm} = config;
-    const looks = [slurmNodesCommand(slurm), slurmPartitionsCommand(slurm), slurmLoadCommand(slurm)] as const;
+    const commands = [slurmNodesCommand(slurm), slurmPartitionsCommand(slurm), slurmLoadCommand(slurm)] as const;
     const known = slurm.accounting ? answeredJustNow(before, reader.host, now()) : null;
     const accounting = slurm.accounting && known === null ? [slurmAccountingCommand(slurm)] : [];
     const [[nodes, partitions, load, dbd], usage] = await Promise.all([
-      reader.readAll([...looks, ...accounting], signal),
+      reader.readAll([...commands, ...accounting], signal),
       readUsage(reader, config, before, signal),
     ]);
     if (isMissing(nodes)) return 'not-deployed';
-    const summary = parseNodes(textOf(nodes, looks[0], reader.host), reader.host);
-    const parts = parsePartitions(textOf(partitions, looks[1], reader.host));
+    const summary = parseNodes(textOf(nodes, commands[0], reader.host), reader.host);
+    const parts = parsePartitions(textOf(partitions, commands[1], reader.host));
     // sinfo has no mark of its end; the partitions say how many nodes there are at least.
     if (summary.unreadLines === undefined && parts.some((part) => part.nodes > 0) && summary.nodesTotal === 0)
       throw new HpchaError({
         code: 'parse',
         where: reader.host,
-        what: t('{command} was cut off', {command: looks[0].name}),
+        what: t('{command} was cut off', {command: commands[0].name}),
       });
     return {
       askedOf: reader.host,
       ...summary,
       ...usage,
       partitions: parts,
-      ...parseLoad(textOf(load, looks[2], reader.host), reader.host),
+      ...parseLoad(textOf(load, commands[2], reader.host), reader.host),
       ...(known ?? accountingOf(config, dbd, now())),
     };
   },
 };
 
 /** The controller in control first: its clients reach it at once. Then those whose slurmctld runs, then the rest. */
-function vantages(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const view = slurmView({snapshot, config});
   const rank = (host: HostName): number => {
     if (view.inControl?.host === host) return 0;
@@ -203,13 +203,13 @@ function isMissing(result: ReadResult | undefined): boolean {
   return result?.kind === 'error' && result.error.code === 'missing';
 }
 
-function textOf(result: ReadResult | undefined, look: ReadCommand, where: string): string {
+function textOf(result: ReadResult | undefined, command: ReadCommand, where: string): string {
   if (result === undefined)
-    throw new HpchaError({code: 'bug', where, what: t('{command} was not asked', {command: look.name})});
+    throw new HpchaError({code: 'bug', where, what: t('{command} was not asked', {command: command.name})});
   if (result.kind === 'error') throw result.error;
   const {stdout, truncated} = result.output;
   if (truncated || (stdout !== '' && !stdout.endsWith('\n')))
-    throw new HpchaError({code: 'parse', where, what: t('{command} was cut off', {command: look.name})});
+    throw new HpchaError({code: 'parse', where, what: t('{command} was cut off', {command: command.name})});
   return result.output.stdout;
 }
 
@@ -221,8 +221,8 @@ type Accounting = Pick<SlurmClusterFacts, 'dbdAnswers' | 'dbdControlHost' | 'dbd
  */
 const accountingMs = 10_000;
 
-function answeredJustNow(before: SlurmClusterFacts | null, vantage: HostName, now: Instant): Accounting | null {
-  if (before?.dbdAnswers !== true || before.dbdAnsweredAt === undefined || before.askedOf !== vantage) return null;
+function answeredJustNow(before: SlurmClusterFacts | null, observer: HostName, now: Instant): Accounting | null {
+  if (before?.dbdAnswers !== true || before.dbdAnsweredAt === undefined || before.askedOf !== observer) return null;
   const {dbdAnswers, dbdControlHost, dbdAnsweredAt} = before;
   return now - dbdAnsweredAt < accountingMs ? {dbdAnswers, dbdControlHost, dbdAnsweredAt} : null;
 }
@@ -250,8 +250,8 @@ async function readUsage(
   before: SlurmClusterFacts | null,
   signal: AbortSignal,
 ): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
-  const rows = async (look: ReadCommand) =>
-    wholeText((await reader.readAll([look], signal))[0])
+  const rows = async (command: ReadCommand) =>
+    wholeText((await reader.readAll([command], signal))[0])
       ?.split('\n')
       .map((line) => line.split('|').map((word) => word.trim()));
   const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);

@@ -50,9 +50,9 @@ export function parsePing(
   const pings = [...text.matchAll(/^Slurmctld\(([a-z]+\d*)\) at (\S+) is (UP|DOWN)/gm)].map(
     ([, role = '', host = '', state]) => ({role, host, up: state === 'UP'}),
   );
-  const mute = waitingFor[pings.length];
-  if (mute !== undefined)
-    return [...pings, {role: pings.length === 0 ? 'primary' : `backup${pings.length}`, host: mute, up: false}];
+  const unresponsive = waitingFor[pings.length];
+  if (unresponsive !== undefined)
+    return [...pings, {role: pings.length === 0 ? 'primary' : `backup${pings.length}`, host: unresponsive, up: false}];
   if (pings.length === 0) {
     throw new HpchaError({code: 'parse', where, what: `scontrol ping named no controller: ${text.slice(0, 200)}`});
   }
@@ -119,7 +119,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   timeoutMs: 7000,
   async read(reader, {config}, signal) {
     const {slurm} = config;
-    const looks = {
+    const commands = {
       units: slurmUnitsCommand,
       conf: slurmConfCommand(slurm),
       confDigest: slurmConfDigestCommand(slurm),
@@ -131,18 +131,18 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     // The ping may wait for a controller that is gone; nothing else here depends on it.
     const pinging = answersOf(reader, [slurmPingCommand(slurm)], signal);
     pinging.catch(() => undefined);
-    const answers = await answersOf(reader, Object.values(looks), signal);
+    const answers = await answersOf(reader, Object.values(commands), signal);
     const units = unitsOf(reader, answers);
     if (Object.values(units).every((unit) => unit.active === 'not-found')) return 'not-deployed';
-    const version = answers.part(looks.version, (output) => parseVersion(output.stdout));
+    const version = answers.part(commands.version, (output) => parseVersion(output.stdout));
     const text = await readConf(reader, slurm, answers, signal);
     const written = text === null ? null : parseSlurmConf(text);
     const known = await withAliases(reader, config, written === null ? [] : hostsIn(written), signal);
     const nameOf = (name: string): HostName => canonical(known, name, 'hostname');
     const conf = written === null ? null : renamed(written, nameOf);
     const state = conf?.stateSaveLocation ?? null;
-    const fstype = answers.part(looks.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
-    const waits = answers.part(looks.files, (output) => parseWaits(output.stdout));
+    const fstype = answers.part(commands.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
+    const waits = answers.part(commands.files, (output) => parseWaits(output.stdout));
     const [heartbeat, pinged] = await Promise.all([readHeartbeat(reader, state, signal), pinging]);
     const isCutOff =
       can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
@@ -156,8 +156,8 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       ...(await lastFatal(reader, units.slurmctld, signal)),
       mungeKeyDigest: conf?.withoutMunge
         ? parseDigest(await textOf(reader, slurmKeyDigestCommand(slurm), signal))
-        : answers.part(looks.mungeDigest, (output) => digestOf(output, reader.host)),
-      configDigest: answers.part(looks.confDigest, (output) => digestOf(output, reader.host)),
+        : answers.part(commands.mungeDigest, (output) => digestOf(output, reader.host)),
+      configDigest: answers.part(commands.confDigest, (output) => digestOf(output, reader.host)),
       conf,
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),
@@ -177,39 +177,43 @@ type Output = Extract<ReadResult, {kind: 'output'}>['output'];
 
 type Answers = {
   /** The parsed answer, or null with the reason noted: each part fails for itself. */
-  part<T>(look: ReadCommand, parse: (output: Output) => T): T | null;
+  part<T>(command: ReadCommand, parse: (output: Output) => T): T | null;
   /** The answer itself; what failed is thrown. */
-  must(look: ReadCommand): Output;
+  must(command: ReadCommand): Output;
   readonly problems: readonly Text[];
 };
 
-async function answersOf(reader: HostReader, looks: readonly ReadCommand[], signal: AbortSignal): Promise<Answers> {
-  const results = await reader.readAll(looks, signal);
+async function answersOf(reader: HostReader, commands: readonly ReadCommand[], signal: AbortSignal): Promise<Answers> {
+  const results = await reader.readAll(commands, signal);
   const problems: Text[] = [];
-  const resultOf = (look: ReadCommand): ReadResult => {
-    const result = results[looks.findIndex((each) => each.name === look.name)];
+  const resultOf = (command: ReadCommand): ReadResult => {
+    const result = results[commands.findIndex((each) => each.name === command.name)];
     if (result === undefined)
-      throw new HpchaError({code: 'bug', where: reader.host, what: t('{command} was not asked', {command: look.name})});
+      throw new HpchaError({
+        code: 'bug',
+        where: reader.host,
+        what: t('{command} was not asked', {command: command.name}),
+      });
     return result;
   };
   return {
     problems,
-    must(look) {
-      const result = resultOf(look);
+    must(command) {
+      const result = resultOf(command);
       if (result.kind === 'error') throw result.error;
       return result.output;
     },
-    part(look, parse) {
-      const result = resultOf(look);
+    part(command, parse) {
+      const result = resultOf(command);
       if (result.kind === 'error') {
-        problems.push(concat`${look.name}: ${result.error.what}`);
+        problems.push(concat`${command.name}: ${result.error.what}`);
         return null;
       }
       try {
         return parse(result.output);
       } catch (thrown) {
         if (!(thrown instanceof HpchaError)) throw thrown;
-        problems.push(concat`${look.name}: ${thrown.what}`);
+        problems.push(concat`${command.name}: ${thrown.what}`);
         return null;
       }
     },
@@ -226,8 +230,8 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
 }
 
 /** Of a look that only adds to the picture; empty where it failed. */
-async function textOf(reader: HostReader, look: ReadCommand, signal: AbortSignal): Promise<string> {
-  return wholeText((await reader.readAll([look], signal))[0]) ?? '';
+async function textOf(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
+  return wholeText((await reader.readAll([command], signal))[0]) ?? '';
 }
 
 async function readConf(
@@ -236,11 +240,11 @@ async function readConf(
   answers: Answers,
   signal: AbortSignal,
 ): Promise<string | null> {
-  const look = (targets: readonly string[]): ReadCommand => slurmConfCommand(slurm, targets);
+  const read = (targets: readonly string[]): ReadCommand => slurmConfCommand(slurm, targets);
   const usual = answers.part(slurmConfCommand(slurm), (output) => confText(output, reader.host));
-  if (usual !== null) return wholeSlurmConf(reader, slurmConfPath(slurm), usual, look, signal);
-  const older = await textOf(reader, look([olderSlurmConfPath]), signal);
-  return older === '' ? null : wholeSlurmConf(reader, olderSlurmConfPath, older, look, signal);
+  if (usual !== null) return wholeSlurmConf(reader, slurmConfPath(slurm), usual, read, signal);
+  const older = await textOf(reader, read([olderSlurmConfPath]), signal);
+  return older === '' ? null : wholeSlurmConf(reader, olderSlurmConfPath, older, read, signal);
 }
 
 /** A ping of all that was cut off does not tell who is mute: each controller then speaks for itself alone. */
@@ -309,22 +313,22 @@ type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError'>;
  * slurmctld writes the time and the index one after the other and replaces the file by unlink and link (heartbeat.c): for a moment
  * there is none, or half of one, and Gluster stretches that moment. Both were seen in the lab; neither is worth a word by itself.
  */
-const looksForHeartbeat = 4;
-const betweenLooksMs = 200;
+const heartbeatReads = 4;
+const betweenReadsMs = 200;
 
 async function readHeartbeat(reader: HostReader, state: string | null, signal: AbortSignal): Promise<HeartbeatFacts> {
   if (state === null || !state.startsWith('/'))
     return {heartbeat: null, heartbeatError: 'no StateSaveLocation is known'};
-  let seen = await lookForHeartbeat(reader, state, signal);
-  for (let look = 1; look < looksForHeartbeat && seen.again; look += 1) {
-    await pause(betweenLooksMs, signal);
-    seen = await lookForHeartbeat(reader, state, signal);
+  let seen = await findHeartbeat(reader, state, signal);
+  for (let inspection = 1; inspection < heartbeatReads && seen.again; inspection += 1) {
+    await pause(betweenReadsMs, signal);
+    seen = await findHeartbeat(reader, state, signal);
   }
   return {heartbeat: seen.heartbeat, heartbeatError: seen.heartbeatError};
 }
 
 /** `again`: it may only be between two beats. A look that hangs or is refused is not asked again: that is the answer. */
-async function lookForHeartbeat(
+async function findHeartbeat(
   reader: HostReader,
   state: string,
   signal: AbortSignal,

@@ -1,7 +1,7 @@
 // Reads what a survey's commands say: packages, addresses, volumes in glusterd's files, what lies at the brick path.
 
 import {HpchaError} from '../../core/error.ts';
-import type {AccountNumbers, GrafanaStanding, SurveyFacts} from '../../core/facts/host.ts';
+import type {AccountNumbers, GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
 import type {Output} from '../../transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 
@@ -124,7 +124,7 @@ export function refuseDenied(output: Output, where: string): void {
 }
 
 /** `apt-cache policy grafana nginx`, what phase 6 has written, and `systemctl is-enabled`. */
-export function grafanaOf(policy: string, dropIn: string, enabled: string): GrafanaStanding {
+export function grafanaOf(policy: string, dropIn: string, enabled: string): GrafanaStatus {
   if (dropIn.trim() !== '') return 'ours';
   if (/^enabled/m.test(enabled.trim())) return 'foreign';
   const candidate = (name: string): string | undefined =>

@@ -4,7 +4,7 @@ import {basename} from 'node:path';
 import {userNames} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv, ReadCommand} from '../../core/argv.ts';
-import type {GrafanaStanding, SurveyFacts} from '../../core/facts/host.ts';
+import type {GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
 import {editableFiles, underWayFolder, writtenFolder} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {countCpus, parseMemory, parseOsRelease, parseTables} from '../host/read.ts';
@@ -23,14 +23,14 @@ export const surveyProbe: PerHostProbeDefinition<'survey'> = {
     const [site, results, slurmState] = await Promise.all([
       readSite(reader, config, signal),
       reader.readAll(catalogue.surveyLocalCommands(config), signal),
-      reader.look(catalogue.surveySlurmStateCommand(config), signal),
+      reader.read(catalogue.surveySlurmStateCommand(config), signal),
     ]);
     const answers = answersOf(results);
     return {
       ...site,
       ...machineFacts(answers, reader),
       ...dataFacts(answers, reader, config),
-      grafana: grafanaStanding(answers, reader, config),
+      grafana: grafanaStatus(answers, reader, config),
       // From 24.11 on the file holds `name|id`.
       slurmClusterName: [...linesByFile(slurmState.stdout).values()][0]?.[0]?.split('|')[0]?.trim() ?? null,
     };
@@ -57,10 +57,10 @@ type MachineFacts = Pick<
 >;
 
 function machineFacts(answers: Answers, reader: HostReader): MachineFacts {
-  const text = (look: {readonly name: string}): string => mustHave(answers, look, reader.host).stdout;
+  const text = (inspection: {readonly name: string}): string => mustHave(answers, inspection, reader.host).stdout;
   /** Of additions: what cannot be asked, or was not by an older version, makes no survey fail. */
-  const may = (look: {readonly name: string}): string => {
-    const answer = answers.get(look.name);
+  const may = (inspection: {readonly name: string}): string => {
+    const answer = answers.get(inspection.name);
     return answer?.kind === 'output' ? answer.output.stdout : '';
   };
   const files = linesByFile(text(catalogue.surveyFilesCommand()));
@@ -108,7 +108,7 @@ type DataFacts = Pick<
 >;
 
 function dataFacts(answers: Answers, reader: HostReader, config: ClusterConfig): DataFacts {
-  const output = (look: {readonly name: string}) => mustHave(answers, look, reader.host);
+  const output = (inspection: {readonly name: string}) => mustHave(answers, inspection, reader.host);
   const gluster = output(catalogue.surveyVolumesCommand()).stdout;
   const brick = output(catalogue.surveyBrickCommand(config));
   const mark = mayLack(answers, catalogue.surveyBrickMarkCommand(config), reader.host);
@@ -126,7 +126,7 @@ function dataFacts(answers: Answers, reader: HostReader, config: ClusterConfig):
 }
 
 /** Sources that cannot be asked make no survey fail: Grafana is an addition, and `unread` is told as what it is. */
-function grafanaStanding(answers: Answers, reader: HostReader, config: ClusterConfig): GrafanaStanding | null {
+function grafanaStatus(answers: Answers, reader: HostReader, config: ClusterConfig): GrafanaStatus | null {
   if (!catalogue.wantsGrafana(config)) return null;
   const policy = answers.get(catalogue.surveyGrafanaCommand().name);
   const dropIn = mustHave(answers, catalogue.surveyGrafanaDropInCommand(), reader.host).stdout;
@@ -178,17 +178,17 @@ function addedLinesCommand(path: string): ReadCommand {
 /** Rejects where a file cannot be read: a plan would overwrite what nobody has seen. */
 async function readSite(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<SiteFacts> {
   const ask = async (name: string, ...argv: Argv): Promise<string> =>
-    (await reader.look(defineCommand(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
+    (await reader.read(defineCommand(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
   const files = editableFiles(config.slurm.prefix);
   const names = userNames(config);
-  const there = (await reader.look(siteFilesCommand(config), signal)).stdout.split('\n');
+  const there = (await reader.read(siteFilesCommand(config), signal)).stdout.split('\n');
   const edited = await Promise.all(
     files
       .filter((path) => there.includes(path))
       .map(async (path) => {
         const isCompared = there.includes(`${writtenFolder}/${basename(path)}`);
         const text = isCompared
-          ? (await reader.look(addedLinesCommand(path), signal)).stdout
+          ? (await reader.read(addedLinesCommand(path), signal)).stdout
           : await ask('whole-file', 'grep', '-aviE', passwords, path);
         const lines = text.split('\n').filter((line) => !/^\s*(#|$|[\w-]*(pass|password|_auth)\s*=)/i.test(line));
         return lines.length === 0 ? [] : [{path, isCompared, text: lines.join('\n')}];

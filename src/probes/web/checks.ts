@@ -3,7 +3,7 @@
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
-import {parseAnswers, parseHealthWords, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
+import {parseAnswers, parseHealthAnswer, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
 
 const timeoutMs = 10_000;
 
@@ -17,13 +17,13 @@ export const webChecks: CheckGroup = {
     const argv = webHealthArgv(wanted.map(({port}) => port));
     const {stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs}, signal);
     const answers = parseAnswers(stdout);
-    const words = parseHealthWords(stdout);
-    const silent = wanted.flatMap(({name, port}) => {
+    const words = parseHealthAnswer(stdout);
+    const unresponsive = wanted.flatMap(({name, port}) => {
       const answer = answers.get(`http://127.0.0.1:${port}/healthz`);
       if (answer?.http === 200 && words.has(name)) return [];
       return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
     });
-    return silent.length === 0 ? yes(`${wanted.length} answer`) : no(silent.join('; '));
+    return unresponsive.length === 0 ? yes(`${wanted.length} answer`) : no(unresponsive.join('; '));
   },
 
   /** services: `name:path` each, through nginx at `address`. A path that leads to another service is no answer. */
@@ -36,13 +36,13 @@ export const webChecks: CheckGroup = {
     const argv = webSiteArgv(wanted.map(({url}) => url));
     const {stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs}, signal);
     const answers = parseAnswers(stdout);
-    const words = parseHealthWords(stdout);
-    const silent = wanted.flatMap(({name, url}) => {
+    const words = parseHealthAnswer(stdout);
+    const unresponsive = wanted.flatMap(({name, url}) => {
       const answer = answers.get(url);
       if (answer?.http !== 200) return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
       return words.has(name) ? [] : [`${name}: something else answers at its path`];
     });
-    if (silent.length > 0) return no(silent.join('; '));
+    if (unresponsive.length > 0) return no(unresponsive.join('; '));
     const limping = [...words.values()]
       .filter(({status}) => status !== 'ok')
       .map(({service, status}) => `${service} ${status}`);

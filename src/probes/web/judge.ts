@@ -147,7 +147,7 @@ function judgeCertificate({snapshot, config}: JudgeInput, host: HostName, {certi
 function judgeTogether(input: JudgeInput, hosts: readonly WebHost[]): readonly Finding[] {
   const seen = hosts.flatMap(({reading}) => (reading.kind === 'seen' ? [reading.value] : []));
   // One that its peers confirm to be gone serves nobody either; only what nobody can tell leaves hope.
-  const blind = hosts.some(({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).standing !== 'lost');
+  const blind = hosts.some(({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost');
   if (seen.length === 0) return [];
   const names = Object.keys(seen[0]?.services ?? {});
   const nowhere = [

@@ -105,8 +105,8 @@ function curlError(code: number): Text | null {
     52: t('it closed the connection without an answer'),
     56: t('it closed the connection'),
   };
-  const said = known[code] ?? t('curl ended with {code}', {code});
-  return said === '' ? null : said;
+  const text = known[code] ?? t('curl ended with {code}', {code});
+  return text === '' ? null : text;
 }
 
 const healthSchema = z.object({
@@ -120,7 +120,7 @@ const healthSchema = z.object({
 export type HealthWord = z.output<typeof healthSchema>;
 
 /** What the services said of themselves, by name. Bodies may stand one behind the other: curl asks side by side. */
-export function parseHealthWords(text: string): ReadonlyMap<string, HealthWord> {
+export function parseHealthAnswer(text: string): ReadonlyMap<string, HealthWord> {
   const found = new Map<string, HealthWord>();
   for (const candidate of objectsIn(text)) {
     const word = healthSchema.safeParse(readJson(candidate));
@@ -194,17 +194,17 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
   watchedMs: 10_000,
   timeoutMs: 6000,
   async read(reader, _context, signal) {
-    const looks = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand];
-    const [units, health, front, certificate] = await reader.readAll(looks, signal);
+    const commands = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand];
+    const [units, health, front, certificate] = await reader.readAll(commands, signal);
     const where = reader.host;
     const states = parseUnitShow(textOf(units, where), webUnits, where);
     const unitOf = (name: string): UnitFacts => states.get(name) ?? missingUnit(name, where);
     const services = webServices.map(({name}) => unitOf(webUnit(name)));
     if (services.every(({active}) => active === 'not-found')) return 'not-deployed';
-    const said = textOf(health, where);
+    const reported = textOf(health, where);
     return {
       services: Object.fromEntries(
-        webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), said)]),
+        webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), reported)]),
       ),
       proxy: {unit: unitOf(proxyUnit), ...frontFacts(textOf(front, where))},
       certificate: parseCertificate(textOf(certificate, where)),
@@ -212,9 +212,9 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
   },
 };
 
-function serviceFacts({name, port}: WebService, unit: UnitFacts, said: string): WebServiceFacts {
-  const answer = parseAnswers(said).get(`http://127.0.0.1:${port}/healthz`);
-  const own = parseHealthWords(said).get(name);
+function serviceFacts({name, port}: WebService, unit: UnitFacts, output: string): WebServiceFacts {
+  const answer = parseAnswers(output).get(`http://127.0.0.1:${port}/healthz`);
+  const own = parseHealthAnswer(output).get(name);
   const failing = Object.entries(own?.checks ?? {}).flatMap(([check, word]) => (word === 'ok' ? [] : [check]));
   return {
     unit,
@@ -227,8 +227,8 @@ function serviceFacts({name, port}: WebService, unit: UnitFacts, said: string): 
   };
 }
 
-function frontFacts(said: string): Omit<WebFacts['proxy'], 'unit'> {
-  const [answer] = parseAnswers(said).values();
+function frontFacts(output: string): Omit<WebFacts['proxy'], 'unit'> {
+  const [answer] = parseAnswers(output).values();
   return {
     http: answer?.http ?? null,
     latencyMs: answer?.http == null ? null : answer.latencyMs,

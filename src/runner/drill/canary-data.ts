@@ -76,10 +76,10 @@ export function jobArgv(bin: string, run: string, index: number, seq: number): r
 
 // The final read of a drill: each node's own copy, and no word for a node that does not answer.
 
-type Place = ManagedService;
+type Location = ManagedService;
 
 /** Controllers with that service, in the columns' order. */
-export function hostsOf(deps: DrillDeps, service: Place): readonly HostName[] {
+export function hostsOf(deps: DrillDeps, service: Location): readonly HostName[] {
   return controllersOf(deps.support.config, service).map(({hostname}) => hostname);
 }
 

@@ -25,7 +25,7 @@ export async function checkPreflight(spec: DrillSpec, deps: DrillDeps, signal: A
   let greenSince: number | null = null;
   for (;;) {
     const at = performance.now();
-    const judged = await deps.support.look(signal);
+    const judged = await deps.support.read(signal);
     const green = isGreen(judged, deps);
     greenSince = green ? (greenSince ?? at) : null;
     if (greenSince !== null && performance.now() - greenSince >= spec.waits.preflightMs) return;
@@ -59,13 +59,13 @@ async function refuseTooSoon(spec: DrillSpec, deps: DrillDeps, signal: AbortSign
 }
 
 /** In a lab an address that earlier drills moved is no reason to wait ten minutes. */
-export function against({findings}: Judged, deps: DrillDeps): readonly Finding[] {
+export function blockers({findings}: Judged, deps: DrillDeps): readonly Finding[] {
   return findings.filter(({level, code}) => level !== 'info' && !(deps.support.config.lab && code === 'VipFlapping'));
 }
 
 export function isGreen(judged: Judged, deps: DrillDeps): boolean {
   const flaps = deps.support.config.lab && judged.level === 'warning';
-  return (judged.level === 'ok' || flaps) && against(judged, deps).length === 0;
+  return (judged.level === 'ok' || flaps) && blockers(judged, deps).length === 0;
 }
 
 /**
@@ -73,14 +73,14 @@ export function isGreen(judged: Judged, deps: DrillDeps): boolean {
  * failovers have put them (and may then lose no further controller). [] where anything else is wrong too, or nothing is.
  */
 export function leftToOperator(judged: Judged, deps: DrillDeps): readonly Finding[] {
-  const left = against(judged, deps);
+  const left = blockers(judged, deps);
   const together = left.filter(({code}) => code === 'RedisClusterColocatedMasters');
   const follows = ({code, params}: Finding): boolean => code === 'NoTolerance' && params?.['services'] === 'redis';
   return left.every((each) => together.includes(each) || follows(each)) ? together : [];
 }
 
 export function whatIsWrong(judged: Judged, deps: DrillDeps): Text {
-  const found = against(judged, deps);
+  const found = blockers(judged, deps);
   const [worst] = found;
   if (worst === undefined) return t('the verdict is {level}', {level: judged.level});
   const first = concat`${worst.code}: ${findingPhrase(worst)}`;
@@ -96,7 +96,7 @@ function refused(spec: DrillSpec, what: Text): HpchaError {
 /** Seen while a fault lasts, these end it at once: data is at stake (docs/services.md#drill-engine). */
 const abortCodes = /SplitBrain|TwoPrimaries|DualControl|Diverged/;
 
-type Watched = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'look'>};
+type Watched = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
 
 export type Seen = {readonly code: string; readonly where: string; readonly at: number};
 
@@ -132,7 +132,7 @@ export class Impact {
   /** Looks while the fault lasts. A look that fails is told and ends nothing: the fault may be the reason for it. */
   async look(signal: AbortSignal): Promise<void> {
     try {
-      const worst = this.#take(await this.#deps.support.look(signal));
+      const worst = this.#take(await this.#deps.support.read(signal));
       this.#found ??= worst;
     } catch (thrown) {
       this.#deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, 'drill').text}));
@@ -208,7 +208,7 @@ function answerText(answer: PlanResult): Text {
 // Waits until the cluster is well again after a fault was taken back, and tells what is not.
 
 /** Two looks in a row must be green before the cluster counts as healed. */
-const greenLooks = 2;
+const greenReads = 2;
 
 export type Healed = {
   /** Milliseconds of the drill's clock: the first of the green looks; null: not in time. */
@@ -220,7 +220,7 @@ export type Healed = {
 export async function waitUntilHealed(
   spec: DrillSpec,
   deps: DrillDeps,
-  harm: Impact,
+  impact: Impact,
   now: () => number,
   signal: AbortSignal,
 ): Promise<Healed> {
@@ -230,14 +230,14 @@ export async function waitUntilHealed(
   let wrong: Text = t('it was not looked at');
   while (now() < until) {
     const at = now();
-    const judged = await lookOrNull(spec, deps, signal);
+    const judged = await readOrNull(spec, deps, signal);
     if (judged === null) green = 0;
     else {
-      harm.lookedAfterRestore(judged);
+      impact.lookedAfterRestore(judged);
       const left = leftToOperator(judged, deps);
       green = left.length > 0 || isGreen(judged, deps) ? green + 1 : 0;
       first = green === 0 ? null : (first ?? at);
-      if (green >= greenLooks) return {greenAt: first, findings: leftToDo(spec, left)};
+      if (green >= greenReads) return {greenAt: first, findings: leftToDo(spec, left)};
       wrong = whatIsWrong(judged, deps);
     }
     await pause(1_000, signal);
@@ -253,9 +253,9 @@ function leftToDo({drill, target}: DrillSpec, left: readonly Finding[]): readonl
 }
 
 /** null: it failed, which is told; nobody knows then whether all is well. */
-async function lookOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Judged | null> {
+async function readOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Judged | null> {
   try {
-    return await deps.support.look(signal);
+    return await deps.support.read(signal);
   } catch (thrown) {
     if (signal.aborted) throw thrown;
     deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, drill).text}));

@@ -31,7 +31,7 @@ export type Judged = {
 export type DrillSupport = {
   readonly config: ClusterConfig;
   /** A whole judged look. */
-  look(signal: AbortSignal): Promise<Judged>;
+  read(signal: AbortSignal): Promise<Judged>;
   /** null: this cluster's power cannot be controlled from here. */
   readonly power: Power | null;
   /** Path of the single executable; null where there is none, with the reason. */

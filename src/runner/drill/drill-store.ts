@@ -3,7 +3,7 @@
 import {mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
-import {type DrillReport, type LastDrill, standingFindings} from '../../core/drill/report.ts';
+import {type DrillReport, historyFindings, type LastDrill} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import {storedJson} from '../../core/json.ts';
@@ -91,7 +91,7 @@ function isFileError(thrown: unknown): boolean {
   return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string';
 }
 
-const kept = 200;
+const stored = 200;
 
 export async function makeDrillDirectory(state: string, runId: string): Promise<string> {
   const directory = join(state, 'drills', runId);
@@ -142,7 +142,7 @@ async function drillNames(state: string): Promise<readonly string[]> {
 
 async function prune(state: string): Promise<void> {
   const reports = await readReports(state);
-  for (const {runId} of reports.slice(kept)) await rm(join(state, 'drills', runId), {recursive: true, force: true});
+  for (const {runId} of reports.slice(stored)) await rm(join(state, 'drills', runId), {recursive: true, force: true});
 }
 
 // What drills from this machine have left standing, for every look at the cluster: read from its state directory.
@@ -150,17 +150,17 @@ async function prune(state: string): Promise<void> {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Nothing where this machine keeps no state: a look needs none. */
-export async function readStanding(cluster: string, env: Environment): Promise<readonly Finding[]> {
+export async function readEarlierDrills(cluster: string, env: Environment): Promise<readonly Finding[]> {
   if (env['XDG_STATE_HOME'] === undefined && env['HOME'] === undefined) return [];
   const last: readonly LastDrill[] = await readLastDrills(stateDirectory(env), cluster);
-  return standingFindings(last);
+  return historyFindings(last);
 }
 
 /** How old what is shown may be: a drill lasts minutes, and a few small files are read. */
 const rereadMs = 10_000;
 
 /** The same for a console that goes on: what was read last, read again beside it when it is old. */
-export class StandingDrills {
+export class EarlierDrills {
   readonly #read: () => Promise<readonly Finding[]>;
   readonly #failed: (thrown: unknown) => void;
   #findings: readonly Finding[] = [];

@@ -9,19 +9,19 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {type Finding, sortFindings} from '../../core/finding.ts';
 import {concat, type Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
-import {clearPlaces, makePlaces, readPlaces} from './canary-places.ts';
+import {clearCanaryStores, makeCanaryStores, readCanaryStores} from './canary-stores.ts';
 import {checkPreflight, checkRefusals, Impact, waitUntilHealed} from './cluster-checks.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {attemptsPath, makeDrillDirectory} from './drill-store.ts';
 import {type Armed, arm, clearHost, inject, restore} from './fault.ts';
 import {type ControllerObserver, watchFromConsole, watchFromController} from './observers.ts';
-import {redisPlaces} from './redis-canary.ts';
+import {redisLocations} from './redis-canary.ts';
 import {pause} from './stream.ts';
 import {Steady, Watch} from './watch.ts';
 
 /** A look costs the controllers processor time that the measured recovery needs: none before this. */
 const firstReadMs = 8_000;
-const lookEveryMs = 8_000;
+const pollMs = 8_000;
 /** How long canaries go on after restore. */
 const returnMs = {least: 12_000, most: 40_000} as const;
 
@@ -39,7 +39,7 @@ class Drill {
   readonly #signal: AbortSignal;
   readonly #startedAt: string;
   readonly #states: {state: DrillState; at: number}[] = [];
-  readonly #harm: Impact;
+  readonly #impact: Impact;
   readonly #steady: Steady;
   readonly #findings: Finding[] = [];
   readonly #stopWatching = new AbortController();
@@ -59,7 +59,7 @@ class Drill {
     this.#watch = watch;
     this.#signal = signal;
     this.#steady = new Steady(spec, watch, deps);
-    this.#harm = new Impact(deps, () => watch.now());
+    this.#impact = new Impact(deps, () => watch.now());
     this.#startedAt = new Date(deps.clock.now()).toISOString();
   }
 
@@ -89,14 +89,14 @@ class Drill {
   async #begin(): Promise<void> {
     const {waits, vantage} = this.#spec;
     this.#placesMade = true;
-    const password = await makePlaces(this.#spec, this.#deps, this.#signal);
-    const places = redisPlaces(this.#spec, this.#deps);
+    const password = await makeCanaryStores(this.#spec, this.#deps, this.#signal);
+    const locations = redisLocations(this.#spec, this.#deps);
     const mostMs = waits.baselineMs + waits.mostMs + waits.healMs + 120_000;
     if (vantage !== null) {
-      const wish = {host: vantage, password, places, mostMs};
+      const wish = {host: vantage, password, places: locations, mostMs};
       this.#vantage = await watchFromController(wish, this.#watch, this.#deps, this.#signal);
     } else this.#vantage = {...this.#vantage, why: t('no controller is left to watch from')};
-    this.#watching = this.#watchAll(places);
+    this.#watching = this.#watchAll(locations);
     this.#state('baseline');
     if (this.#vantage.why === null) this.#steady.withController();
     await this.#steady.baseline(() => this.#refuseToGoOn(), this.#signal);
@@ -105,7 +105,7 @@ class Drill {
     this.#state('armed');
   }
 
-  async #watchAll(places: ReturnType<typeof redisPlaces>): Promise<void> {
+  async #watchAll(locations: ReturnType<typeof redisLocations>): Promise<void> {
     const stop = this.#stopWatching.signal;
     const ticks = async (): Promise<void> => {
       while (!stop.aborted) {
@@ -114,7 +114,7 @@ class Drill {
         this.#deps.emit({type: 'drill-tick', step: this.#deps.step, elapsedMs, streams: this.#watch.tick()});
       }
     };
-    await Promise.all([watchFromConsole(this.#watch, places, this.#deps, stop), ticks()]);
+    await Promise.all([watchFromConsole(this.#watch, locations, this.#deps, stop), ticks()]);
   }
 
   async #breakAndWatch(): Promise<void> {
@@ -125,7 +125,7 @@ class Drill {
     this.#injectAt ??= this.#watch.now();
     this.#state('observe');
     if (this.#spec.injections.length > 0) await this.#observe(this.#injectAt);
-    this.#findings.push(...(await checkRefusals(this.#spec, this.#harm.seen, this.#deps, this.#signal)));
+    this.#findings.push(...(await checkRefusals(this.#spec, this.#impact.seen, this.#deps, this.#signal)));
   }
 
   /** Ended early is a drill too, once something was broken: it is restored, healed and reported like any other. */
@@ -140,15 +140,15 @@ class Drill {
 
   async #observe(injectAt: number): Promise<void> {
     const {waits} = this.#spec;
-    let lookAt = injectAt + firstReadMs;
+    let inspect = injectAt + firstReadMs;
     let looking: Promise<void> | null = null;
     for (;;) {
       await pause(250, this.#signal);
       this.#refuseToGoOn();
       const since = this.#watch.now() - injectAt;
-      if (looking === null && this.#watch.now() >= lookAt) {
-        lookAt = this.#watch.now() + lookEveryMs;
-        looking = this.#harm.look(this.#signal).finally(() => {
+      if (looking === null && this.#watch.now() >= inspect) {
+        inspect = this.#watch.now() + pollMs;
+        looking = this.#impact.look(this.#signal).finally(() => {
           looking = null;
         });
       }
@@ -156,14 +156,14 @@ class Drill {
       if ((since >= waits.observeMs && steady) || since >= waits.mostMs) break;
     }
     await looking;
-    await this.#harm.look(this.#signal);
+    await this.#impact.look(this.#signal);
   }
 
   #refuseToGoOn(): void {
     const why = this.#deps.stopRequested();
     if (why !== null)
       throw new HpchaError({code: 'refused', where: this.#spec.drill, what: t('ended early: {why}', {why})});
-    const {found} = this.#harm;
+    const {found} = this.#impact;
     if (found === null) return;
     const what = t('aborted and restored: {code} on {host} was seen', {code: found.code, host: found.where});
     throw new HpchaError({code: 'refused', where: this.#spec.drill, what});
@@ -202,7 +202,7 @@ class Drill {
   }
 
   async #heal(): Promise<void> {
-    const healed = await waitUntilHealed(this.#spec, this.#deps, this.#harm, () => this.#watch.now(), this.#signal);
+    const healed = await waitUntilHealed(this.#spec, this.#deps, this.#impact, () => this.#watch.now(), this.#signal);
     this.#greenAt = healed.greenAt;
     this.#findings.push(...healed.findings);
   }
@@ -210,7 +210,7 @@ class Drill {
   async #verify(): Promise<DrillReport> {
     this.#state('verify');
     const endAt = this.#endAt ?? this.#watch.now();
-    const reads = await readPlaces(this.#spec, this.#watch.attempts, this.#deps, this.#signal);
+    const reads = await readCanaryStores(this.#spec, this.#watch.attempts, this.#deps, this.#signal);
     this.#state('reported');
     const moments: Moments = {injectAt: this.#injectAt, restoreAt: this.#restoreAt, greenAt: this.#greenAt, endAt};
     return composeReport({
@@ -224,9 +224,9 @@ class Drill {
         states: this.#states,
       },
       ...{
-        seen: this.#harm.seen,
-        causes: this.#harm.causes,
-        findings: [...this.#findings, ...this.#harm.afterRestore],
+        seen: this.#impact.seen,
+        causes: this.#impact.causes,
+        findings: [...this.#findings, ...this.#impact.afterRestore],
         startedAt: this.#startedAt,
         aborted: this.#aborted,
       },
@@ -242,23 +242,23 @@ class Drill {
   /** Also after a failure: first the fault is taken back, then what the canaries left. What fails is told and does not stop the rest. */
   async #wayOut(): Promise<void> {
     const signal = AbortSignal.timeout(180_000);
-    const tell = (thrown: unknown): void => this.#deps.progress(toHpchaError(thrown, this.#spec.drill).message);
+    const report = (thrown: unknown): void => this.#deps.progress(toHpchaError(thrown, this.#spec.drill).message);
     if (this.#armed !== null) {
       this.#state('restore');
-      const isDone = await restore(this.#spec, this.#deps, this.#armed).then(() => true, tell);
+      const isDone = await restore(this.#spec, this.#deps, this.#armed).then(() => true, report);
       if (isDone === true) this.#armed = null;
-      await this.#stopCanaries().catch(tell);
+      await this.#stopCanaries().catch(report);
       // Files that are taken away while a brick is still behind would come back on it as orphans.
-      if (this.#injectAt !== null) await this.#heal().catch(tell);
+      if (this.#injectAt !== null) await this.#heal().catch(report);
     }
-    await this.#stopCanaries().catch(tell);
-    if (this.#placesMade) await clearPlaces(this.#spec, this.#watch.attempts, this.#deps, signal).catch(tell);
+    await this.#stopCanaries().catch(report);
+    if (this.#placesMade) await clearCanaryStores(this.#spec, this.#watch.attempts, this.#deps, signal).catch(report);
     const {target, vantage, injections} = this.#spec;
     // What is still armed is left: now only the dead-man can restore it.
     const armed = this.#armed?.scripted ?? [];
     const hosts = new Set([target, ...injections.map(({on}) => on), ...(vantage === null ? [] : [vantage])]);
     for (const host of armed) hosts.delete(host);
-    await Promise.all([...hosts].map((host) => clearHost(host, this.#deps, signal).catch(tell)));
+    await Promise.all([...hosts].map((host) => clearHost(host, this.#deps, signal).catch(report)));
     this.#watch.close();
   }
 }

@@ -64,8 +64,8 @@ export async function clearHost(host: HostName, deps: DrillDeps, signal: AbortSi
 
 /** Seconds since the last drill on that controller, by its own clock; null: none is known. */
 export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<number | null> {
-  const look = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
-  const output = await deps.connection(host).inspector.inspect(['sh', '-c', look], {timeoutMs: 10_000}, signal);
+  const probeScript = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
+  const output = await deps.connection(host).inspector.inspect(['sh', '-c', probeScript], {timeoutMs: 10_000}, signal);
   if (output.exitCode !== 0)
     throw new HpchaError({code: 'command', where: host, what: t('when the last drill was cannot be read')});
   const text = output.stdout.trim();

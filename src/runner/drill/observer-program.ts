@@ -91,11 +91,12 @@ export class NetworkLink implements Link {
 
   /** A unix socket is this machine's own. */
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
-    const place = target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
+    const location =
+      target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
     const name = target.kind === 'unix' ? target.path : `${this.address}:${target.port}`;
     const onTimeout = (): HpchaError => timeoutError(this.host, t('opening {name}', {name}), this.#openMs);
     return bounded<Duplex>({signal, timeoutMs: this.#openMs, where: this.host, onTimeout}, (resolve, reject) => {
-      const socket = connect(place);
+      const socket = connect(location);
       socket.once('connect', () => resolve(socket));
       socket.on('error', (error) => {
         const absent = ['ENOENT', 'ECONNREFUSED'].includes(systemCode(error) ?? '');
@@ -113,21 +114,21 @@ export class NetworkLink implements Link {
 }
 
 /** Reads its order from `text` and watches until `stop` aborts or its time is over. Every attempt is in its journal before it is told. */
-export async function runObserver(text: string, tell: (line: string) => void, stop: AbortSignal): Promise<void> {
+export async function runObserver(text: string, report: (line: string) => void, stop: AbortSignal): Promise<void> {
   const order = orderSchema.parse(JSON.parse(text));
   await mkdir(dirname(order.journal), {recursive: true, mode: 0o700});
   const journal = openSync(order.journal, 'a', 0o600);
   const sync = setInterval(() => fdatasyncSync(journal), 1_000);
   const ending = AbortSignal.any([stop, AbortSignal.timeout(order.mostMs)]);
-  const say = (index: number, {seq, from, to, result, why}: Recorded): void => {
+  const print = (index: number, {seq, from, to, result, why}: Recorded): void => {
     const line: ObserverLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
     const words = JSON.stringify(line);
     writeSync(journal, `${words}\n`);
-    tell(`${words}\n`);
+    report(`${words}\n`);
   };
   try {
     await Promise.all(
-      order.streams.map((stream) => watchOne(order, stream, (attempt) => say(stream.index, attempt), ending)),
+      order.streams.map((stream) => watchOne(order, stream, (attempt) => print(stream.index, attempt), ending)),
     );
   } finally {
     clearInterval(sync);

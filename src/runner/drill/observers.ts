@@ -11,7 +11,7 @@ import {digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {type ObserverLine, type ObserverOrder, observerVersion, parseLine} from './observer-program.ts';
-import {type RedisPlaces, redisCanary} from './redis-canary.ts';
+import {type RedisLocations, redisCanary} from './redis-canary.ts';
 import {type Canary, runKnocks, runStream, runVisits} from './stream.ts';
 import type {Watch} from './watch.ts';
 
@@ -55,7 +55,7 @@ export type ControllerObserver = {
 export type ObserverWish = {
   readonly host: HostName;
   readonly password: string;
-  readonly places: RedisPlaces;
+  readonly places: RedisLocations;
   readonly mostMs: number;
 };
 
@@ -164,7 +164,7 @@ const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
 /** Begins every stream of this vantage; resolves when `stop` aborts and all have ended. */
 export async function watchFromConsole(
   watch: Watch,
-  places: RedisPlaces,
+  locations: RedisLocations,
   deps: DrillDeps,
   stop: AbortSignal,
 ): Promise<void> {
@@ -176,12 +176,12 @@ export async function watchFromConsole(
       const {vip} = deps.support.config.network;
       if (stream.way.kind === 'knock') return runKnocks(vip, stream, record, stop);
       if (stream.way.kind === 'web') return runVisits(vip, stream, record, stop);
-      return runStream(canaryOf(stream, index, places, deps), stream, record, stop);
+      return runStream(canaryOf(stream, index, locations, deps), stream, record, stop);
     }),
   );
 }
 
-function canaryOf(stream: StreamSpec, index: number, places: RedisPlaces, deps: DrillDeps): Canary {
+function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, deps: DrillDeps): Canary {
   const {way, timeoutMs} = stream;
   const {runId, permit, support} = deps;
   const on = (host: HostName) => deps.connection(host).writer;
@@ -197,7 +197,7 @@ function canaryOf(stream: StreamSpec, index: number, places: RedisPlaces, deps: 
     case 'redis':
       return redisCanary(
         (host, port, command, signal) => on(host).redis(port, command, permit, signal),
-        places,
+        locations,
         runId,
         index,
       );

@@ -18,7 +18,7 @@ export type AskRedis = (
   signal: AbortSignal,
 ) => Promise<RedisReply>;
 
-export type RedisPlaces = {
+export type RedisLocations = {
   readonly mode: 'sentinel' | 'cluster';
   readonly masterName: string;
   readonly hosts: readonly {readonly name: string; readonly address: string}[];
@@ -26,23 +26,23 @@ export type RedisPlaces = {
   readonly asked: readonly string[];
 };
 
-type Place = {readonly host: string; readonly port: number};
+type Location = {readonly host: string; readonly port: number};
 
-export function redisCanary(ask: AskRedis, places: RedisPlaces, run: string, index: number): Canary {
-  const masters = new Map<number, Place>();
-  const set = async (at: Place, seq: number, signal: AbortSignal): Promise<void> => {
+export function redisCanary(ask: AskRedis, locations: RedisLocations, run: string, index: number): Canary {
+  const masters = new Map<number, Location>();
+  const set = async (at: Location, seq: number, signal: AbortSignal): Promise<void> => {
     await ask(at.host, at.port, ['SET', redisKey(run, index, seq), String(seq), 'EX', String(redisKeySeconds)], signal);
   };
   return {
     async write(seq, signal) {
-      const slot = places.mode === 'cluster' ? redisSlot(seq) : 0;
-      const master = masters.get(slot) ?? (await findMaster(ask, places, seq, signal));
+      const slot = locations.mode === 'cluster' ? redisSlot(seq) : 0;
+      const master = masters.get(slot) ?? (await findMaster(ask, locations, seq, signal));
       masters.delete(slot);
       try {
         await set(master, seq, signal);
         masters.set(slot, master);
       } catch (thrown) {
-        const moved = movedTo(thrown, places);
+        const moved = movedTo(thrown, locations);
         if (moved === null) throw thrown;
         // As every client of a cluster does: the key belongs to another instance, which is no failure.
         await set(moved, seq, signal);
@@ -54,7 +54,7 @@ export function redisCanary(ask: AskRedis, places: RedisPlaces, run: string, ind
 }
 
 /** Where the key is served, when an instance of a cluster said so. */
-function movedTo(thrown: unknown, {hosts}: RedisPlaces): Place | null {
+function movedTo(thrown: unknown, {hosts}: RedisLocations): Location | null {
   const moved = isHpchaError(thrown) ? /MOVED \d+ ([\d.]+):(\d+)/.exec(String(thrown.what)) : null;
   const host = hosts.find(({address}) => address === moved?.[1])?.name;
   return host === undefined ? null : {host, port: Number(moved?.[2])};
@@ -63,10 +63,10 @@ function movedTo(thrown: unknown, {hosts}: RedisPlaces): Place | null {
 /** Asks the sentinels in turn, another one first each time; in a cluster any instance says where the key belongs. */
 async function findMaster(
   ask: AskRedis,
-  {mode, masterName, hosts, asked}: RedisPlaces,
+  {mode, masterName, hosts, asked}: RedisLocations,
   turn: number,
   signal: AbortSignal,
-): Promise<Place> {
+): Promise<Location> {
   const first = asked[turn % Math.max(1, asked.length)];
   if (first === undefined)
     throw new HpchaError({code: 'missing', where: 'redis', what: 'no controller is left to ask'});
@@ -81,7 +81,7 @@ async function findMaster(
 // The keys of Redis' canary: where they are, what each node has of them at the end, and taking them away.
 
 /** Where Redis is and whom to ask for its master: not the one that is about to fail. */
-export function redisPlaces(spec: DrillSpec, deps: DrillDeps): RedisPlaces {
+export function redisLocations(spec: DrillSpec, deps: DrillDeps): RedisLocations {
   const {config} = deps.support;
   const hosts = controllersOf(config, 'redis').map(({hostname, ip_address}) => ({name: hostname, address: ip_address}));
   const asked = hosts.map(({name}) => name).filter((name) => name !== spec.target);
@@ -105,8 +105,8 @@ export async function readRedis(
       for (const piece of atOnce(wanted, ({attempt}) => attempt.seq)) {
         const names = piece.map(({attempt, index}) => redisKey(deps.runId, index, attempt.seq));
         const reply = await mget(host, port, names, deps, signal);
-        piece.forEach(({attempt}, place) => {
-          if (reply?.[place] != null) keys.push(keyOf(attempt));
+        piece.forEach(({attempt}, index) => {
+          if (reply?.[index] != null) keys.push(keyOf(attempt));
         });
       }
     }

@@ -79,30 +79,30 @@ export type Connect = (end: (ending: Ending) => void) => () => void;
 
 /** Resolves when `stop` aborts; what is open then ends within the pace's time-out. At most `timeoutMs / periodMs` are open at once. */
 async function runOverlapping(
-  knock: Connect,
+  connect: Connect,
   {periodMs, timeoutMs}: Pace,
   record: (attempt: Recorded) => void,
   stop: AbortSignal,
 ): Promise<void> {
   const begun = performance.now();
   for (let seq = 1; !stop.aborted; seq += 1) {
-    overlappingAttempt(knock, timeoutMs, (ending, from) => record({seq, from, to: performance.now(), ...ending}));
+    overlappingAttempt(connect, timeoutMs, (ending, from) => record({seq, from, to: performance.now(), ...ending}));
     await pause(begun + seq * periodMs - performance.now(), stop);
   }
 }
 
-function overlappingAttempt(knock: Connect, timeoutMs: number, tell: (ending: Ending, from: number) => void): void {
+function overlappingAttempt(connect: Connect, timeoutMs: number, report: (ending: Ending, from: number) => void): void {
   const from = performance.now();
   let open = true;
   const end = (ending: Ending): void => {
     if (!open) return;
     open = false;
     clearTimeout(timer);
-    tell(ending, from);
+    report(ending, from);
     giveUp();
   };
   const timer = setTimeout(() => end({result: 'fail', why: 'timeout'}), timeoutMs);
-  const giveUp = knock(end);
+  const giveUp = connect(end);
 }
 
 // The canary of the virtual address: a connection to a closed port many times a second, none waiting for the one before.

@@ -147,12 +147,12 @@ export class Steady {
 
   #muteSilent(open: readonly string[]): void {
     const watched = this.streams;
-    const silent = watched.filter(({id, service}) => {
+    const unresponsive = watched.filter(({id, service}) => {
       const others = watched.filter((each) => each.service === service && each.id !== id && !open.includes(each.id));
       return this.#watch.acked(id) === 0 && others.length > 0;
     });
-    if (silent.length === 0) return;
-    this.#mute = new Set([...this.#mute, ...silent.map(({id}) => id)]);
+    if (unresponsive.length === 0) return;
+    this.#mute = new Set([...this.#mute, ...unresponsive.map(({id}) => id)]);
     this.#deps.progress(
       t('nothing gets through from here, so it is not watched: {canaries}', {canaries: [...this.#mute].join(', ')}),
     );

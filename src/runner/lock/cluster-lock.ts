@@ -28,15 +28,15 @@ import {
   type OpRecord,
   releaseScript,
   seeLocks,
-  silentAfterSeconds,
   span,
+  unresponsiveAfterSeconds,
 } from './see-locks.ts';
 
 export type ClusterLock = {
   readonly hosts: readonly HostName[];
   readonly epoch: number;
   /** Gives a sign on every controller that holds it, and hears whether it is still ours. */
-  beat(doing: Text, timeoutMs: number): Promise<LockAnswer>;
+  heartbeat(doing: Text, timeoutMs: number): Promise<LockAnswer>;
   release(signal: AbortSignal): Promise<void>;
 };
 
@@ -173,8 +173,10 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
   return {
     hosts: connections.map(({host}) => host),
     epoch,
-    async beat(doing, timeoutMs) {
-      const signs = await Promise.all(connections.map((each) => beatOn(each, record.opId, doing, permit, timeoutMs)));
+    async heartbeat(doing, timeoutMs) {
+      const signs = await Promise.all(
+        connections.map((each) => heartbeatOn(each, record.opId, doing, permit, timeoutMs)),
+      );
       const stolen = connections.filter((_each, index) => signs[index] === 'stolen').map(({host}) => host);
       if (stolen.length > 0)
         return {kind: 'taken', why: t('another operation has taken the lock on {hosts}', {hosts: stolen.join(', ')})};
@@ -187,7 +189,7 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
   };
 }
 
-async function beatOn(
+async function heartbeatOn(
   connection: HostConnection,
   opId: string,
   doing: Text,
@@ -203,8 +205,8 @@ async function beatOn(
       options,
       signal,
     );
-    const said = output.stdout.trim();
-    return said === 'held' || said === 'gone' || said === 'stolen' ? said : 'silent';
+    const printed = output.stdout.trim();
+    return printed === 'held' || printed === 'gone' || printed === 'stolen' ? printed : 'silent';
   } catch (thrown) {
     // A controller that cannot be reached right now is a matter for the step that needs it, not for the lock.
     if (!isHpchaError(thrown)) throw thrown;
@@ -229,14 +231,14 @@ const everyMs = 5_000;
 /** A sign that hangs must not delay the next one; a machine that is too busy for that is asked with more patience. */
 const answerMs = {sure: 4_000, unsure: 15_000} as const;
 /** A confirmation is good for so long: well before anybody is told that the lock is orphaned and may be released. */
-const goodForMs = (silentAfterSeconds - 10) * 1_000;
+const goodForMs = (unresponsiveAfterSeconds - 10) * 1_000;
 /** Looks, one a second, until a run that is cut off ends, and until a way back is gone without an answer. */
 const patience = {onward: 600, back: 15} as const;
 
 /** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
 export type LockHeartbeat = {
   /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
-  untilConfirmed(say: (line: Text) => void): Promise<void>;
+  untilConfirmed(report: (line: Text) => void): Promise<void>;
   /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
   isTaken(): Promise<boolean>;
 };
@@ -261,22 +263,23 @@ export function keepHeartbeat(
       await clock.sleep(everyMs, ending.signal);
       if (ending.signal.aborted) return;
       const begun = clock.now();
-      const answer = await lock.beat(doing(), isSure() ? answerMs.sure : answerMs.unsure);
+      const answer = await lock.heartbeat(doing(), isSure() ? answerMs.sure : answerMs.unsure);
       if (answer.kind === 'held') heldAt = begun;
       if (answer.kind === 'taken') taken = true;
       if (answer.kind === 'taken' || answer.kind === 'released') stops.lockLost(answer.why);
     }
   };
   /** Counted in looks: after a laptop has slept, its clock says that all patience is over. */
-  const wait = async (looks: number, isOver: () => boolean): Promise<void> => {
-    for (let look = 0; look < looks && !isSure() && !isOver(); look += 1) await clock.sleep(1_000, ending.signal);
+  const wait = async (reads: number, isOver: () => boolean): Promise<void> => {
+    for (let inspection = 0; inspection < reads && !isSure() && !isOver(); inspection += 1)
+      await clock.sleep(1_000, ending.signal);
   };
   let doubt: Promise<void> | null = null;
   const running = loop();
   return {
-    async untilConfirmed(say) {
+    async untilConfirmed(report) {
       if (isSure()) return;
-      say(t('waiting until a majority of the controllers confirms the lock'));
+      report(t('waiting until a majority of the controllers confirms the lock'));
       await wait(patience.onward, () => stops.reason() !== null);
       if (!isSure() && stops.reason() === null)
         stops.lockLost(t('a majority of the controllers does not answer: whether the lock is still held is not known'));
@@ -306,7 +309,10 @@ export async function releaseOrphan(
     throw new HpchaError({
       code: 'refused',
       where: 'lock',
-      what: t('its Runner gave a sign {ago} ago: {who}', {ago: span(holder.lock.beatSeconds), who: holderText(holder)}),
+      what: t('its Runner gave a sign {ago} ago: {who}', {
+        ago: span(holder.lock.heartbeatSeconds),
+        who: holderText(holder),
+      }),
       hint: `ask it to stop where it runs: hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
     });
   }
@@ -324,7 +330,7 @@ export async function releaseOrphan(
 
 // What the audit journal tells of a run whose Runner was lost: nobody knows how it ended, and so its class stays closed until somebody has looked.
 
-type Place = {
+type Location = {
   readonly cluster: string;
   readonly state: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -333,7 +339,7 @@ type Place = {
 /** Called when its lock has been released. A run that wrote its own line before it was lost needs none. */
 export async function recordOrphan(
   {lock, hosts}: Holder,
-  {cluster, state, env}: Place,
+  {cluster, state, env}: Location,
   connections: readonly HostConnection[],
 ): Promise<void> {
   const {record} = lock;

@@ -37,7 +37,7 @@ export type LockSeen =
       readonly record: OpRecord | null;
       /** Seconds on the controller's own clock (docs/services.md#locks): since it was taken, since the Runner's last sign. */
       readonly ageSeconds: number;
-      readonly beatSeconds: number;
+      readonly heartbeatSeconds: number;
       /** Whether the unit that holds it is running. */
       readonly unitActive: boolean;
       readonly doing: Text;
@@ -46,11 +46,11 @@ export type LockSeen =
 export type LockHeld = Extract<LockSeen, {kind: 'held'}>;
 
 /** A Runner gives a sign every five seconds; after six missed ones it is taken for gone, which releases nothing. */
-export const silentAfterSeconds = 30;
+export const unresponsiveAfterSeconds = 30;
 
 /** Its unit is gone, or its Runner has been silent for long. Never stolen: a person looks and releases it. */
 export function isOrphaned(lock: LockHeld): boolean {
-  return !lock.unitActive || lock.beatSeconds > silentAfterSeconds;
+  return !lock.unitActive || lock.heartbeatSeconds > unresponsiveAfterSeconds;
 }
 
 /** Parses what the look script prints: `key=value` lines, then the record. */
@@ -68,7 +68,7 @@ export function parseLock(text: string): LockSeen {
     kind: 'held',
     record: start === -1 ? null : parseRecord(text.slice(start)),
     ageSeconds: Number(values.get('age') ?? '0'),
-    beatSeconds: Number(values.get('beat') ?? '0'),
+    heartbeatSeconds: Number(values.get('beat') ?? '0'),
     unitActive: values.get('unit') === 'active',
     doing: recognized(values.get('doing') ?? ''),
   };
@@ -101,7 +101,7 @@ export const releaseScript = withConstants(programText('lock/release.sh'), {endO
 /** Releases whatever is there, also what cannot be read: for `runs release` alone. */
 export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders});
 
-export const lookScript = programText('lock/look.sh');
+export const readScript = programText('lock/look.sh');
 
 export type LockSight = {
   readonly host: HostName;
@@ -116,7 +116,7 @@ export async function seeLocks(
   return Promise.all(
     inspectors.map(async (inspector) => {
       try {
-        const output = await inspector.inspect(script('hpcha-lock-look', lookScript), {timeoutMs: 10_000}, signal);
+        const output = await inspector.inspect(script('hpcha-lock-look', readScript), {timeoutMs: 10_000}, signal);
         return {host: inspector.host, seen: parseLock(output.stdout)};
       } catch (thrown) {
         return {host: inspector.host, seen: {kind: 'lost' as const, error: toHpchaError(thrown, inspector.host)}};
@@ -139,7 +139,7 @@ export function holders(sights: readonly LockSight[]): readonly Holder[] {
     else {
       known.hosts.push(host);
       known.orphaned = known.orphaned && isOrphaned(seen);
-      if (seen.beatSeconds < known.lock.beatSeconds) known.lock = seen;
+      if (seen.heartbeatSeconds < known.lock.heartbeatSeconds) known.lock = seen;
     }
   }
   return [...found.values()];
@@ -158,7 +158,7 @@ export function holderText({lock, hosts: holding}: Holder): Text {
       : t('{who}: {action}, run {run}, since {at} ({age}), reason: {reason}, on {hosts}', {...about, reason});
   return String(doing) === ''
     ? holder
-    : t('{holder}; last said {ago} ago: {doing}', {holder, ago: span(lock.beatSeconds), doing});
+    : t('{holder}; last said {ago} ago: {doing}', {holder, ago: span(lock.heartbeatSeconds), doing});
 }
 
 /** What a second run says when it finds the lock held. */
@@ -169,8 +169,8 @@ export function lockedError(found: readonly Holder[]): HpchaError {
   const who = found.map(holderText).reduce((all, one) => (all === '' ? one : t('{all}; and by {one}', {all, one})), '');
   const host = first?.consoleHost ?? t('its console');
   const command = (verb: string): string => `hpcha-tui runs ${verb} ${id}`.trim();
-  const age = span(found[0]?.lock.beatSeconds ?? 0);
-  const said = orphaned
+  const age = span(found[0]?.lock.heartbeatSeconds ?? 0);
+  const text = orphaned
     ? {
         what: t('the cluster is locked by {who}. Its Runner has not given a sign for {age}: the lock is orphaned', {
           who,
@@ -186,7 +186,7 @@ export function lockedError(found: readonly Holder[]): HpchaError {
         what: t('the cluster is locked by {who}', {who}),
         hint: t('wait for it, or watch it on {host}: {command}', {host, command: command('attach')}),
       };
-  return new HpchaError({code: 'locked', where: 'lock', ...said});
+  return new HpchaError({code: 'locked', where: 'lock', ...text});
 }
 
 export function span(seconds: number): string {

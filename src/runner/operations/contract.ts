@@ -81,12 +81,12 @@ function optional(options: {readonly stdin?: string; readonly user?: string}) {
 /** The error for a command that ended badly: which one, how, and its last lines. */
 export function commandFailed(host: string, argv: Argv, output: Output): HpchaError {
   const name = argv[0] === 'sh' && argv[1] === '-c' ? (argv[3] ?? 'sh') : argv.slice(0, 6).join(' ');
-  const said = lastLines(`${output.stdout}\n${output.stderr}`, 12);
+  const printed = lastLines(`${output.stdout}\n${output.stderr}`, 12);
   const code = output.exitCode;
   const what =
-    said === ''
+    printed === ''
       ? t('{name} ended with exit code {code}', {name, code})
-      : t('{name} ended with exit code {code}: {said}', {name, code, said});
+      : t('{name} ended with exit code {code}: {said}', {name, code, said: printed});
   return new HpchaError({code: 'command', where: host, what});
 }
 

@@ -40,7 +40,7 @@ export function asText(rows: readonly SqlRow[]): string {
 
 // The `redis` operation: commands to one instance, needed while a read command's reply does not match.
 
-type Words = readonly [string, ...string[]];
+type Args = readonly [string, ...string[]];
 
 export const redisKind: OperationKind<RedisOperation> = {
   async inspect(operation, {inspector}, signal) {
@@ -95,7 +95,7 @@ function shown(word: RedisWord): string {
   return 'secret' in word ? '•••' : `<id of ${word.nodeIdOf}>`;
 }
 
-function words(given: readonly string[], host: string): Words {
+function words(given: readonly string[], host: string): Args {
   const [first, ...rest] = given;
   if (first !== undefined) return [first, ...rest];
   throw new HpchaError({code: 'bug', where: host, what: 'an empty Redis command in a plan'});

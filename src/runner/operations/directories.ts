@@ -10,7 +10,7 @@ import type {HostInspector} from '../../transport/host.ts';
 import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 import {octal, plainDiff} from './files.ts';
 
-const look = programText('runner/read-directory.sh');
+const inspection = programText('runner/read-directory.sh');
 
 const make = programText('runner/make-directory.sh');
 
@@ -54,7 +54,7 @@ export const directoryKind: OperationKind<DirectoryOperation> = {
 
 async function see(path: string, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
   const output = await inspector.inspect(
-    script('hpcha-directory-look', look, path),
+    script('hpcha-directory-look', inspection, path),
     {timeoutMs: inspectTimeoutMs},
     signal,
   );
@@ -199,8 +199,8 @@ function withEntry(before: string, mount: MountOperation): string {
   const entry = `${fields.join(' ')} 0 0`;
   const lines = before.split('\n');
   // With a slash at its end it is the same place, and a second line would be one too many.
-  const placeOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
-  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && placeOf(line) === mount.path);
+  const locationOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
+  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && locationOf(line) === mount.path);
   if (at !== -1) return lines.with(at, entry).join('\n');
   return before === '' || before.endsWith('\n') ? `${before}${entry}\n` : `${before}\n${entry}\n`;
 }

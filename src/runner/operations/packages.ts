@@ -25,7 +25,7 @@ import {
   type OperationKind,
 } from './contract.ts';
 
-const bundlePlace = '/var/cache/hpcha/bundle';
+const bundlePath = '/var/cache/hpcha/bundle';
 
 /** Its own apt says which. Rejects with HpchaError; files that are missing or damaged here are named before any is sent. */
 async function bringPackages(
@@ -47,7 +47,7 @@ async function bringPackages(
         what: t('missing or damaged in the bundle: {names}', {names: bad.join(', ')}),
         hint: `hpcha-tui bundle --release ${manifest.system} --output ${folder}`,
       });
-    const tell = copyProgress(
+    const report = copyProgress(
       files.reduce((sum, {bytes}) => sum + bytes, 0),
       context,
     );
@@ -55,16 +55,16 @@ async function bringPackages(
     for (const {file, bytes} of files) {
       await sendFile(
         join(folder, file),
-        {path: `${bundlePlace}/${file}`, mode: '0644'},
+        {path: `${bundlePath}/${file}`, mode: '0644'},
         context,
-        (sent) => tell(done + sent),
+        (sent) => report(done + sent),
         signal,
       );
       done += bytes;
     }
   };
   await send([manifest.index]);
-  const argv = script('hpcha-bundle-needs', programText('host/bundle-needs.sh'), bundlePlace, ...names);
+  const argv = script('hpcha-bundle-needs', programText('host/bundle-needs.sh'), bundlePath, ...names);
   const {exitCode, stdout, stderr} = await context.writer.run(
     argv,
     context.permit,
@@ -102,7 +102,7 @@ export function installScript(names: readonly string[], fromBundle = false): str
   return `mkdir -p /run/hpcha
 cat > /run/hpcha/install.sh <<'END_OF_INSTALL'
 verb=${names.length === 0 ? 'dist-upgrade' : 'install'}
-source='${fromBundle ? `-c ${bundlePlace}/apt.conf` : ''}'
+source='${fromBundle ? `-c ${bundlePath}/apt.conf` : ''}'
 ${inner}
 END_OF_INSTALL
 ${outer(names)}`;
@@ -134,7 +134,7 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
   await mustRun(context, script('hpcha-job-begin', begin, directory, id), signal, {stdin: body});
   let shown = '';
   while (performance.now() < deadline) {
-    const seen = await lookAtJob(id, context, deadline, signal);
+    const seen = await inspectJob(id, context, deadline, signal);
     if (seen.kind === 'ended') {
       await mustRun(context, script('hpcha-job-clear', clear, directory, id), signal);
       return seen;
@@ -164,7 +164,7 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
 
 type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: Text};
 
-async function lookAtJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
+async function inspectJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
   const turn = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
   const argv = script('hpcha-job-wait', wait, directory, id, String(turn));
   try {
@@ -208,7 +208,7 @@ export const packageKind: OperationKind<PackageOperation> = {
     const result = await runJob(installScript(missing, bundle !== undefined), context, signal);
     if (result.exitCode !== 0)
       throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(String(result.tail))});
-    if (bundle !== undefined) await mustRun(context, ['rm', '-rf', bundlePlace], signal);
+    if (bundle !== undefined) await mustRun(context, ['rm', '-rf', bundlePath], signal);
     return {};
   },
 };

@@ -8,7 +8,7 @@ import type {HostInspector} from '../../transport/host.ts';
 import type {OperationKind} from './contract.ts';
 import {commandFailed, inspectTimeoutMs, mustRun} from './contract.ts';
 
-const look = 'getent passwd "$1"; getent group "$2"; true';
+const probeScript = 'getent passwd "$1"; getent group "$2"; true';
 
 type Seen = {readonly uid: number | null; readonly gid: number | null};
 
@@ -30,15 +30,15 @@ export const userKind: OperationKind<UserOperation> = {
     }
     if (seen.uid === null) {
       const uid = user.uid === undefined ? [] : ['--uid', String(user.uid)];
-      const place = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
-      await mustRun(context, ['useradd', ...system, ...uid, ...place, user.name], signal);
+      const location = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
+      await mustRun(context, ['useradd', ...system, ...uid, ...location, user.name], signal);
     }
     return {};
   },
 };
 
 async function see(user: UserOperation, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
-  const argv = script('hpcha-user-look', look, user.name, user.group);
+  const argv = script('hpcha-user-look', probeScript, user.name, user.group);
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
   const records = output.stdout.split('\n').map((line) => line.split(':'));

@@ -13,7 +13,7 @@ import {parseAnyStored} from '../../text/stored.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Finished runs beyond this many are removed, oldest first. */
-export const keptRuns = 50;
+export const retainedRuns = 50;
 
 /** XDG base directory specification: ~/.local/state where XDG_STATE_HOME is not set (relative values do not count). */
 export function stateDirectory(env: Environment): string {
@@ -159,7 +159,7 @@ export async function findRun(state: string, given: string | undefined): Promise
 /** Removes the oldest runs that have ended, so that at most `keptRuns` stay. */
 export async function pruneRuns(state: string): Promise<void> {
   const ended: string[] = [];
-  for (const meta of (await listMetas(state)).slice(keptRuns)) {
+  for (const meta of (await listMetas(state)).slice(retainedRuns)) {
     if ((await runState(meta)) !== 'running') ended.push(meta.runId);
   }
   for (const runId of ended) await removeRun(state, runId);

@@ -1,7 +1,7 @@
 // One event of the feed as one line: when, where, what changed into what.
 
 import {formatClock} from '../../core/quantity.ts';
-import type {VipPlace} from '../../core/verdict.ts';
+import type {VipLocation} from '../../core/verdict.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../../state/feed.ts';
 import {incidentText} from '../../text/incidents.ts';
@@ -27,7 +27,7 @@ function whereOf(entry: FeedEntry, style: Style): string {
   switch (entry.kind) {
     case 'verdict':
     case 'mode':
-      return style.say('feed.cluster');
+      return style.text('feed.cluster');
     case 'vip':
       return 'VIP';
     case 'reach':
@@ -36,23 +36,23 @@ function whereOf(entry: FeedEntry, style: Style): string {
     case 'stream':
       return entry.host;
     case 'run':
-      return `${style.say('run.title', {run: entry.runId})}`;
+      return `${style.text('run.title', {run: entry.runId})}`;
   }
 }
 
 function whatOf(entry: FeedEntry, style: Style): string {
   switch (entry.kind) {
     case 'verdict':
-      return style.say('feed.verdict', {
-        from: style.say(`level.${entry.from}`),
-        to: style.say(`level.${entry.to}`),
+      return style.text('feed.verdict', {
+        from: style.text(`level.${entry.from}`),
+        to: style.text(`level.${entry.to}`),
       });
     case 'vip':
-      return style.say('feed.verdict', {from: vipText(entry.from, style), to: vipText(entry.to, style)});
+      return style.text('feed.verdict', {from: vipText(entry.from, style), to: vipText(entry.to, style)});
     case 'reach':
-      return style.say(entry.answers ? 'feed.reach-seen' : 'feed.reach-lost');
+      return style.text(entry.answers ? 'feed.reach-seen' : 'feed.reach-lost');
     case 'cell':
-      return style.say('feed.cell', {
+      return style.text('feed.cell', {
         service: entry.service,
         from: cellWord(entry.from, style),
         to: cellWord(entry.to, style),
@@ -60,18 +60,18 @@ function whatOf(entry: FeedEntry, style: Style): string {
     case 'incident':
       return incidentText(style.language, `stage.${entry.stage}`);
     case 'stream':
-      return style.say(entry.open ? 'feed.stream-open' : 'feed.stream-lost');
+      return style.text(entry.open ? 'feed.stream-open' : 'feed.stream-lost');
     case 'run':
-      return style.say('feed.run', {title: style.read(entry.title), state: style.say(`run.state.${entry.state}`)});
+      return style.text('feed.run', {title: style.read(entry.title), state: style.text(`run.state.${entry.state}`)});
     case 'mode':
-      return style.say('feed.mode', {mode: style.say(`mode.${entry.mode}`)});
+      return style.text('feed.mode', {mode: style.text(`mode.${entry.mode}`)});
   }
 }
 
-export function vipText(place: VipPlace, style: Style): string {
-  return typeof place === 'string' ? style.say(`vip-place.${place}`) : place.join(' + ');
+export function vipText(location: VipLocation, style: Style): string {
+  return typeof location === 'string' ? style.text(`vip-place.${location}`) : location.join(' + ');
 }
 
 function cellWord(cell: CellSummary, style: Style): string {
-  return `${style.glyphs.level[cell.level]} ${cell.reading === 'lost' ? style.say('cell.lost-never') : style.read(cell.word)}`;
+  return `${style.glyphs.level[cell.level]} ${cell.reading === 'lost' ? style.text('cell.lost-never') : style.read(cell.word)}`;
 }

@@ -18,7 +18,7 @@ export type FindingRowOptions = {
 
 /** The sentence names its place if its template does; if not, the place stands before it. */
 export function findingSentence(finding: Finding, style: Style): string {
-  const text = clean(style.tell(finding));
+  const text = clean(style.finding(finding));
   return finding.where === 'cluster' || text.includes(finding.where) ? text : `${finding.where}: ${text}`;
 }
 
@@ -26,7 +26,7 @@ export function findingSentence(finding: Finding, style: Style): string {
 export function findingRows(finding: Finding, options: FindingRowOptions): readonly Row[] {
   const {style, width, selected, maxLines} = options;
   const why: Row = selected
-    ? [span(` ${style.glyphs.name === 'ascii' ? 'enter' : '⏎'} ${style.say('findings.why')} `, 'accent')]
+    ? [span(` ${style.glyphs.name === 'ascii' ? 'enter' : '⏎'} ${style.text('findings.why')} `, 'accent')]
     : [];
   const room = width - 5 - Math.max(8, rowWidth(why));
   const lines = wrap(options.sentence ?? findingSentence(finding, style), room);
@@ -51,8 +51,8 @@ function lineTone(finding: Finding): 'critical' | 'plain' {
 /** The same words that the key takes (state/reduce-action.ts): an action's id, or `start` for the phase of its service. */
 export function remedyText(remedy: string, state: ConsoleState, style: Style): string {
   const [word = ''] = remedy.split(' ', 1);
-  if (word === 'start' || word === 'setup') return style.say('remedy.start');
-  const offer = state.summary.actions.find(({id}) => id === word);
-  if (offer === undefined) return style.say('remedy.other', {remedy});
-  return `${style.say('remedy.key', {title: style.read(offer.title)})} (${style.say('remedy.other', {remedy})})`;
+  if (word === 'start' || word === 'setup') return style.text('remedy.start');
+  const form = state.summary.actions.find(({id}) => id === word);
+  if (form === undefined) return style.text('remedy.other', {remedy});
+  return `${style.text('remedy.key', {title: style.read(form.title)})} (${style.text('remedy.other', {remedy})})`;
 }

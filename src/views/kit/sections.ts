@@ -15,7 +15,7 @@ export type Section = {
 
 export type SectionsPage = {readonly rows: readonly Row[]; readonly items: readonly string[]};
 
-type Placed = {readonly section: Section; readonly line: Line; readonly first: boolean};
+type Located = {readonly section: Section; readonly line: Line; readonly first: boolean};
 
 /** From this width on two panes are more than one. */
 export const twoPanes = 160;
@@ -84,19 +84,19 @@ function balancedCut(sections: readonly Section[]): number {
 }
 
 function paneRows(sections: readonly Section[], size: Size, selected: string | null, style: Style): readonly Row[] {
-  const placed = sections.flatMap((section) =>
-    section.lines.map((line, index): Placed => ({section, line, first: index === 0})),
+  const located = sections.flatMap((section) =>
+    section.lines.map((line, index): Located => ({section, line, first: index === 0})),
   );
   const at = Math.max(
     0,
-    placed.findIndex(({line}) => line.key !== null && line.key === selected),
+    located.findIndex(({line}) => line.key !== null && line.key === selected),
   );
-  const blocks = placed.map((each, index) => blockRows(each, index > 0, {size, selected, style}));
+  const blocks = located.map((each, index) => blockRows(each, index > 0, {size, selected, style}));
   const total = blocks.reduce((sum, block) => sum + block.length, 0);
   if (total <= size.height) return blocks.flat();
   // What does not fit is counted, above or below: nobody may take a part for the whole.
   const room = size.height - 1;
-  const above = (index: number): readonly Row[] => headRows(placed[index], size.width, style);
+  const above = (index: number): readonly Row[] => headRows(located[index], size.width, style);
   let first = 0;
   while (first < at && above(first).length + linesOf(blocks, first, at + 1) > room) first += 1;
   let end = first;
@@ -105,18 +105,18 @@ function paneRows(sections: readonly Section[], size: Size, selected: string | n
   const rows = blocks.slice(first, end).flat();
   // A block that begins the view needs no empty line above its title.
   const trimmed = rows[0] !== undefined && rowWidth(rows[0]) === 0 ? rows.slice(1) : rows;
-  return [...above(first), ...trimmed, [span(`   ${style.say('service.more-lines', {count: hidden})}`, 'dim')]];
+  return [...above(first), ...trimmed, [span(`   ${style.text('service.more-lines', {count: hidden})}`, 'dim')]];
 }
 
 /** Where a view begins inside of a section: its title and its head again, so that every figure still has a name above it. */
-function headRows(placed: Placed | undefined, width: number, style: Style): readonly Row[] {
-  if (placed === undefined || placed.first) return [];
-  const {section} = placed;
+function headRows(located: Located | undefined, width: number, style: Style): readonly Row[] {
+  if (located === undefined || located.first) return [];
+  const {section} = located;
   const heads = section.lines.slice(
     0,
     section.lines.findIndex((line) => line.key !== null),
   );
-  if (placed.line.key === null) return [];
+  if (located.line.key === null) return [];
   const rows = heads.map((head): Row => [span(' '.repeat(gutter)), ...head.row(width - gutter, false)]);
   return [titleRow(section, width, style), ...rows];
 }
@@ -129,7 +129,7 @@ function linesOf(blocks: readonly (readonly Row[])[], from: number, to: number):
 
 /** A section's title goes with its first line. */
 function blockRows(
-  {section, line, first}: Placed,
+  {section, line, first}: Located,
   spaced: boolean,
   {size, selected, style}: {readonly size: Size; readonly selected: string | null; readonly style: Style},
 ): readonly Row[] {

@@ -95,10 +95,10 @@ export type Style = {
   readonly glyphs: GlyphSet;
   readonly language: Language;
   /** A text of the console's own catalogue. */
-  say<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
+  text<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
   /** A text that came with the data in both languages: a judge's word or line. */
   read(text: Text | Message): string;
-  tell(finding: Finding): string;
+  finding(finding: Finding): string;
 };
 
 export type StyleOptions = {
@@ -116,8 +116,8 @@ export function makeStyle(options: StyleOptions): Style {
     theme: themes[options.theme],
     glyphs: glyphSets[options.glyphs],
     language,
-    say: (id, ...[params]) => written(uiText(language, id, params)),
+    text: (id, ...[params]) => written(uiText(language, id, params)),
     read: (text) => written(translate(text, language)),
-    tell: (finding) => written(findingText(finding, language)),
+    finding: (finding) => written(findingText(finding, language)),
   };
 }

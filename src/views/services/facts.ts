@@ -195,14 +195,14 @@ export function definitionsOf(service: ServiceId, keys: ReadonlySet<string>): re
 /** `fact.redis.lag`, else `fact.lag`, else `lastCommitted` as `last committed`. */
 export function factTitle(service: ServiceId, key: string, style: Style): string {
   // A controller with two Redis instances tells the second one's facts under the same names.
-  if (key.startsWith('second.')) return style.say('fact.second', {title: factTitle(service, key.slice(7), style)});
+  if (key.startsWith('second.')) return style.text('fact.second', {title: factTitle(service, key.slice(7), style)});
   return (
-    uiTextIfAny(style.language, `fact.${service}.${key}`) ?? uiTextIfAny(style.language, `fact.${key}`) ?? asWords(key)
+    uiTextIfAny(style.language, `fact.${service}.${key}`) ?? uiTextIfAny(style.language, `fact.${key}`) ?? asText(key)
   );
 }
 
 /** Units are said with the value, so the ending that names one goes. */
-function asWords(key: string): string {
+function asText(key: string): string {
   return key
     .replace(/(Bytes|_bytes|Percent|_percent|Seconds|_seconds|Ms|_ms)$/, '')
     .replace(/[_.]/g, ' ')
@@ -221,7 +221,7 @@ export type FactText = {readonly text: string; readonly tone: Tone};
 export function factValue(fact: Fact | undefined, unit: Unit, style: Style): FactText {
   if (fact === undefined) return {text: style.glyphs.dash, tone: 'dim'};
   if (fact === null) return {text: style.glyphs.dash, tone: 'dim'};
-  if (typeof fact === 'boolean') return {text: style.say(fact ? 'fact-value.yes' : 'fact-value.no'), tone: 'plain'};
+  if (typeof fact === 'boolean') return {text: style.text(fact ? 'fact-value.yes' : 'fact-value.no'), tone: 'plain'};
   if (typeof fact === 'string') return {text: textValue(fact, unit, style), tone: 'plain'};
   return {text: numberText(fact, unit), tone: 'plain'};
 }

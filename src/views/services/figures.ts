@@ -78,14 +78,14 @@ export function bytes(value: number | null | undefined, style: Style): FactText 
 /** yes or no; `bad` names the answer that an operator should not overlook. null: nobody said. */
 export function yesNo(value: boolean | null | undefined, style: Style, bad?: boolean): FactText {
   if (value === null || value === undefined) return text(style.glyphs.level.unknown, 'unknown');
-  return text(style.say(value ? 'fact-value.yes' : 'fact-value.no'), value === bad ? 'warning' : 'plain');
+  return text(style.text(value ? 'fact-value.yes' : 'fact-value.no'), value === bad ? 'warning' : 'plain');
 }
 
 /** systemd's word; anything but active stands out, a unit that does not exist is a dash. */
 export function unit(facts: UnitFacts | null | undefined, style: Style): FactText {
   if (facts === null || facts === undefined || facts.active === 'not-found') return text(style.glyphs.dash, 'dim');
   const {active, restarts} = facts;
-  const word = restarts > 0 ? style.say('host.unit-restarts', {state: active, count: restarts}) : active;
+  const word = restarts > 0 ? style.text('host.unit-restarts', {state: active, count: restarts}) : active;
   return text(word, active === 'active' ? 'plain' : active === 'failed' ? 'critical' : 'warning');
 }
 
@@ -113,7 +113,7 @@ export function seriesHere(
 /** A rate a second with as many digits as it deserves. */
 export function rateText(perSecond: number, style: Style): string {
   const rounded = perSecond >= 10 ? Math.round(perSecond) : Math.round(perSecond * 10) / 10;
-  return style.say('service.per-second', {count: formatCount(rounded)});
+  return style.text('service.per-second', {count: formatCount(rounded)});
 }
 
 /** What was seen of a shared reading: now, or last and then with a remark for the section's title. */
@@ -124,11 +124,11 @@ export function sharedValue<T extends {readonly askedOf: HostName}>(
   if (reading === undefined || reading.kind === 'none') return null;
   if (reading.kind === 'seen') {
     const {value} = reading;
-    return {value, stale: false, note: style.say('service.asked-of', {host: value.askedOf})};
+    return {value, stale: false, note: style.text('service.asked-of', {host: value.askedOf})};
   }
   if (reading.last === undefined) return null;
   const age = formatAge(Math.max(0, state.now - reading.last.at));
-  const note = `${style.glyphs.level.unknown} ${style.say('service.as-last-seen', {age})}`;
+  const note = `${style.glyphs.level.unknown} ${style.text('service.as-last-seen', {age})}`;
   return {value: reading.last.value, stale: true, note};
 }
 

@@ -33,14 +33,14 @@ type Volume = NonNullable<GlusterVolumeFacts['volume']>;
 export function brickLines(context: SectionContext, volume: Volume, stale: boolean): readonly Line[] {
   const {style} = context;
   const columns = [
-    {title: style.say('gluster.on')},
-    {title: style.say('gluster.state')},
-    {title: style.say('gluster.heal'), align: 'right' as const},
-    {title: style.say('gluster.split'), align: 'right' as const},
-    {title: style.say('gluster.used'), align: 'right' as const},
-    {title: style.say('gluster.free'), align: 'right' as const},
-    {title: style.say('gluster.shd')},
-    {title: style.say('gluster.brick'), grow: true as const},
+    {title: style.text('gluster.on')},
+    {title: style.text('gluster.state')},
+    {title: style.text('gluster.heal'), align: 'right' as const},
+    {title: style.text('gluster.split'), align: 'right' as const},
+    {title: style.text('gluster.used'), align: 'right' as const},
+    {title: style.text('gluster.free'), align: 'right' as const},
+    {title: style.text('gluster.shd')},
+    {title: style.text('gluster.brick'), grow: true as const},
   ];
   const rows = volume.bricks.map((brick) => ({
     key: readingItem('glusterfs', 'cluster', `brick ${brick.host}${brick.path}`),
@@ -65,7 +65,7 @@ function brickCells(
   return [
     {text: brick.host, tone: 'strong'},
     {
-      text: `${level[state.level]} ${style.say(`gluster.${state.word}`)}`,
+      text: `${level[state.level]} ${style.text(`gluster.${state.word}`)}`,
       tone: state.level === 'ok' ? 'plain' : state.level,
     },
     {text: pending.text, tone: (brick.healPending ?? 0) > 0 ? 'warning' : pending.tone},
@@ -125,19 +125,19 @@ export function glusterSections(context: SectionContext): readonly Section[] {
   const table = {...context, service: 'glusterfs', probe: 'glusterfs'} as const;
   const stale = shared?.stale === true;
   return [
-    {title: style.say('gluster.mounts'), lines: hostTableLines(table, mountRows(context))},
+    {title: style.text('gluster.mounts'), lines: hostTableLines(table, mountRows(context))},
     ...(volume === null
       ? []
       : [
           {
-            title: `${style.say('gluster.bricks-title')} ${style.glyphs.dot} ${volume.name}`,
+            title: `${style.text('gluster.bricks-title')} ${style.glyphs.dot} ${volume.name}`,
             note,
             lines: brickLines(context, volume, stale),
           },
-          {title: style.say('gluster.heals'), note: style.say('service.quarter'), lines: healLines(context)},
+          {title: style.text('gluster.heals'), note: style.text('service.quarter'), lines: healLines(context)},
         ]),
-    {title: style.say('gluster.peers'), lines: peerLines(context)},
-    ...(volume === null ? [] : [{title: style.say('gluster.options'), note, lines: optionLines(context, volume)}]),
+    {title: style.text('gluster.peers'), lines: peerLines(context)},
+    ...(volume === null ? [] : [{title: style.text('gluster.options'), note, lines: optionLines(context, volume)}]),
   ];
 }
 
@@ -149,16 +149,16 @@ function mountRows({style}: SectionContext): readonly HostRow<'glusterfs'>[] {
     show,
   });
   return [
-    row('answers', style.say('gluster.answers'), ({mount, mountAnswers, mountError}) => {
-      if (mount === null) return text(style.say('gluster.no-mount'), 'warning');
-      if (mountAnswers === false) return text(style.read(mountError ?? style.say('gluster.hangs')), 'critical');
+    row('answers', style.text('gluster.answers'), ({mount, mountAnswers, mountError}) => {
+      if (mount === null) return text(style.text('gluster.no-mount'), 'warning');
+      if (mountAnswers === false) return text(style.read(mountError ?? style.text('gluster.hangs')), 'critical');
       return yesNo(mountAnswers, style, false);
     }),
     row('write-check', title('write_check_age_seconds'), ({writeCheckAgeSeconds: age}) =>
       age === null ? null : text(formatAge(age * 1000)),
     ),
     row('glusterd', title('glusterd'), (facts) => unit(facts.unit, style)),
-    row('bricks', style.say('gluster.brick-process'), ({brickProcesses}) => count(brickProcesses.length, style)),
+    row('bricks', style.text('gluster.brick-process'), ({brickProcesses}) => count(brickProcesses.length, style)),
     row('self-heal', title('self_heal'), ({selfHealProcess, brickProcesses}) =>
       brickProcesses.length === 0 && !selfHealProcess ? null : yesNo(selfHealProcess, style, false),
     ),
@@ -166,7 +166,7 @@ function mountRows({style}: SectionContext): readonly HostRow<'glusterfs'>[] {
       const connected = peers.filter((peer) => peer.connected).length;
       return text(`${connected}/${peers.length}`, connected < peers.length ? 'warning' : 'plain');
     }),
-    row('fstab', style.say('gluster.fstab'), ({mountInFstab}) => yesNo(mountInFstab, style, false)),
+    row('fstab', style.text('gluster.fstab'), ({mountInFstab}) => yesNo(mountInFstab, style, false)),
     row('source', title('mount_source'), ({mount}) => orDash(mount?.source, style)),
     row('version', title('op_version'), ({version}) => orDash(version, style)),
   ];
@@ -190,15 +190,15 @@ function peerLines(context: SectionContext): readonly Line[] {
 function sight(context: SectionContext, from: HostName, to: HostName): TableCell {
   const {state, style} = context;
   const {level} = style.glyphs;
-  if (from === to) return {text: style.say('gluster.self'), tone: 'dim'};
+  if (from === to) return {text: style.text('gluster.self'), tone: 'dim'};
   const reading = state.snapshot === null ? undefined : readingOf(state.snapshot, 'glusterfs', from);
   if (reading === undefined || reading.kind === 'none') return {text: style.glyphs.dash, tone: 'dim'};
   const value = reading.kind === 'seen' ? reading.value : reading.last?.value;
-  if (value === undefined) return {text: `${level.unknown} ${style.say('gluster.unheard')}`, tone: 'unknown'};
+  if (value === undefined) return {text: `${level.unknown} ${style.text('gluster.unheard')}`, tone: 'unknown'};
   const seen = sightOf(context, value, to);
   // What it saw before it fell silent is no sight of now.
   if (reading.kind === 'lost') return {text: `${level.unknown} ${seen.word}`, tone: 'dim'};
-  if (!isRunning(value.unit)) return {text: `${level.unknown} ${style.say('gluster.unheard')}`, tone: 'unknown'};
+  if (!isRunning(value.unit)) return {text: `${level.unknown} ${style.text('gluster.unheard')}`, tone: 'unknown'};
   return {text: `${level[seen.level]} ${seen.word}`, tone: seen.level === 'ok' ? 'plain' : seen.level};
 }
 
@@ -211,11 +211,11 @@ function sightOf(
   const uuid = other?.kind === 'seen' ? other.value.uuid : null;
   const target = {hostname: to, ip_address: state.judgement?.controllers[to]?.address ?? to};
   const entry = entryOf(peers, target, uuid);
-  if (entry === undefined) return {level: 'critical', word: style.say('gluster.stranger')};
+  if (entry === undefined) return {level: 'critical', word: style.text('gluster.stranger')};
   if (!/in cluster/i.test(entry.state)) return {level: 'critical', word: entry.state};
   return entry.connected
-    ? {level: 'ok', word: style.say('gluster.seen')}
-    : {level: 'warning', word: style.say('gluster.away')};
+    ? {level: 'ok', word: style.text('gluster.seen')}
+    : {level: 'warning', word: style.text('gluster.away')};
 }
 
 function healLines(context: SectionContext): readonly Line[] {
@@ -226,12 +226,12 @@ function healLines(context: SectionContext): readonly Line[] {
   const line = (id: string, title: string, show: (width: number) => FactText): Line => ({
     key: readingItem('glusterfs', 'cluster', id),
     row: (width, here) => {
-      const {text: said, tone} = show(width - 22);
-      return [cell(title, 22, style, here ? 'strong' : 'dim'), span(said, tone)];
+      const {text: text, tone} = show(width - 22);
+      return [cell(title, 22, style, here ? 'strong' : 'dim'), span(text, tone)];
     },
   });
   return [
-    line('pending', style.say('gluster.pending'), (width) => {
+    line('pending', style.text('gluster.pending'), (width) => {
       const shown = pending === null ? text(style.glyphs.level.unknown, 'unknown') : count(pending, style);
       const room = Math.min(60, values.length, width - shown.text.length - 2);
       return text(
@@ -239,25 +239,25 @@ function healLines(context: SectionContext): readonly Line[] {
         (pending ?? 0) > 0 ? 'warning' : shown.tone,
       );
     }),
-    line('trend', style.say('gluster.trend'), () => trendText(context, pending)),
+    line('trend', style.text('gluster.trend'), () => trendText(context, pending)),
   ];
 }
 
 /** When it ends is only said of what was seen to fall: a heal that stands still has no end. */
 function trendText(context: SectionContext, pending: number | null): FactText {
   const {style} = context;
-  if (pending === 0) return text(style.say('gluster.trend-none'), 'dim');
+  if (pending === 0) return text(style.text('gluster.trend-none'), 'dim');
   const trend = trendOf(seriesHere(context, 'glusterfs', 'heal_pending', 'cluster').values);
   switch (trend.kind) {
     case 'unknown':
-      return text(style.say('gluster.trend-unknown'), 'dim');
+      return text(style.text('gluster.trend-unknown'), 'dim');
     case 'level':
-      return text(style.say('gluster.trend-level'), 'warning');
+      return text(style.text('gluster.trend-level'), 'warning');
     case 'rising':
-      return text(style.say('gluster.trend-rising', {rate: tenth(trend.perSecond)}), 'warning');
+      return text(style.text('gluster.trend-rising', {rate: tenth(trend.perSecond)}), 'warning');
     case 'falling': {
       const eta = formatDuration(trend.etaSeconds * 1000);
-      return text(style.say('gluster.trend-falling', {rate: tenth(trend.perSecond), eta}));
+      return text(style.text('gluster.trend-falling', {rate: tenth(trend.perSecond), eta}));
     }
   }
 }
@@ -289,7 +289,7 @@ function optionLines(context: SectionContext, volume: Volume): readonly Line[] {
         const value = volume.options[key];
         return [
           cell(key, 34, style, here ? 'strong' : 'dim'),
-          span(value ?? style.say('gluster.unset'), value === undefined ? 'dim' : 'plain'),
+          span(value ?? style.text('gluster.unset'), value === undefined ? 'dim' : 'plain'),
         ];
       },
     }),

@@ -63,7 +63,7 @@ export function hostTableLines<P extends PerHostProbe>(
       const shown = shownHosts(context, width - label);
       const more = context.hosts.length - shown.hosts.length;
       return [
-        cell(more > 0 ? style.say('matrix.more-controllers', {count: more}) : '', label, style, 'dim'),
+        cell(more > 0 ? style.text('matrix.more-controllers', {count: more}) : '', label, style, 'dim'),
         ...shown.hosts.flatMap((host) => [span(' '), headCell(context, host, shown.width - 1)]),
       ];
     },
@@ -73,7 +73,7 @@ export function hostTableLines<P extends PerHostProbe>(
   return [
     head,
     ...(options.state
-      ? [line('state', style.say('service.state'), (host, width) => stateCell(context, host, width).slice(0, -1))]
+      ? [line('state', style.text('service.state'), (host, width) => stateCell(context, host, width).slice(0, -1))]
       : []),
     ...known.map((row) =>
       line(row.id, row.title, (host, width) => {

@@ -14,10 +14,10 @@ export function hostSections(context: SectionContext): readonly Section[] {
   const table = {...context, service: 'host', probe: 'host'} as const;
   const lines = (rows: readonly HostRow<'host'>[]) => hostTableLines(table, rows, {state: false});
   return [
-    {title: style.say('host.vitals'), lines: hostTableLines(table, vitalRows(context))},
-    {title: style.say('host.disks'), lines: lines(diskRows(context))},
-    {title: style.say('host.units'), lines: lines(unitRows(context))},
-    {title: style.say('host.versions'), lines: lines(versionRows(context))},
+    {title: style.text('host.vitals'), lines: hostTableLines(table, vitalRows(context))},
+    {title: style.text('host.disks'), lines: lines(diskRows(context))},
+    {title: style.text('host.units'), lines: lines(unitRows(context))},
+    {title: style.text('host.versions'), lines: lines(versionRows(context))},
   ];
 }
 
@@ -31,31 +31,33 @@ function vitalRows(context: SectionContext): readonly HostRow<'host'>[] {
   const {style, state} = context;
   const title = (key: string): string => factTitle('host', key, style);
   return [
-    row('load', style.say('host.load-row'), ({load1, cpus}, host, room) => {
+    row('load', style.text('host.load-row'), ({load1, cpus}, host, room) => {
       const {values} = seriesHere(context, 'host', 'load1', host);
-      const shown = style.say('host.load-of', {load: load1.toFixed(1), cpus});
+      const shown = style.text('host.load-of', {load: load1.toFixed(1), cpus});
       return {...withHistory(values, shown, style, room), tone: load1 > 4 * cpus ? 'warning' : 'plain'};
     }),
-    row('memory', style.say('host.memory'), ({memory}, _host, room) => memoryText(memory, context, room)),
-    row('clock', style.say('host.clock'), ({clockOffsetMs: offset}) => {
+    row('memory', style.text('host.memory'), ({memory}, _host, room) => memoryText(memory, context, room)),
+    row('clock', style.text('host.clock'), ({clockOffsetMs: offset}) => {
       if (offset === null) return text(style.glyphs.level.unknown, 'unknown');
       return offset === 0
-        ? text(style.say('host.clock-exact'))
+        ? text(style.text('host.clock-exact'))
         : text(`${offset > 0 ? '+' : ''}${formatCount(offset)} ms`, Math.abs(offset) >= 1000 ? 'warning' : 'plain');
     }),
-    row('synced', style.say('host.synced'), ({timeSynchronised}) => yesNo(timeSynchronised, style, false)),
+    row('synced', style.text('host.synced'), ({timeSynchronised}) => yesNo(timeSynchronised, style, false)),
     row('failed', title('failed_units'), ({failedUnits}) => listText(failedUnits, context)),
     row('pending', title('pending_restarts'), ({pendingRestarts}) => listText(pendingRestarts, context)),
-    row('leftovers', style.say('host.leftovers'), ({leftovers}) =>
+    row('leftovers', style.text('host.leftovers'), ({leftovers}) =>
       leftovers.length === 0 ? null : listText(leftovers, context),
     ),
-    row('lock', style.say('host.lock'), ({locked}) => (locked ? text(style.say('host.lock-held'), 'warning') : null)),
+    row('lock', style.text('host.lock'), ({locked}) => (locked ? text(style.text('host.lock-held'), 'warning') : null)),
     row('up', title('uptime_seconds'), ({uptimeSeconds}) => text(upText(uptimeSeconds))),
-    row('reach', style.say('host.reach'), (_facts, host) => {
+    row('reach', style.text('host.reach'), (_facts, host) => {
       const reach = state.snapshot === null ? undefined : readingOf(state.snapshot, 'reach', host);
       if (reach?.kind !== 'seen') return null;
       const {user, rttMs} = reach.value;
-      return text(style.say('host.reach-as', {user, rtt: rttMs < 10 ? '<10 ms' : `${Math.round(rttMs / 10) * 10} ms`}));
+      return text(
+        style.text('host.reach-as', {user, rtt: rttMs < 10 ? '<10 ms' : `${Math.round(rttMs / 10) * 10} ms`}),
+      );
     }),
   ];
 }
@@ -67,12 +69,12 @@ function memoryText(
 ): FactText {
   const used = totalBytes === 0 ? 1 : 1 - availableBytes / totalBytes;
   const tone = used > 0.98 ? 'critical' : used > 0.95 ? 'warning' : 'plain';
-  const of = style.say('host.memory-of', {used: `${Math.round(used * 100)} %`, total: formatBytes(totalBytes)});
+  const of = style.text('host.memory-of', {used: `${Math.round(used * 100)} %`, total: formatBytes(totalBytes)});
   return text(withBar(used, of, style, room), tone);
 }
 
 function listText(names: readonly string[], {style}: SectionContext): FactText {
-  return names.length === 0 ? text(style.say('service.none'), 'dim') : text(names.join(' '), 'warning');
+  return names.length === 0 ? text(style.text('service.none'), 'dim') : text(names.join(' '), 'warning');
 }
 
 function diskRows(context: SectionContext): readonly HostRow<'host'>[] {
@@ -98,8 +100,8 @@ function diskText(disk: DiskFacts, {style}: SectionContext, room: number): FactT
   const inodes = disk.inodesUsedPercent ?? 0;
   const parts = [
     `${Math.round(used * 100)} %`,
-    disk.readOnly ? style.say('host.read-only') : `${style.say('gluster.free')} ${free}`,
-    ...(inodes >= 80 ? [`${style.say('host.inodes')} ${inodes} %`] : []),
+    disk.readOnly ? style.text('host.read-only') : `${style.text('gluster.free')} ${free}`,
+    ...(inodes >= 80 ? [`${style.text('host.inodes')} ${inodes} %`] : []),
   ];
   const tone = disk.readOnly || used >= 0.95 ? 'critical' : used >= 0.8 || inodes >= 80 ? 'warning' : 'plain';
   return text(withBar(used, parts.join('  '), style, room), tone);
@@ -126,16 +128,16 @@ function unitRows(context: SectionContext): readonly HostRow<'host'>[] {
 function versionRows(context: SectionContext): readonly HostRow<'host'>[] {
   const {style, state} = context;
   const title = (key: string): string => factTitle('host', key, style);
-  const said = (service: 'mariadb' | 'redis' | 'slurm' | 'glusterfs', key: string, host: HostName): FactText => {
+  const textOf = (service: 'mariadb' | 'redis' | 'slurm' | 'glusterfs', key: string, host: HostName): FactText => {
     const fact = state.judgement?.services[service].controllers[host]?.facts[key];
     return orDash(typeof fact === 'string' ? fact.split('-')[0] : null, style);
   };
   return [
     row('os', title('os'), ({os}) => orDash(os.name || os.id, style)),
     row('kernel', title('kernel'), ({kernel}) => orDash(kernel, style)),
-    row('v-glusterfs', 'glusterfs', (_facts, host) => said('glusterfs', 'op_version', host)),
-    row('v-mariadb', 'mariadb', (_facts, host) => said('mariadb', 'version', host)),
-    row('v-redis', 'redis', (_facts, host) => said('redis', 'version', host)),
-    row('v-slurm', 'slurm', (_facts, host) => said('slurm', 'version', host)),
+    row('v-glusterfs', 'glusterfs', (_facts, host) => textOf('glusterfs', 'op_version', host)),
+    row('v-mariadb', 'mariadb', (_facts, host) => textOf('mariadb', 'version', host)),
+    row('v-redis', 'redis', (_facts, host) => textOf('redis', 'version', host)),
+    row('v-slurm', 'slurm', (_facts, host) => textOf('slurm', 'version', host)),
   ];
 }

@@ -15,7 +15,7 @@ export function vipSections(context: SectionContext): readonly Section[] {
   const table = {...context, service: 'keepalived', probe: 'keepalived'} as const;
   return [
     {title: `VIP ${state.summary.vip}`, lines: hostTableLines(table, daemonRows(context))},
-    {title: style.say('vip.transitions'), lines: transitionLines(context)},
+    {title: style.text('vip.transitions'), lines: transitionLines(context)},
   ];
 }
 
@@ -42,11 +42,11 @@ function daemonRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
     ),
     row('unit', title('unit'), (facts) => unit(facts.unit, style)),
     row('maintenance', title('maintenance'), ({maintenance}) =>
-      maintenance === null ? null : text(style.say('vip.maint-by', {...maintenance}), 'warning'),
+      maintenance === null ? null : text(style.text('vip.maint-by', {...maintenance}), 'warning'),
     ),
     ...checkRows(context),
     row('mac', title('mac'), ({mac}) => orDash(mac, style)),
-    row('believes', style.say('vip.believes'), (facts) => beliefText(context, facts)),
+    row('believes', style.text('vip.believes'), (facts) => beliefText(context, facts)),
     row('neighbour', title('neighbourState'), ({neighbourState}) =>
       orDash(neighbourState, style, neighbourState === 'FAILED' ? 'warning' : 'plain'),
     ),
@@ -66,12 +66,12 @@ function checkRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
   return [...new Set(names)].sort().map(
     (name): HostRow<'keepalived'> => ({
       id: `check ${name}`,
-      title: `${style.say('vip.checks')} ${name}`,
+      title: `${style.text('vip.checks')} ${name}`,
       show: ({checks}) => {
         const passing = checks[name];
         if (passing === undefined) return null;
         const level = passing ? 'ok' : 'warning';
-        return text(`${style.glyphs.level[level]} ${style.say(`level.${level}`)}`, passing ? 'plain' : 'warning');
+        return text(`${style.glyphs.level[level]} ${style.text(`level.${level}`)}`, passing ? 'plain' : 'warning');
       },
     }),
   );
@@ -80,8 +80,8 @@ function checkRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
 /** The MAC in its neighbour table as a name: which controller would its packets for the address go to. */
 function beliefText(context: SectionContext, {neighbourMac, vipOn}: KeepalivedFacts): FactText | null {
   const {style, state} = context;
-  if (vipOn !== null) return text(style.say('gluster.self'), 'dim');
-  if (neighbourMac === null) return text(style.say('vip.nobody-known'), 'dim');
+  if (vipOn !== null) return text(style.text('gluster.self'), 'dim');
+  if (neighbourMac === null) return text(style.text('vip.nobody-known'), 'dim');
   const {snapshot} = state;
   const owner =
     snapshot === null
@@ -91,7 +91,7 @@ function beliefText(context: SectionContext, {neighbourMac, vipOn}: KeepalivedFa
           return reading.kind === 'seen' && reading.value.mac === neighbourMac;
         });
   const holds = owner !== undefined && state.judgement?.vip.owners.includes(owner) === true;
-  if (owner === undefined) return text(`${style.say('vip.stranger')} ${neighbourMac}`, 'warning');
+  if (owner === undefined) return text(`${style.text('vip.stranger')} ${neighbourMac}`, 'warning');
   return text(owner, holds ? 'plain' : 'warning');
 }
 
@@ -112,10 +112,10 @@ export function transitionLines(context: SectionContext, aged = true): readonly 
   });
   const sorted = [...all].sort((a, b) => b.at - a.at).slice(0, 12);
   const columns = [
-    {title: style.say('vip.when')},
-    ...(aged ? [{title: style.say('vip.ago'), align: 'right' as const}] : []),
-    {title: style.say('slurm.node')},
-    {title: style.say('vip.became')},
+    {title: style.text('vip.when')},
+    ...(aged ? [{title: style.text('vip.ago'), align: 'right' as const}] : []),
+    {title: style.text('slurm.node')},
+    {title: style.text('vip.became')},
   ];
   const rows = sorted.map(({host, became, at}) => ({
     key: readingItem('keepalived', host, `change ${at}`),

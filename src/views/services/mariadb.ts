@@ -26,8 +26,8 @@ export function galeraSections(context: SectionContext): readonly Section[] {
   const {style} = context;
   const table = {...context, service: 'mariadb', probe: 'mariadb'} as const;
   return [
-    {title: style.say('galera.members'), lines: hostTableLines(table, [...groupRows(context), ...flowRows(context)])},
-    {title: style.say('galera.return'), lines: hostTableLines(table, returnRows(context), {state: false})},
+    {title: style.text('galera.members'), lines: hostTableLines(table, [...groupRows(context), ...flowRows(context)])},
+    {title: style.text('galera.return'), lines: hostTableLines(table, returnRows(context), {state: false})},
   ];
 }
 
@@ -37,15 +37,15 @@ function groupRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const title = (key: string): string => factTitle('mariadb', key, style);
   return [
     row('component', title('cluster_status'), ({status}) => {
-      const said = status?.['wsrep_cluster_status'];
-      return orDash(said, style, said === 'Primary' ? 'plain' : 'critical');
+      const reported = status?.['wsrep_cluster_status'];
+      return orDash(reported, style, reported === 'Primary' ? 'plain' : 'critical');
     }),
     row('size', title('cluster_size'), ({status}) => orDash(status?.['wsrep_cluster_size'], style)),
-    row('sees', style.say('galera.sees'), ({status}) => orDash(seenMembers(context, status), style)),
+    row('sees', style.text('galera.sees'), ({status}) => orDash(seenMembers(context, status), style)),
     row('uuid', title('cluster_uuid'), ({status}) => orDash(status?.['wsrep_cluster_state_uuid']?.slice(0, 8), style)),
-    row('view', style.say('galera.view'), ({status}) => orDash(status?.['wsrep_cluster_conf_id'], style)),
+    row('view', style.text('galera.view'), ({status}) => orDash(status?.['wsrep_cluster_conf_id'], style)),
     row('committed', title('last_committed'), ({status}) => grouped(status?.['wsrep_last_committed'], style)),
-    row('behind', style.say('galera.behind'), ({status}) => behind(context, status?.['wsrep_last_committed'])),
+    row('behind', style.text('galera.behind'), ({status}) => behind(context, status?.['wsrep_last_committed'])),
   ];
 }
 
@@ -53,20 +53,20 @@ function flowRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const {style} = context;
   const title = (key: string): string => factTitle('mariadb', key, style);
   return [
-    row('rate', style.say('galera.rate'), (_facts, host, room) => {
+    row('rate', style.text('galera.rate'), (_facts, host, room) => {
       const {values, newest} = seriesHere(context, 'mariadb', 'last_committed', host);
       return newest === null
-        ? text(style.say('service.not-measured'), 'dim')
+        ? text(style.text('service.not-measured'), 'dim')
         : withHistory(values, rateText(newest, style), style, room);
     }),
     row('flow', title('flow_control_percent'), (_facts, host, room) => {
       const {values, newest} = seriesHere(context, 'mariadb', 'flow_control_percent', host);
-      if (newest === null) return text(style.say('service.not-measured'), 'dim');
+      if (newest === null) return text(style.text('service.not-measured'), 'dim');
       const shown = withHistory(values, `${formatCount(newest)} %`, style, room);
       return {...shown, tone: newest >= 10 ? 'warning' : 'plain'};
     }),
-    row('recv', style.say('galera.recv'), ({status}) => queue(status, 'recv', style)),
-    row('send', style.say('galera.send'), ({status}) => queue(status, 'send', style)),
+    row('recv', style.text('galera.recv'), ({status}) => queue(status, 'recv', style)),
+    row('send', style.text('galera.send'), ({status}) => queue(status, 'send', style)),
     row('ready', title('ready'), ({status}) =>
       status === null ? null : yesNo(status['wsrep_ready'] === 'ON', style, false),
     ),
@@ -86,10 +86,10 @@ function returnRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
     return subject === undefined ? {kind: 'unknown'} : forecastReturn(subject, all);
   };
   return [
-    row('how', style.say('galera.how'), (_facts, host) => forecastText(forecast(host), style)),
-    row('donors', style.say('galera.donors'), (_facts, host) => {
-      const told = forecast(host);
-      return told.kind === 'ist' ? text(told.donors.join(' ')) : null;
+    row('how', style.text('galera.how'), (_facts, host) => forecastText(forecast(host), style)),
+    row('donors', style.text('galera.donors'), (_facts, host) => {
+      const reported = forecast(host);
+      return reported.kind === 'ist' ? text(reported.donors.join(' ')) : null;
     }),
     row('seqno', factTitle('mariadb', 'grastate_seqno', style), ({grastate}) => {
       if (grastate === null || grastate === 'malformed') return orDash(grastate, style, 'warning');
@@ -171,14 +171,14 @@ function forecastHosts({state}: SectionContext): readonly ForecastHost[] {
 function forecastText(forecast: ReturnForecast, style: Style): FactText {
   switch (forecast.kind) {
     case 'member':
-      return text(style.say('galera.kept', {count: formatCount(Number(forecast.kept))}));
+      return text(style.text('galera.kept', {count: formatCount(Number(forecast.kept))}));
     case 'ist':
-      return text(style.say('galera.ist', {count: formatCount(Number(forecast.missed))}), 'ok');
+      return text(style.text('galera.ist', {count: formatCount(Number(forecast.missed))}), 'ok');
     case 'sst':
-      return text(style.say(`galera.sst-${forecast.why}`), 'warning');
+      return text(style.text(`galera.sst-${forecast.why}`), 'warning');
     case 'transfer':
-      return text(style.say('galera.transferring'), 'warning');
+      return text(style.text('galera.transferring'), 'warning');
     case 'unknown':
-      return text(style.say('galera.return-unknown'), 'unknown');
+      return text(style.text('galera.return-unknown'), 'unknown');
   }
 }

@@ -27,23 +27,23 @@ import {type HostRow, hostTableLines} from './host-table.ts';
 // What each part of Redis thinks of the others: every sentinel's opinion, the slot map, and every node's view of the cluster.
 
 /** A controller's Redis as it was heard now, or last before it fell silent. */
-export type Heard = {readonly host: HostName; readonly facts: RedisFacts; readonly stale: boolean};
+export type Received = {readonly host: HostName; readonly facts: RedisFacts; readonly stale: boolean};
 
-export function opinionLines(context: SectionContext, heard: readonly Heard[]): readonly Line[] {
+export function opinionLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
   const {style} = context;
   const columns = [
-    {title: style.say('redis.from')},
-    {title: style.say('redis.says-master')},
-    {title: style.say('redis.says-state')},
-    {title: style.say('redis.check')},
-    {title: style.say('redis.quorum'), align: 'right' as const},
-    {title: style.say('redis.others'), align: 'right' as const},
-    {title: style.say('redis.replicas'), align: 'right' as const},
-    {title: style.say('redis.epoch'), align: 'right' as const},
+    {title: style.text('redis.from')},
+    {title: style.text('redis.says-master')},
+    {title: style.text('redis.says-state')},
+    {title: style.text('redis.check')},
+    {title: style.text('redis.quorum'), align: 'right' as const},
+    {title: style.text('redis.others'), align: 'right' as const},
+    {title: style.text('redis.replicas'), align: 'right' as const},
+    {title: style.text('redis.epoch'), align: 'right' as const},
   ];
   return tableLines(
     columns,
-    heard.map(({host, facts, stale}) => ({
+    received.map(({host, facts, stale}) => ({
       key: readingItem('redis', host, 'sentinel'),
       cells: marked([{text: host, tone: 'strong'}, ...opinionCells(context, facts.sentinel)], stale, style),
     })),
@@ -64,7 +64,7 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
   if (sentinel === null) return [dash];
   const {master, tilt, quorumCheck, unit: facts, error} = sentinel;
   if (master === null) {
-    const word = isRunning(facts) ? style.read(error ?? style.say('redis.unknown-master')) : facts.active;
+    const word = isRunning(facts) ? style.read(error ?? style.text('redis.unknown-master')) : facts.active;
     return [{text: word, tone: 'warning'}];
   }
   const flags = (master['flags'] ?? '').split(',').filter((flag) => flag !== 'master' && flag !== '');
@@ -72,8 +72,8 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
   const able = quorumCheck === null ? null : quorumCheck.startsWith('OK');
   return [
     {text: nameOfAddress(context, master['ip'] ?? '?')},
-    flags.length === 0 ? {text: style.say('redis.says-up')} : {text: flags.join(' '), tone: 'warning'},
-    tilt === true ? {text: style.say('redis.tilt'), tone: 'warning'} : yesNo(able, style, false),
+    flags.length === 0 ? {text: style.text('redis.says-up')} : {text: flags.join(' '), tone: 'warning'},
+    tilt === true ? {text: style.text('redis.tilt'), tone: 'warning'} : yesNo(able, style, false),
     orDash(master['quorum'], style),
     Number.isFinite(others) ? {text: String(others + 1)} : dash,
     orDash(master['num-slaves'], style),
@@ -82,18 +82,19 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
 }
 
 /** As the first node that answers has it; whether the others agree is the next section's business. */
-export function slotLines(context: SectionContext, heard: readonly Heard[]): readonly Line[] {
+export function slotLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
   const {style} = context;
   const teller =
-    heard.find(({stale, facts}) => !stale && facts.instances.some((one) => one.clusterNodes !== null)) ?? heard[0];
+    received.find(({stale, facts}) => !stale && facts.instances.some((one) => one.clusterNodes !== null)) ??
+    received[0];
   const nodes = teller?.facts.instances.find((one) => one.clusterNodes !== null)?.clusterNodes ?? [];
   if (teller === undefined || nodes.length === 0) return [];
   const columns = [
-    {title: style.say('redis.node')},
-    {title: style.say('redis.count'), align: 'right' as const},
-    {title: style.say('redis.ranges'), grow: true as const},
-    {title: style.say('redis.flags')},
-    {title: style.say('redis.role')},
+    {title: style.text('redis.node')},
+    {title: style.text('redis.count'), align: 'right' as const},
+    {title: style.text('redis.ranges'), grow: true as const},
+    {title: style.text('redis.flags')},
+    {title: style.text('redis.role')},
   ];
   const name = (node: RedisClusterNodeFacts): string => `${nameOfAddress(context, node.ip)}:${node.port}`;
   const sorted = [...nodes].sort((a, b) => b.slots - a.slots || name(a).localeCompare(name(b)));
@@ -101,7 +102,8 @@ export function slotLines(context: SectionContext, heard: readonly Heard[]): rea
     columns,
     sorted.map((node) => {
       const master = nodes.find((one) => one.id === node.masterId);
-      const role = master === undefined ? style.say('fact-value.master') : style.say('redis.of', {node: name(master)});
+      const role =
+        master === undefined ? style.text('fact-value.master') : style.text('redis.of', {node: name(master)});
       const flags = node.flags.filter((flag) => !['myself', 'master', 'slave'].includes(flag));
       const bad = flags.length > 0 || node.linkState !== 'connected';
       const cells: readonly TableCell[] = [
@@ -117,16 +119,16 @@ export function slotLines(context: SectionContext, heard: readonly Heard[]): rea
   );
 }
 
-export function viewLines(context: SectionContext, heard: readonly Heard[]): readonly Line[] {
+export function viewLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
   const {style} = context;
   const columns = [
-    {title: style.say('redis.node')},
+    {title: style.text('redis.node')},
     {title: factTitle('redis', 'clusterState', style)},
-    {title: style.say('redis.slots-ok'), align: 'right' as const},
-    {title: style.say('redis.known'), align: 'right' as const},
-    {title: style.say('redis.epoch'), align: 'right' as const},
+    {title: style.text('redis.slots-ok'), align: 'right' as const},
+    {title: style.text('redis.known'), align: 'right' as const},
+    {title: style.text('redis.epoch'), align: 'right' as const},
   ];
-  const rows = heard.flatMap(({host, facts, stale}) =>
+  const rows = received.flatMap(({host, facts, stale}) =>
     facts.instances.map((instance) => {
       const info = instance.clusterInfo;
       const state = info?.['cluster_state'];
@@ -147,30 +149,30 @@ export function viewLines(context: SectionContext, heard: readonly Heard[]): rea
 
 export function redisSections(context: SectionContext): readonly Section[] {
   const {style} = context;
-  const heard = heardHosts(context);
+  const received = reportedHosts(context);
   const table = {...context, service: 'redis', probe: 'redis'} as const;
-  const second = heard.some(({facts}) => facts.instances.length > 1);
-  const clustered = heard.some(({facts}) => facts.sentinel === null);
+  const second = received.some(({facts}) => facts.instances.length > 1);
+  const clustered = received.some(({facts}) => facts.sentinel === null);
   const instances = {
-    title: style.say('redis.instances'),
+    title: style.text('redis.instances'),
     lines: hostTableLines(table, [
       ...instanceRows(context, 0, clustered),
       ...(second ? instanceRows(context, 1, clustered) : []),
     ]),
   };
-  if (heard.length === 0) return [instances];
-  if (!clustered) return [instances, {title: style.say('redis.opinions'), lines: opinionLines(context, heard)}];
+  if (received.length === 0) return [instances];
+  if (!clustered) return [instances, {title: style.text('redis.opinions'), lines: opinionLines(context, received)}];
   return [
     instances,
-    {title: style.say('redis.slots'), lines: slotLines(context, heard)},
-    {title: style.say('redis.views'), lines: viewLines(context, heard)},
+    {title: style.text('redis.slots'), lines: slotLines(context, received)},
+    {title: style.text('redis.views'), lines: viewLines(context, received)},
   ];
 }
 
-function heardHosts({state, hosts}: SectionContext): readonly Heard[] {
+function reportedHosts({state, hosts}: SectionContext): readonly Received[] {
   const {snapshot} = state;
   if (snapshot === null) return [];
-  return hosts.flatMap((host): readonly Heard[] => {
+  return hosts.flatMap((host): readonly Received[] => {
     const reading = readingOf(snapshot, 'redis', host);
     if (reading.kind === 'seen') return [{host, facts: reading.value, stale: false}];
     const last = reading.kind === 'lost' ? reading.last : undefined;
@@ -192,7 +194,7 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
     ) => FactText | null,
   ): HostRow<'redis'> => ({
     id: `${id}${index}`,
-    title: index === 0 ? title : style.say('fact.second', {title}),
+    title: index === 0 ? title : style.text('fact.second', {title}),
     show: ({instances}, host, room) => {
       const instance = instances[index];
       return instance === undefined ? null : show(instance, instance.info ?? {}, host, room);
@@ -200,28 +202,28 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
   });
   const title = (key: string): string => factTitle('redis', key, style);
   return [
-    row('role', title('role'), ({info, error}, said) =>
+    row('role', title('role'), ({info, error}, sentence) =>
       info === null
         ? text(style.read(error ?? style.glyphs.level.unknown), 'unknown')
-        : orDash(roleText(said, style), style),
+        : orDash(roleText(sentence, style), style),
     ),
-    row('link', style.say('redis.link'), (_instance, info) => linkText(info, style)),
+    row('link', style.text('redis.link'), (_instance, info) => linkText(info, style)),
     row('offset', title('offset'), (_instance, info) => numberText(info['master_repl_offset'], style)),
     ...(clustered
       ? []
-      : [row('behind', style.say('redis.behind'), (_i, _info, host, room) => behindText(context, host, room))]),
+      : [row('behind', style.text('redis.behind'), (_i, _info, host, room) => behindText(context, host, room))]),
     row('replicas', title('connectedReplicas'), (_instance, info) =>
       info['role'] === 'master' ? numberText(info['connected_slaves'], style) : null,
     ),
-    row('ops', style.say('redis.ops'), (_instance, info, host, room) => opsText(context, info, {host, index, room})),
-    row('memory', style.say('redis.memory'), (_instance, info) => memoryText(info, style)),
-    row('policy', style.say('redis.policy'), ({config}) => orDash(config?.['maxmemory-policy'], style)),
-    row('min', style.say('redis.min-replicas'), ({config}) => orDash(config?.['min-replicas-to-write'], style)),
+    row('ops', style.text('redis.ops'), (_instance, info, host, room) => opsText(context, info, {host, index, room})),
+    row('memory', style.text('redis.memory'), (_instance, info) => memoryText(info, style)),
+    row('policy', style.text('redis.policy'), ({config}) => orDash(config?.['maxmemory-policy'], style)),
+    row('min', style.text('redis.min-replicas'), ({config}) => orDash(config?.['min-replicas-to-write'], style)),
     row('clients', title('clients'), (_instance, info) => numberText(info['connected_clients'], style)),
     row('aof', title('appendOnly'), (_instance, info) =>
       info['aof_enabled'] === undefined ? null : yesNo(info['aof_enabled'] === '1', style),
     ),
-    row('saved', style.say('redis.saved'), (_instance, info) =>
+    row('saved', style.text('redis.saved'), (_instance, info) =>
       orDash(info['rdb_last_bgsave_status'], style, info['rdb_last_bgsave_status'] === 'ok' ? 'plain' : 'warning'),
     ),
     row('unit', title('unit'), (instance) => unit(instance.unit, style)),
@@ -236,7 +238,11 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
 
 function roleText(info: Readonly<Record<string, string>>, style: Style): string {
   const role = info['role'] ?? '';
-  return role === 'slave' ? style.say('fact-value.replica') : role === 'master' ? style.say('fact-value.master') : role;
+  return role === 'slave'
+    ? style.text('fact-value.replica')
+    : role === 'master'
+      ? style.text('fact-value.master')
+      : role;
 }
 
 function linkText(info: Readonly<Record<string, string>>, style: Style): FactText | null {
@@ -273,7 +279,7 @@ function opsText(
 function memoryText(info: Readonly<Record<string, string>>, style: Style): FactText | null {
   const [used, most] = [Number(info['used_memory']), Number(info['maxmemory'])];
   if (!Number.isFinite(used)) return null;
-  const limit = Number.isFinite(most) && most > 0 ? formatBytes(most) : style.say('redis.no-limit');
+  const limit = Number.isFinite(most) && most > 0 ? formatBytes(most) : style.text('redis.no-limit');
   const full = most > 0 && used / most > 0.8;
   return text(`${formatBytes(used)} / ${limit}`, full ? 'warning' : 'plain');
 }

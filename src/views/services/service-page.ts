@@ -36,8 +36,8 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   const shared = definitionsOf(service, new Set(Object.keys(verdict.facts)));
   const titles = [...own, ...shared].map(({key}) => factTitle(service, key, style));
   const label = Math.min(labelMost, Math.max(10, ...titles.map(widthOf))) + 2;
-  const line = (id: string, place: string, key: string, values: readonly FactText[]): Line => ({
-    key: readingItem(service, place, id),
+  const line = (id: string, location: string, key: string, values: readonly FactText[]): Line => ({
+    key: readingItem(service, location, id),
     row: (width, here) => {
       const shown = values.slice(0, Math.max(1, Math.floor((width - label) / narrowest)));
       const each = Math.min(36, Math.floor((width - label) / shown.length));
@@ -45,7 +45,7 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
         cell(factTitle(service, key, style), label - 1, style, here ? 'strong' : 'dim'),
         span(' '),
         ...shown.flatMap(({text, tone}) => [
-          values.length === 1 && place === 'cluster' ? span(text, tone) : cell(text, each - 1, style, tone),
+          values.length === 1 && location === 'cluster' ? span(text, tone) : cell(text, each - 1, style, tone),
           span(' '),
         ]),
       ];
@@ -93,7 +93,7 @@ const builders: Readonly<Partial<Record<ServiceId, (context: SectionContext) => 
 
 /** The sections of a service, and at their end everything that was read. */
 export function serviceSections(context: SectionContext, service: ServiceId): readonly Section[] {
-  const facts = {title: context.style.say('service.all-facts'), lines: allFactLines(context, service)};
+  const facts = {title: context.style.text('service.all-facts'), lines: allFactLines(context, service)};
   return [...(builders[service]?.(context) ?? []), facts];
 }
 
@@ -117,7 +117,7 @@ export function servicePage({state, style, size, service}: PageContext & {readon
     titleRow(service, verdict, style, size.width),
     ...(findings.length > 0 ? [ruleRow(size.width, style), ...windowRows(findings, findingHeight, at)] : []),
     // A filter that hides everything must not read as a screen that knows nothing.
-    ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.say('filter.nothing')}`, 'dim')]] : []),
+    ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.text('filter.nothing')}`, 'dim')]] : []),
   ];
   const room = {width: size.width, height: Math.max(0, size.height - above.length)};
   return {rows: [...above, ...sectionRows(sections, room, selected, style)], items, last: 0};
@@ -125,19 +125,19 @@ export function servicePage({state, style, size, service}: PageContext & {readon
 
 function titleRow(service: ServiceId, verdict: ServiceVerdict | undefined, style: Style, width: number): Row {
   const name = span(` ${service}  `, 'strong');
-  if (verdict === undefined) return spread([name, span(style.say('service.not-judged'), 'dim')], [], width, style);
+  if (verdict === undefined) return spread([name, span(style.text('service.not-judged'), 'dim')], [], width, style);
   const tone = toneOfLevel(verdict.level);
   const tolerance: Row =
     verdict.tolerance === null
       ? []
       : [
           span(
-            style.say('service.may-lose', {count: verdict.tolerance}),
+            style.text('service.may-lose', {count: verdict.tolerance}),
             verdict.tolerance === 0 ? 'warning' : 'plain',
           ),
         ];
   const level = span(
-    `${style.glyphs.level[verdict.level]} ${style.say(`level.${verdict.level}`)}  `,
+    `${style.glyphs.level[verdict.level]} ${style.text(`level.${verdict.level}`)}  `,
     verdict.level === 'ok' ? 'ok' : tone,
   );
   return spread([name, level, span(style.read(verdict.line))], [...tolerance, span(' ')], width, style);

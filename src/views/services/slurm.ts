@@ -32,10 +32,10 @@ const goodStates: ReadonlySet<string> = new Set(['idle', 'allocated', 'mixed', '
 
 export function nodeLines(context: SectionContext, facts: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   const {style} = context;
-  const silent: readonly (readonly [string, number])[] =
-    facts.nodesNotResponding > 0 ? [[style.say('slurm.not-responding'), facts.nodesNotResponding]] : [];
+  const unresponsive: readonly (readonly [string, number])[] =
+    facts.nodesNotResponding > 0 ? [[style.text('slurm.not-responding'), facts.nodesNotResponding]] : [];
   const states = Object.entries(facts.nodesByState).sort(([, a], [, b]) => b - a);
-  return shareLines(context, [...states, ...silent], facts.nodesTotal, (state) => !goodStates.has(state), dimmed);
+  return shareLines(context, [...states, ...unresponsive], facts.nodesTotal, (state) => !goodStates.has(state), dimmed);
 }
 
 export function jobLines(context: SectionContext, {jobsByState}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
@@ -43,7 +43,7 @@ export function jobLines(context: SectionContext, {jobsByState}: SlurmClusterFac
   const total = states.reduce((sum, [, jobs]) => sum + jobs, 0);
   if (states.length === 0) {
     return [
-      {key: readingItem('slurm', 'cluster', 'jobs'), row: () => [span(context.style.say('service.none'), 'dim')]},
+      {key: readingItem('slurm', 'cluster', 'jobs'), row: () => [span(context.style.text('service.none'), 'dim')]},
     ];
   }
   return shareLines(context, states, total, () => false, dimmed, 'job');
@@ -58,8 +58,8 @@ function shareLines(
   kind = 'node',
 ): readonly Line[] {
   const columns = [
-    {title: style.say('slurm.node-state')},
-    {title: style.say('slurm.count'), align: 'right' as const},
+    {title: style.text('slurm.node-state')},
+    {title: style.text('slurm.count'), align: 'right' as const},
     {title: ''},
   ];
   const rows = states.map(([state, number]) => {
@@ -77,10 +77,10 @@ function shareLines(
 export function badNodeLines({style}: SectionContext, facts: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   if (facts.badNodes.length === 0) return [];
   const columns = [
-    {title: style.say('slurm.node')},
-    {title: style.say('slurm.node-state')},
-    {title: style.say('slurm.count'), align: 'right' as const},
-    {title: style.say('slurm.reason'), grow: true as const},
+    {title: style.text('slurm.node')},
+    {title: style.text('slurm.node-state')},
+    {title: style.text('slurm.count'), align: 'right' as const},
+    {title: style.text('slurm.reason'), grow: true as const},
   ];
   const rows = facts.badNodes.map(({node, state, reason, count: nodes}) => ({
     key: readingItem('slurm', 'cluster', `bad ${node}`),
@@ -88,15 +88,15 @@ export function badNodeLines({style}: SectionContext, facts: SlurmClusterFacts, 
   }));
   const more = facts.badNodesLeftOut;
   const rest: readonly Line[] =
-    more > 0 ? [{key: null, row: () => [span(style.say('slurm.left-out', {count: more}), 'dim')]}] : [];
+    more > 0 ? [{key: null, row: () => [span(style.text('slurm.left-out', {count: more}), 'dim')]}] : [];
   return [...tableLines(columns, rows, style), ...rest];
 }
 
 function usageLines(context: SectionContext, {gpus, queue}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   const {style} = context;
   const columns = [
-    {title: style.say('slurm.user')},
-    ...[style.say('fact.slurm.jobsRunning'), 'CPU', 'GPU'].map((title) => ({title, align: 'right' as const})),
+    {title: style.text('slurm.user')},
+    ...[style.text('fact.slurm.jobsRunning'), 'CPU', 'GPU'].map((title) => ({title, align: 'right' as const})),
   ];
   const rows = (queue?.users ?? []).map((each) => ({
     key: readingItem('slurm', 'cluster', `user ${each.user}`),
@@ -111,8 +111,8 @@ function usageLines(context: SectionContext, {gpus, queue}: SlurmClusterFacts, d
       : [
           {
             id: 'gpus',
-            title: style.say('fact.slurm.gpusUsed'),
-            said: text(`${gpus.used}/${gpus.total} ${bar(gpus.used / Math.max(1, gpus.total), 24, style)}`),
+            title: style.text('fact.slurm.gpusUsed'),
+            value: text(`${gpus.used}/${gpus.total} ${bar(gpus.used / Math.max(1, gpus.total), 24, style)}`),
           },
         ];
   return [...titledLines(context, share), ...(rows.length === 0 ? [] : tableLines(columns, rows, style))];
@@ -120,10 +120,10 @@ function usageLines(context: SectionContext, {gpus, queue}: SlurmClusterFacts, d
 
 function waitingLines({style}: SectionContext, {queue}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   const columns = [
-    {title: style.say('slurm.job')},
-    {title: style.say('slurm.user')},
-    {title: style.say('slurm.may-start')},
-    {title: style.say('slurm.reason'), grow: true as const},
+    {title: style.text('slurm.job')},
+    {title: style.text('slurm.user')},
+    {title: style.text('slurm.may-start')},
+    {title: style.text('slurm.reason'), grow: true as const},
   ];
   const rows = (queue?.waiting ?? []).map(({id, user, start, reason}) => ({
     key: readingItem('slurm', 'cluster', `waits ${id}`),
@@ -140,9 +140,9 @@ function waitingLines({style}: SectionContext, {queue}: SlurmClusterFacts, dimme
 export function partitionLines({style}: SectionContext, {partitions}: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   if (partitions.length === 0) return [];
   const columns = [
-    {title: style.say('slurm.partition')},
-    {title: style.say('slurm.node-state')},
-    {title: style.say('slurm.nodes'), align: 'right' as const},
+    {title: style.text('slurm.partition')},
+    {title: style.text('slurm.node-state')},
+    {title: style.text('slurm.nodes'), align: 'right' as const},
   ];
   const rows = partitions.map(({name, state, nodes}) => ({
     key: readingItem('slurm', 'cluster', `partition ${name}`),
@@ -160,23 +160,23 @@ export function slurmSections(context: SectionContext): readonly Section[] {
   const shared = sharedValue(state.snapshot?.shared.slurmCluster, context);
   const table = {...context, service: 'slurm', probe: 'slurm'} as const;
   const controllers: Section = {
-    title: style.say('slurm.controllers'),
+    title: style.text('slurm.controllers'),
     lines: hostTableLines(table, controllerRows(context)),
   };
-  const control: Section = {title: style.say('slurm.control'), lines: controlLines(context)};
+  const control: Section = {title: style.text('slurm.control'), lines: controlLines(context)};
   if (shared === null) return [controllers, control];
   const {value, note, stale} = shared;
   const dimmed: Dim = (cells) => (stale ? cells.map((one) => ({...one, tone: 'dim'})) : cells);
   return [
     controllers,
     control,
-    {title: style.say('slurm.accounting'), note, lines: accountingLines(context, value)},
-    {title: style.say('slurm.nodes-title'), note, lines: nodeLines(context, value, dimmed)},
-    {title: style.say('slurm.bad-nodes'), note, lines: badNodeLines(context, value, dimmed)},
-    {title: style.say('slurm.jobs-title'), note, lines: jobLines(context, value, dimmed)},
-    {title: style.say('slurm.usage-title'), note, lines: usageLines(context, value, dimmed)},
-    {title: style.say('slurm.waiting-title'), note, lines: waitingLines(context, value, dimmed)},
-    {title: style.say('slurm.partitions-title'), note, lines: partitionLines(context, value, dimmed)},
+    {title: style.text('slurm.accounting'), note, lines: accountingLines(context, value)},
+    {title: style.text('slurm.nodes-title'), note, lines: nodeLines(context, value, dimmed)},
+    {title: style.text('slurm.bad-nodes'), note, lines: badNodeLines(context, value, dimmed)},
+    {title: style.text('slurm.jobs-title'), note, lines: jobLines(context, value, dimmed)},
+    {title: style.text('slurm.usage-title'), note, lines: usageLines(context, value, dimmed)},
+    {title: style.text('slurm.waiting-title'), note, lines: waitingLines(context, value, dimmed)},
+    {title: style.text('slurm.partitions-title'), note, lines: partitionLines(context, value, dimmed)},
   ];
 }
 
@@ -190,44 +190,44 @@ function controllerRows(context: SectionContext): readonly HostRow<'slurm'>[] {
   ): HostRow<'slurm'> => ({id, title: name, show});
   const cells = state.judgement?.services.slurm.controllers;
   return [
-    row('rank', style.say('slurm.rank'), ({conf}, host) => {
+    row('rank', style.text('slurm.rank'), ({conf}, host) => {
       const rank = conf === null ? -1 : conf.controllers.findIndex((name) => name.split('.')[0] === host);
       if (rank < 0) return orDash(null, style);
-      return text(rank === 0 ? style.say('slurm.primary') : style.say('slurm.backup', {rank}));
+      return text(rank === 0 ? style.text('slurm.primary') : style.text('slurm.backup', {rank}));
     }),
     row('slurmctld', title('slurmctld'), (facts) => unit(facts.slurmctld, style)),
-    row('ping', style.say('slurm.ping'), (_facts, host) => {
+    row('ping', style.text('slurm.ping'), (_facts, host) => {
       const answers = cells?.[host]?.facts['answers'];
       return yesNo(typeof answers === 'boolean' ? answers : null, style, false);
     }),
     row('slurmdbd', title('slurmdbd'), (facts) => unit(facts.slurmdbd, style)),
     row('munge', title('munge'), (facts) => unit(facts.munge, style)),
-    row('beat', style.say('slurm.beat'), ({heartbeat, heartbeatError, conf}) => {
+    row('beat', style.text('slurm.beat'), ({heartbeat, heartbeatError, conf}) => {
       if (heartbeat === null)
         return heartbeatError === null ? orDash(null, style) : text(style.read(heartbeatError), 'warning');
       const by = conf?.controllers[heartbeat.index] ?? `#${heartbeat.index}`;
-      return text(style.say('slurm.beat-by', {host: by, age: formatAge(heartbeat.ageSeconds * 1000)}));
+      return text(style.text('slurm.beat-by', {host: by, age: formatAge(heartbeat.ageSeconds * 1000)}));
     }),
-    row('state-dir', style.say('slurm.state-dir'), ({stateLocation}) => {
+    row('state-dir', style.text('slurm.state-dir'), ({stateLocation}) => {
       const shared = stateLocation?.fstype === 'fuse.glusterfs';
       return orDash(stateLocation?.fstype, style, shared ? 'plain' : 'warning');
     }),
-    row('munge-key', style.say('slurm.munge-key'), ({mungeKeyDigest}) => orDash(mungeKeyDigest?.slice(0, 8), style)),
-    row('conf', style.say('slurm.conf-digest'), ({configDigest}) => orDash(configDigest?.slice(0, 8), style)),
-    row('problems', style.say('service.findings'), ({problems}) =>
+    row('munge-key', style.text('slurm.munge-key'), ({mungeKeyDigest}) => orDash(mungeKeyDigest?.slice(0, 8), style)),
+    row('conf', style.text('slurm.conf-digest'), ({configDigest}) => orDash(configDigest?.slice(0, 8), style)),
+    row('problems', style.text('service.findings'), ({problems}) =>
       problems.length === 0 ? null : text(problems.join('; '), 'warning'),
     ),
     row('version', title('version'), ({version}) => orDash(version, style)),
   ];
 }
 
-type Titled = {readonly id: string; readonly title: string; readonly said: FactText};
+type Titled = {readonly id: string; readonly title: string; readonly value: FactText};
 
 function titledLines({style}: SectionContext, rows: readonly Titled[]): readonly Line[] {
   return rows.map(
-    ({id, title, said}): Line => ({
+    ({id, title, value}): Line => ({
       key: readingItem('slurm', 'cluster', id),
-      row: (_width, here) => [cell(title, 26, style, here ? 'strong' : 'dim'), span(said.text, said.tone)],
+      row: (_width, here) => [cell(title, 26, style, here ? 'strong' : 'dim'), span(value.text, value.tone)],
     }),
   );
 }
@@ -240,8 +240,8 @@ function controlLines(context: SectionContext): readonly Line[] {
   const holder = facts['inControl'];
   const who: Titled = {
     id: 'holder',
-    title: style.say('slurm.by-heartbeat'),
-    said: typeof holder === 'string' ? text(holder, 'strong') : nobodyText(context, age),
+    title: style.text('slurm.by-heartbeat'),
+    value: typeof holder === 'string' ? text(holder, 'strong') : nobodyText(context, age),
   };
   if (age === null || timeout === null) return titledLines(context, [who]);
   const left = Math.max(0, Math.round(timeout - age));
@@ -249,12 +249,12 @@ function controlLines(context: SectionContext): readonly Line[] {
   // A countdown that begins anew with every beat would only flicker: it is shown once beats are missing.
   const missing = age > timeout / 2;
   const params = {left, timeout, age: Math.round(age)};
-  const said = over
-    ? text(style.say('slurm.takeover-now', params), 'critical')
+  const sentence = over
+    ? text(style.text('slurm.takeover-now', params), 'critical')
     : missing
-      ? text(`${bar(left / timeout, 12, style)} ${style.say('slurm.takeover-in', params)}`, 'warning')
+      ? text(`${bar(left / timeout, 12, style)} ${style.text('slurm.takeover-in', params)}`, 'warning')
       : text(formatDuration(timeout * 1000), 'plain');
-  return titledLines(context, [who, {id: 'takeover', title: style.say('slurm.takeover'), said}]);
+  return titledLines(context, [who, {id: 'takeover', title: style.text('slurm.takeover'), value: sentence}]);
 }
 
 /** Nobody is in control only where a heartbeat was read, or where every slurmctld is known not to run. */
@@ -264,36 +264,36 @@ function nobodyText({style, state}: SectionContext, age: number | null): FactTex
     reading === 'lost' ? level === 'unknown' : facts['slurmctld'] === 'active',
   );
   return age === null && mayControl
-    ? text(style.say('level.unknown'), 'unknown')
-    : text(style.say('service.none'), 'critical');
+    ? text(style.text('level.unknown'), 'unknown')
+    : text(style.text('service.none'), 'critical');
 }
 
 function accountingLines(context: SectionContext, {dbdAnswers, dbdQueue}: SlurmClusterFacts): readonly Line[] {
   const {style, state} = context;
   const limit = numberOf(state.judgement?.services.slurm.facts['dbdQueueLimit']);
   const {values} = seriesHere(context, 'slurm', 'dbdQueue', 'cluster');
-  const answers = dbdAnswers === null ? text(style.say('slurm.dbd-off'), 'dim') : yesNo(dbdAnswers, style, false);
+  const answers = dbdAnswers === null ? text(style.text('slurm.dbd-off'), 'dim') : yesNo(dbdAnswers, style, false);
   if (dbdQueue === null) {
     return titledLines(context, [
-      {id: 'dbd', title: style.say('slurm.dbd'), said: answers},
-      {id: 'queue', title: style.say('slurm.queue'), said: text(style.glyphs.level.unknown, 'unknown')},
+      {id: 'dbd', title: style.text('slurm.dbd'), value: answers},
+      {id: 'queue', title: style.text('slurm.queue'), value: text(style.glyphs.level.unknown, 'unknown')},
     ]);
   }
   const number =
     limit === null
       ? formatCount(dbdQueue)
-      : style.say('slurm.queue-of', {count: formatCount(dbdQueue), limit: formatCount(limit)});
+      : style.text('slurm.queue-of', {count: formatCount(dbdQueue), limit: formatCount(limit)});
   const history = values.some((value) => (value ?? 0) > 0)
     ? `  ${sparkline(values, Math.min(30, values.length), style)}`
     : '';
   const filled = limit === null ? 0 : dbdQueue / limit;
   const tone = filled > 0.75 ? 'critical' : filled > 0.25 ? 'warning' : 'plain';
   return titledLines(context, [
-    {id: 'dbd', title: style.say('slurm.dbd'), said: answers},
-    {id: 'queue', title: style.say('slurm.queue'), said: text(`${number}${history}`, tone)},
+    {id: 'dbd', title: style.text('slurm.dbd'), value: answers},
+    {id: 'queue', title: style.text('slurm.queue'), value: text(`${number}${history}`, tone)},
     ...(dbdQueue === 0 || limit === null
       ? []
-      : [{id: 'full', title: style.say('slurm.full'), said: countdown(context, limit - dbdQueue)}]),
+      : [{id: 'full', title: style.text('slurm.full'), value: countdown(context, limit - dbdQueue)}]),
   ]);
 }
 
@@ -301,10 +301,10 @@ function accountingLines(context: SectionContext, {dbdAnswers, dbdQueue}: SlurmC
 function countdown(context: SectionContext, room: number): FactText {
   const {style} = context;
   const trend = trendOf(seriesHere(context, 'slurm', 'dbdQueue', 'cluster').values);
-  if (trend.kind !== 'rising') return text(style.say('slurm.full-never'), 'dim');
+  if (trend.kind !== 'rising') return text(style.text('slurm.full-never'), 'dim');
   const eta = formatDuration((Math.max(0, room) / trend.perSecond) * 1000);
   const rate = formatCount(Math.round(trend.perSecond * 10) / 10);
-  return text(style.say('slurm.full-in', {eta, rate}), 'warning');
+  return text(style.text('slurm.full-in', {eta, rate}), 'warning');
 }
 
 function numberOf(fact: Fact | undefined): number | null {

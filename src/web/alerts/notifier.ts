@@ -50,7 +50,7 @@ const warmUpMs = 60_000;
 /** Not knowing wakes somebody only when it lasts. */
 const unseenMs = 300_000;
 const retryMs = 30_000;
-const keptMs = 24 * 3_600_000;
+const retainedMs = 24 * 3_600_000;
 
 /** The same on all controllers, unlike an incident's id. */
 function keyOf({kind, cause}: Incident): string {
@@ -88,7 +88,7 @@ export class Notifier {
         newer.state === 'told' &&
         own.since === notice.since &&
         [own, notice].some(({state}) => state === 'told-critical');
-      if (this.#deps.now() - newer.at > keptMs) this.#notices.delete(id);
+      if (this.#deps.now() - newer.at > retainedMs) this.#notices.delete(id);
       else this.#notices.set(id, isCritical ? {...newer, state: 'told-critical'} : newer);
     }
   }
@@ -97,12 +97,12 @@ export class Notifier {
   follow(judgement: Judgement, reached: readonly HostName[]): void {
     const {now, node, config} = this.#deps;
     const open = (judgement.incidents ?? []).filter((each) => currentStage(each) !== 'over' && !isOrdered(each));
-    const told = this.notices().filter(({state}) => state !== 'over');
+    const reported = this.notices().filter(({state}) => state !== 'over');
     this.hear(
-      told.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
+      reported.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
     );
     // A controller on its way back has troubles that the others know the cause of.
-    const speakers = reached.filter((host) => !told.some(({key, at}) => key === host && now() - at < turnMs));
+    const speakers = reached.filter((host) => !reported.some(({key, at}) => key === host && now() - at < turnMs));
     const turn = speakers.length === 0 ? 0 : speakers.indexOf(node);
     const channels = turn < 0 || now() - this.#startedAt < warmUpMs ? [] : (config.alerts?.channels ?? []);
     const owed = new Map<string, Instant>();
@@ -240,7 +240,7 @@ export function openNotifier(config: ClusterConfig, {settings, now, log, credent
 }
 
 /** As root. A line for each channel; resolves to 1 where one did not take it. */
-export async function sendTestAlerts(say: (line: string) => void): Promise<number> {
+export async function sendTestAlerts(report: (line: string) => void): Promise<number> {
   const config = await publicConfig();
   const {hostname: host} = localController(config);
   const {channels = [], language = 'en'} = config.alerts ?? {};
@@ -264,7 +264,7 @@ export async function sendTestAlerts(say: (line: string) => void): Promise<numbe
     channels.map((_, index) => sender(config, readCredentialsFrom(secrets))(index, alert)),
   );
   for (const [index, result] of results.entries())
-    say(
+    report(
       `alerts.channels[${index}] ${channels[index]?.type}: ${result.status === 'fulfilled' ? 'ok' : String(result.reason)}\n`,
     );
   return results.every(({status}) => status === 'fulfilled') ? 0 : 1;

@@ -12,7 +12,7 @@ import type {WebService} from '../../core/web/services.ts';
 import {version} from '../../version.ts';
 import {isSafeMethod} from '../session/cookies.ts';
 import {askerIfAny, decorateAsker, makeGate} from '../session/gate.ts';
-import {makeVerifyToken, standingFromRedis, trustedStanding} from '../session/verify-token.ts';
+import {makeVerifyToken, statusFromRedis, trustedStatus} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 import {makeErrorHandler} from './error-body.ts';
 import {boundSlowBodies, headersMs, keepAliveMs, limitsOf, slowCheckMs} from './listen.ts';
@@ -77,8 +77,8 @@ export function logRequests(app: FastifyInstance, log: WebLog): void {
   app.addHook('onResponse', async (request, reply) => {
     const route = request.routeOptions.url ?? '-';
     const failed = reply.statusCode >= 400;
-    const isLook = isSafeMethod(request.method) && reply.elapsedTime < slowMs;
-    if (!failed && (isLook || internal.test(route))) return;
+    const isRead = isSafeMethod(request.method) && reply.elapsedTime < slowMs;
+    if (!failed && (isRead || internal.test(route))) return;
     const asker = askerIfAny(request);
     log(reply.statusCode >= 500 ? 'warning' : 'info', 'request', {
       id: request.id,
@@ -177,10 +177,10 @@ function makeContext(
 ): WebContext {
   const {now} = deps;
   const verify = makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now});
-  const standing =
-    deps.standing ??
-    trustedStanding(
-      (claims) => standingFromRedis(deps.redis())(claims),
+  const status =
+    deps.sessionStatus ??
+    trustedStatus(
+      (claims) => statusFromRedis(deps.redis())(claims),
       now,
       (error) => log('warning', 'sessions-not-asked', errorFields(error)),
     );
@@ -193,8 +193,8 @@ function makeContext(
     settings,
     log,
     verify,
-    standing,
-    gate: makeGate({verify, standing, origins: settings.origins}),
+    sessionStatus: status,
+    gate: makeGate({verify, sessionStatus: status, origins: settings.origins}),
     health: makeHealth({service: service.name, version, node: settings.node}, now),
     root: app,
   };

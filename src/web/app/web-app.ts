@@ -14,7 +14,7 @@ import type {Secret} from '../../core/secret.ts';
 import type {CredentialName, WebService} from '../../core/web/services.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Gate} from '../session/gate.ts';
-import type {AskStanding, VerifyToken} from '../session/verify-token.ts';
+import type {AskSessionStatus, VerifyToken} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 import type {WebLog} from './web-log.ts';
 import {inputFault} from './web-refusal.ts';
@@ -32,7 +32,7 @@ export type AppDeps = {
   /** Rejects with HpchaError `config` where the unit was not given it. */
   readonly credential: (name: CredentialName) => Promise<Secret>;
   /** Whether a session was ended; asked of Redis where it is left out. */
-  readonly standing?: AskStanding;
+  readonly sessionStatus?: AskSessionStatus;
   /** Aborts when the service has to stop. */
   readonly signal: AbortSignal;
 };
@@ -43,7 +43,7 @@ export type WebContext = Omit<AppDeps, 'write' | 'standing'> & {
   readonly log: WebLog;
   readonly gate: Gate;
   readonly verify: VerifyToken;
-  readonly standing: AskStanding;
+  readonly sessionStatus: AskSessionStatus;
   readonly health: Health;
   /** The app without the service's path: for `/internal/…`, which nginx does not pass on. */
   readonly root: WebApp;

@@ -66,8 +66,8 @@ export function inputFault({issues}: {readonly issues: readonly Issue[]}, below 
 }
 
 function ruleOf(issue: Issue): Params & {readonly rule: FieldRule} {
-  const said = ruleIn(issue.message);
-  if (said !== undefined) return {rule: said};
+  const message = ruleIn(issue.message);
+  if (message !== undefined) return {rule: message};
   switch (issue.code) {
     case 'invalid_type':
       return {rule: issue.input === undefined ? 'needed' : (types[issue.expected] ?? 'form')};

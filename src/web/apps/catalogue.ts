@@ -172,8 +172,8 @@ export async function removeTemplate(user: AppUser, id: string): Promise<null> {
 export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
   const job = await askOwnJob(run, id);
   const number = parseJobId(id)?.job ?? id;
-  const scriptBy = async (command: SlurmCommand, ...words: string[]) =>
-    /^#!.*/ms.exec((await runSlurm(run, command, words)).stdout)?.[0];
+  const scriptBy = async (command: SlurmCommand, ...args: string[]) =>
+    /^#!.*/ms.exec((await runSlurm(run, command, args)).stdout)?.[0];
   const script =
     (await scriptBy('scontrol', 'write', 'batch_script', number, '-')) ??
     (await scriptBy('sacct', '--batch-script', `--jobs=${number}`));

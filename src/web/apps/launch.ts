@@ -8,7 +8,7 @@ import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
 import {appFolders} from '../../core/web/services.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {pathOf} from '../files/path-rules.ts';
-import {openMount, type Place} from '../helpers/as/files/walk.ts';
+import {type Location, openMount} from '../helpers/as/files/walk.ts';
 import {sbatch} from '../helpers/as/jobs.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import type {SubmitOptions} from '../jobs/job.ts';
@@ -19,7 +19,7 @@ import {scriptOf, slurmOptionsOf, titleOf, type Values, valuesOf} from './form.t
 import type {AppRequest, AppUser} from './requests.ts';
 import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsAway} from './sessions.ts';
 
-type Given = Pick<AppUser, 'account' | 'role' | 'settings'> & {readonly place: Place; readonly signal: AbortSignal};
+type Given = Pick<AppUser, 'account' | 'role' | 'settings'> & {readonly place: Location; readonly signal: AbortSignal};
 
 export async function carryOutApps(
   request: AppRequest,
@@ -116,19 +116,19 @@ async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<
   if (session !== undefined && app.on === 'controller')
     return asked.dryRun ? {} : startSession(user, session, script, null);
   const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
-  const where = await placementWords(user, app, values, asked.partition ?? options.partition);
-  const wordsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
+  const where = await placementArgs(user, app, values, asked.partition ?? options.partition);
+  const argsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
   // sbatch itself takes a job that can never run, such as one over its partition's time.
-  const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...wordsWith({})], {stdin: Buffer.from(script)});
+  const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...argsWith({})], {stdin: Buffer.from(script)});
   if (trial.code !== 0) throw slurmRefusal(trial);
   if (asked.dryRun) return {};
   return session === undefined
-    ? {job: (await sbatch(user.run, wordsWith({}), script)).id}
-    : startSession(user, session, script, wordsWith);
+    ? {job: (await sbatch(user.run, argsWith({}), script)).id}
+    : startSession(user, session, script, argsWith);
 }
 
 /** Throws `app-lacks`. */
-async function placementWords(
+async function placementArgs(
   user: AppUser,
   app: App,
   values: Values,

@@ -20,8 +20,8 @@ import {randomIdSchema} from './requests.ts';
 import {openTunnel, routeSchema, type SessionRoute} from './tunnel.ts';
 
 /** A page of an app is many requests, and a route costs a helper. A route that is out of date opens nothing. */
-const routeKeptMs = 600_000;
-const signOutLookMs = 2000;
+const routeRetainedMs = 600_000;
+const signOutPollMs = 2000;
 /** Then the browser has to show a token again. */
 const longestMs = 12 * 3_600_000;
 const socketsOfOneUser = 100;
@@ -35,7 +35,7 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
     const whose = ask.change(request);
     const key = `${whose.unix} ${askerOf(request).claims.role} ${id}`;
     const route = routes.get(key) ?? (await ask.client.ask(whose, {kind: 'session-route', id}, routeSchema));
-    if (!routes.has(key)) setTimeout(() => routes.delete(key), routeKeptMs).unref();
+    if (!routes.has(key)) setTimeout(() => routes.delete(key), routeRetainedMs).unref();
     routes.set(key, route);
     if ((route.serve === 'http') !== isHttp) throw new WebRefusal('session-unknown');
     return route;
@@ -47,10 +47,10 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
     {websocket: true, onRequest: context.gate.requireSocketUser, schema: {hide: true}},
     async (viewer, request) => {
       const {claims} = askerOf(request);
-      const beat = setInterval(() => viewer.send(Buffer.alloc(0)), heartbeatMs);
+      const heartbeat = setInterval(() => viewer.send(Buffer.alloc(0)), heartbeatMs);
       viewers.set(viewer, claims.sub);
       viewer.once('close', () => {
-        clearInterval(beat);
+        clearInterval(heartbeat);
         viewers.delete(viewer);
       });
       try {
@@ -80,18 +80,18 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
 }
 
 /** A shell is no reading: while Redis changes its master, it waits to hear that nobody has signed out. */
-async function untilSignedIn({standing}: WebContext, claims: Claims, viewer: WebSocket): Promise<void> {
-  for (let now = await standing(claims); now !== 'valid'; now = await standing(claims)) {
+async function untilSignedIn({sessionStatus}: WebContext, claims: Claims, viewer: WebSocket): Promise<void> {
+  for (let now = await sessionStatus(claims); now !== 'valid'; now = await sessionStatus(claims)) {
     if (now === 'ended' || viewer.readyState !== viewer.OPEN) throw new WebRefusal('session-ended');
     await pause(250);
   }
 }
 
-function endWithSignIn({standing, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {
+function endWithSignIn({sessionStatus, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {
   const since = now();
   const timer = setInterval(async () => {
-    if (signal.aborted || now() - since > longestMs || (await standing(claims)) === 'ended') tunnel.destroy();
-  }, signOutLookMs);
+    if (signal.aborted || now() - since > longestMs || (await sessionStatus(claims)) === 'ended') tunnel.destroy();
+  }, signOutPollMs);
   tunnel.once('close', () => clearInterval(timer));
 }
 

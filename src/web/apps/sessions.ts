@@ -53,7 +53,7 @@ export type AppSession = SessionRecord & {
   readonly port: number;
 };
 
-const endedKept = 5;
+const endedRetained = 5;
 /** Between its folder and its job or process. */
 const beginningMs = 30_000;
 const slurmPatienceMs = 4000;
@@ -101,17 +101,18 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
   const jobs = ids.length === 0 ? null : await unlessSlurmIsAway(user, ownJobs);
   const found = await Promise.all(
     ids.map(async (id): Promise<readonly AppSession[]> => {
-      const [record, told = {}] = await readSession(join(root, id));
+      const [record, reported = {}] = await readSession(join(root, id));
       if (record === undefined) return [];
       const job = jobs?.get(commentOf(id)) ?? null;
       const stateOf = async (): Promise<AppSession['state']> => {
-        if (told.ended !== undefined) return told.ended;
+        if (reported.ended !== undefined) return reported.ended;
         if (job?.phase === 'ended')
           return ['CANCELLED', 'COMPLETED', 'TIMEOUT'].includes(job.state) ? 'ended' : 'failed';
-        if (job !== null) return job.phase === 'waiting' ? 'waiting' : told.port === undefined ? 'starting' : 'running';
-        if (told.port !== undefined && (await answers(user, id, 'open'))) return 'running';
+        if (job !== null)
+          return job.phase === 'waiting' ? 'waiting' : reported.port === undefined ? 'starting' : 'running';
+        if (reported.port !== undefined && (await answers(user, id, 'open'))) return 'running';
         if (record.isJob && jobs === null) return 'unknown';
-        return told.port === undefined && Date.now() - record.createdAt < beginningMs ? 'starting' : 'failed';
+        return reported.port === undefined && Date.now() - record.createdAt < beginningMs ? 'starting' : 'failed';
       };
       return [
         {
@@ -119,7 +120,7 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
           id,
           job,
           state: await stateOf(),
-          host: told.host ?? null,
+          host: reported.host ?? null,
           log: join(root, id, 'log'),
           port: user.apps.port,
         },
@@ -162,14 +163,14 @@ export async function startSession(
   user: AppUser,
   about: Omit<SessionRecord, 'format' | 'isJob' | 'idleSeconds' | 'createdAt'>,
   script: string,
-  wordsWith: ((more: SubmitOptions) => readonly string[]) | null,
+  argsWith: ((more: SubmitOptions) => readonly string[]) | null,
 ): Promise<{readonly session: string}> {
   const [root, id] = [await sessionsFolder(user), randomBytes(8).toString('hex')];
   const folder = join(root, id);
   const record: SessionRecord = {
     ...about,
     format: 1,
-    isJob: wordsWith !== null,
+    isJob: argsWith !== null,
     idleSeconds: user.apps.idle_minutes * 60,
     createdAt: Date.now(),
   };
@@ -188,7 +189,8 @@ export async function startSession(
     const all = await listSessions(user);
     const limit = user.apps.max_sessions;
     if (all.filter((each) => !isOver(each)).length > limit) throw new WebRefusal('sessions-too-many', {limit});
-    for (const old of all.filter(isOver).slice(endedKept)) await rm(join(root, old.id), {recursive: true, force: true});
+    for (const old of all.filter(isOver).slice(endedRetained))
+      await rm(join(root, old.id), {recursive: true, force: true});
     const batch = scriptOf(
       {
         script: [
@@ -199,11 +201,11 @@ export async function startSession(
       },
       {SESSION: folder},
     );
-    if (wordsWith === null) await runHere(user, batch, join(folder, 'log'));
+    if (argsWith === null) await runHere(user, batch, join(folder, 'log'));
     else
       await sbatch(
         user.run,
-        ['--no-requeue', ...wordsWith({comment: commentOf(id), output: join(folder, 'log')})],
+        ['--no-requeue', ...argsWith({comment: commentOf(id), output: join(folder, 'log')})],
         batch,
       );
     return {session: id};

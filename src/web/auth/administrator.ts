@@ -120,30 +120,25 @@ export type TaskIo = {
 };
 
 /** Resolves to 0, printing `changed` or `unchanged`, or `yes` or `no`. Rejects where the database cannot be asked. */
-export async function runAuthTask(
-  service: string,
-  errand: AuthTask,
-  settingsFile: string,
-  io: TaskIo,
-): Promise<number> {
+export async function runAuthTask(service: string, task: AuthTask, settingsFile: string, io: TaskIo): Promise<number> {
   if (service !== 'auth') {
     throw new HpchaError({code: 'usage', where: `serve ${service}`, what: 'only auth has tables and administrators'});
   }
   const settings = await loadWebSettings(settingsFile);
   const password = await readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY'])('db_auth');
   const now = (): number => Date.now();
-  const silent = makeWebLog(() => undefined, {service, node: settings.node, now});
-  const galera = openGalera(databaseAddress(settings, password), silent, now);
+  const unresponsive = makeWebLog(() => undefined, {service, node: settings.node, now});
+  const galera = openGalera(databaseAddress(settings, password), unresponsive, now);
   try {
-    io.stdout(`${await answer(galera, errand, io)}\n`);
+    io.stdout(`${await answer(galera, task, io)}\n`);
     return 0;
   } finally {
     await galera.end();
   }
 }
 
-async function answer(galera: GaleraPool, errand: AuthTask, io: TaskIo): Promise<string> {
-  switch (errand.kind) {
+async function answer(galera: GaleraPool, task: AuthTask, io: TaskIo): Promise<string> {
+  switch (task.kind) {
     case 'migrate':
       return (await ensureSchema(galera)) ? 'changed' : 'unchanged';
     case 'any-admin':
@@ -152,7 +147,7 @@ async function answer(galera: GaleraPool, errand: AuthTask, io: TaskIo): Promise
     case 'first-admin': {
       await ensureSchema(galera);
       if (await anyAdmin(galera)) return 'unchanged';
-      const name = userNameSchema.parse(errand.name);
+      const name = userNameSchema.parse(task.name);
       const password = new Secret((await io.readStdin()).split(/\r?\n/)[0] ?? '');
       checkNewPassword(password, {name});
       return (await makeFirstAdmin(galera, name, password)) ? 'changed' : 'unchanged';
@@ -211,7 +206,7 @@ export async function resetFromStdin(settingsFile: string, name: string, io: Adm
     return await withDatabase(settingsFile, io, async (galera) => {
       const sessions = redisSessionStore(redis.open);
       const parts = {users: sqlUserStore(galera), sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
-      return told(await resetPassword(parts, name, password), name, settings, io);
+      return reported(await resetPassword(parts, name, password), name, settings, io);
     });
   } finally {
     redis.end();
@@ -228,7 +223,7 @@ export async function passwordPending(settingsFile: string, name: string, io: Ad
   });
 }
 
-function told(reset: Reset, name: string, {cluster}: WebSettings, io: AdministratorIo): number {
+function reported(reset: Reset, name: string, {cluster}: WebSettings, io: AdministratorIo): number {
   switch (reset.kind) {
     case 'unknown':
       io.stdout(`there is no user ${name} in the web services of ${cluster}\n`);

@@ -137,8 +137,10 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
     }
     try {
       const {url, attempt} = await client.begin();
-      const kept = Buffer.from(JSON.stringify({...attempt, to})).toString('base64url');
-      return reply.setCookie(cookieNames.oidc, kept, cookieAttributes('oidc', attemptSeconds)).redirect(url.href, 302);
+      const retained = Buffer.from(JSON.stringify({...attempt, to})).toString('base64url');
+      return reply
+        .setCookie(cookieNames.oidc, retained, cookieAttributes('oidc', attemptSeconds))
+        .redirect(url.href, 302);
     } catch (thrown) {
       return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
     }

@@ -12,7 +12,7 @@ export const registerFiles: RegisterService = makeRegisterFiles(asSocketPath);
 export function makeRegisterFiles(socketPath: string): RegisterService {
   return async (app, context) => {
     const ask = askAs(context, socketPath);
-    addLookRoutes(app, context, ask);
+    addReadRoutes(app, context, ask);
     addChangeRoutes(app, context, ask);
     addContentRoutes(app, context, ask);
     await addUploadRoutes(app, context, ask);
@@ -43,14 +43,14 @@ const listQuery = z.object({
   order: z.enum(['asc', 'desc']).default('asc'),
 });
 
-const placedSchema = z.object({path: z.string()});
+const storedSchema = z.object({path: z.string()});
 
-function addLookRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
+function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
   const onRequest = context.gate.requireUnixAccount;
   app.get(
     '/roots',
     {onRequest, schema: {summary: 'Your folders', tags, response: {200: rootsSchema}}},
-    async (request, reply) => ask.client.ask(ask.look(request, reply), {kind: 'roots'}, rootsSchema),
+    async (request, reply) => ask.client.ask(ask.read(request, reply), {kind: 'roots'}, rootsSchema),
   );
   app.get(
     '/list',
@@ -66,7 +66,7 @@ function addLookRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     async (request, reply) => {
       const {order, ...query} = request.query;
       const asked = {kind: 'list', ...query, descending: order === 'desc'} as const;
-      return ask.client.ask(ask.look(request, reply), asked, listingSchema);
+      return ask.client.ask(ask.read(request, reply), asked, listingSchema);
     },
   );
   app.get(
@@ -81,7 +81,7 @@ function addLookRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
       },
     },
     async (request, reply) =>
-      ask.client.ask(ask.look(request, reply), {kind: 'stat', path: request.query.path}, entrySchema),
+      ask.client.ask(ask.read(request, reply), {kind: 'stat', path: request.query.path}, entrySchema),
   );
   app.get(
     '/free-path',
@@ -91,11 +91,11 @@ function addLookRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
         summary: 'A path that is not taken: the one that is asked about, or its name with a number',
         tags,
         querystring: z.object({path}),
-        response: {200: placedSchema},
+        response: {200: storedSchema},
       },
     },
     async (request, reply) =>
-      ask.client.ask(ask.look(request, reply), {kind: 'free-path', path: request.query.path}, placedSchema),
+      ask.client.ask(ask.read(request, reply), {kind: 'free-path', path: request.query.path}, storedSchema),
   );
 }
 
@@ -111,11 +111,11 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
         summary: 'Make a folder; with `parents` those above it too, and one that is there is no error',
         tags,
         body: z.object({path, parents: z.boolean().default(false)}),
-        response: {201: placedSchema},
+        response: {201: storedSchema},
       },
     },
     async (request, reply) => {
-      const made = await ask.client.ask(ask.change(request), {kind: 'mkdir', ...request.body}, placedSchema);
+      const made = await ask.client.ask(ask.change(request), {kind: 'mkdir', ...request.body}, storedSchema);
       return reply.status(201).send(made);
     },
   );
@@ -128,10 +128,10 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
           'Move or rename; `to` is a path, or a name beside the old one; without `overwrite` nothing is ever replaced',
         tags,
         body: z.object({path, to: path, overwrite: z.boolean().default(false)}),
-        response: {200: placedSchema},
+        response: {200: storedSchema},
       },
     },
-    async (request) => ask.client.ask(ask.change(request), {kind: 'move', ...request.body}, placedSchema),
+    async (request) => ask.client.ask(ask.change(request), {kind: 'move', ...request.body}, storedSchema),
   );
   app.post(
     '/delete',
@@ -205,7 +205,7 @@ function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     },
     async (request, reply) => {
       const asked = {kind: 'read', path: request.query.path, ...rangeHeaders(request)} as const;
-      const {value, body} = await ask.client.receive(ask.look(request, reply), asked, answerSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, answerSchema);
       describe(reply, value);
       return reply.send(body ?? undefined);
     },
@@ -216,7 +216,7 @@ function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     async (request, reply) => {
       const nothing = {range: null, ifRange: null, ifNoneMatch: null};
       const asked = {kind: 'read', path: request.query.path, ...nothing} as const;
-      const {value, body} = await ask.client.receive(ask.look(request, reply), asked, answerSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, answerSchema);
       body?.destroy();
       describe(reply, value);
       return reply.send();
@@ -239,7 +239,7 @@ function addReadable(app: WebApp, context: WebContext, ask: AskAs): void {
     },
     async (request, reply) => {
       const asked = {kind: 'read', path: request.query.path, range: null, ifRange: null, ifNoneMatch: '*'} as const;
-      const {size} = await ask.client.ask(ask.look(request, reply), asked, answerSchema);
+      const {size} = await ask.client.ask(ask.read(request, reply), asked, answerSchema);
       return {size};
     },
   );

@@ -48,7 +48,7 @@ export class UploadStore extends DataStore {
   }
 
   override async create(upload: Upload): Promise<Upload> {
-    const {path, overwrite, sha256, modified} = placeIn(upload.metadata ?? {});
+    const {path, overwrite, sha256, modified} = locationIn(upload.metadata ?? {});
     if (upload.size === undefined) throw new WebRefusal('input-invalid', {field: 'Upload-Length', rule: 'needed'});
     const {id, size} = upload;
     const asked = {kind: 'upload-create', id, path, size, overwrite, sha256, modified} as const;
@@ -104,7 +104,7 @@ const metadataSchema = z.object({
 });
 
 /** Upload-Metadata: `path`, and where they are wanted `overwrite` and `sha256` (of the whole file, checked before it gets its name) and `modified`. */
-function placeIn(metadata: Readonly<Record<string, string | null>>): {
+function locationIn(metadata: Readonly<Record<string, string | null>>): {
   path: string;
   overwrite: boolean;
   sha256: string | null;
@@ -131,7 +131,7 @@ export async function addUploadRoutes(app: WebApp, context: WebContext, ask: Ask
       exposeHeadRoute: false,
       schema: {summary: 'Your unfinished uploads', tags, response: {200: listSchema}},
     },
-    async (request, reply) => ask.client.ask(ask.look(request, reply), {kind: 'uploads'}, listSchema),
+    async (request, reply) => ask.client.ask(ask.read(request, reply), {kind: 'uploads'}, listSchema),
   );
   await app.register(async (scope: WebApp) => {
     // The body of a piece is not read by Fastify: it goes on to the storage as it comes.

@@ -5,7 +5,7 @@ import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf}
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {activeJobsArgs, countJobs, type JobCounts, readActiveJobs, statisticsArgs} from './active-jobs.ts';
-import {type ActiveAndEnded, type EndedJobs, endedJobsArgs, type KeptEnded, readEndedJobs} from './ended-jobs.ts';
+import {type ActiveAndEnded, type CachedEnded, type EndedJobs, endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
 import {makeMark, readMarkedRows, runSlurm, type SlurmRun, secondsOf, slurmRefusal} from './run-slurm.ts';
 
@@ -17,8 +17,8 @@ export type ActiveJobs = {readonly jobs: readonly Job[]; readonly isCut: boolean
 
 export async function askActive(run: SlurmRun, only: Parameters<typeof activeJobsArgs>[1]): Promise<ActiveJobs> {
   const mark = makeMark();
-  const words = activeJobsArgs(mark, only);
-  const output = await runSlurm(run, 'squeue', words, {mayBeCut: true});
+  const args = activeJobsArgs(mark, only);
+  const output = await runSlurm(run, 'squeue', args, {mayBeCut: true});
   if (output.code === 0) return {jobs: readActiveJobs(output.stdout, mark, output.isCut), isCut: output.isCut};
   // squeue says so with exit code 1 where slurmctld has forgotten the job already.
   if (/invalid job id/i.test(output.stderr)) return {jobs: [], isCut: false};
@@ -35,8 +35,8 @@ export async function askEnded(run: SlurmRun, only: EndedQuestion): Promise<read
   const mark = makeMark();
   const hasOutputs = !withoutOutputs.has(run.bin);
   const lacksSubmitLine = withoutSubmitLine.has(run.bin);
-  const words = endedJobsArgs(mark, {...only, hasOutputs, lacksSubmitLine});
-  const output = await runSlurm(run, 'sacct', words);
+  const args = endedJobsArgs(mark, {...only, hasOutputs, lacksSubmitLine});
+  const output = await runSlurm(run, 'sacct', args);
   if (output.code === 0) return readEndedJobs(output.stdout, mark, hasOutputs);
   if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
   (hasOutputs ? withoutOutputs : withoutSubmitLine).add(run.bin);
@@ -105,7 +105,7 @@ export type JobPage = {
 
 export type ListedWith = {
   readonly run: SlurmRun;
-  readonly kept: KeptEnded;
+  readonly kept: CachedEnded;
   /** The jobs of that filter's user and partition that slurmctld knows; squeue is asked where it is left out. */
   readonly active?: () => Promise<ActiveJobs>;
 };
@@ -145,11 +145,11 @@ export async function listJobs(filter: JobFilter, given: ListedWith): Promise<Jo
 function askBoth(
   run: SlurmRun,
   filter: JobFilter,
-  kept: KeptEnded,
+  cached: CachedEnded,
   active: () => Promise<readonly Job[]>,
 ): Promise<ActiveAndEnded> {
   const ended = (asker: SlurmRun) => askEndedDays(asker, filter).catch(onlyIfAccounting);
-  return kept.ask(JSON.stringify([filter.user, filter.partition, filter.days]), {
+  return cached.ask(JSON.stringify([filter.user, filter.partition, filter.days]), {
     active,
     ended: () => ended(run),
     // Whoever asked has had an answer and may leave; the command has its own deadline.

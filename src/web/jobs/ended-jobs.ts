@@ -124,17 +124,17 @@ export type JobAskers = {
   readonly renewed: () => Promise<EndedJobs | null>;
 };
 
-type Kept = {
+type Cached = {
   /** When the accounting was asked. */
   readonly at: number;
   /** When squeue was last heard beside it. */
-  readonly heardAt: number;
+  readonly receivedAt: number;
   readonly ended: EndedJobs;
   readonly active: ReadonlySet<string>;
   readonly isBeingRenewed: boolean;
 };
 
-export type KeptLimits = {readonly questions: number; readonly jobs: number};
+export type CachedLimits = {readonly questions: number; readonly jobs: number};
 
 /**
  * Longer without a look at squeue, and a job may have come, ended and been forgotten meanwhile: slurmctld forgets it MinJobAge after its
@@ -147,13 +147,13 @@ export const unheardMs = 60_000;
  */
 export const freshMs = 10 * 60_000;
 
-export class KeptEnded {
-  readonly #kept = new Map<string, Kept>();
+export class CachedEnded {
+  readonly #kept = new Map<string, Cached>();
   readonly #now: () => number;
-  readonly #limits: KeptLimits;
+  readonly #limits: CachedLimits;
 
   /** `now` in milliseconds, never going back. The oldest questions go where there are more than the limits. */
-  constructor(now: () => number, limits: KeptLimits) {
+  constructor(now: () => number, limits: CachedLimits) {
     this.#now = now;
     this.#limits = limits;
   }
@@ -163,15 +163,15 @@ export class KeptEnded {
    * too long, and where a job that squeue listed is not listed any more: slurmctld may be told to forget at once.
    */
   async ask(key: string, askers: JobAskers): Promise<ActiveAndEnded> {
-    const kept = this.#kept.get(key);
-    if (kept !== undefined && this.#now() - kept.heardAt < unheardMs) {
-      const heardAt = this.#now();
+    const cached = this.#kept.get(key);
+    if (cached !== undefined && this.#now() - cached.receivedAt < unheardMs) {
+      const receivedAt = this.#now();
       const active = await askers.active();
       const ids = idsOf(active);
-      if ([...kept.active].every((id) => ids.has(id))) {
-        this.#replace(key, kept.at, (latest) => ({...latest, active: ids, heardAt}));
-        if (this.#now() - kept.at >= freshMs) this.#renew(key, kept.at, askers);
-        return [active, kept.ended];
+      if ([...cached.active].every((id) => ids.has(id))) {
+        this.#replace(key, cached.at, (latest) => ({...latest, active: ids, receivedAt}));
+        if (this.#now() - cached.at >= freshMs) this.#renew(key, cached.at, askers);
+        return [active, cached.ended];
       }
     }
     return this.#askBoth(key, askers);
@@ -182,7 +182,7 @@ export class KeptEnded {
     const at = this.#now();
     const [active, ended] = await Promise.all([askers.active(), askers.ended()]);
     if (ended !== null) {
-      this.#kept.set(key, {at, heardAt: at, ended, active: idsOf(active), isBeingRenewed: false});
+      this.#kept.set(key, {at, receivedAt: at, ended, active: idsOf(active), isBeingRenewed: false});
       this.#forgetOldest();
     }
     return [active, ended];
@@ -190,10 +190,10 @@ export class KeptEnded {
 
   #forgetOldest(): void {
     let jobs = 0;
-    for (const kept of this.#kept.values()) jobs += kept.ended.jobs.length;
-    for (const [key, kept] of this.#kept) {
+    for (const cached of this.#kept.values()) jobs += cached.ended.jobs.length;
+    for (const [key, cached] of this.#kept) {
       if (this.#kept.size <= this.#limits.questions && jobs <= this.#limits.jobs) return;
-      jobs -= kept.ended.jobs.length;
+      jobs -= cached.ended.jobs.length;
       this.#kept.delete(key);
     }
   }
@@ -211,7 +211,7 @@ export class KeptEnded {
   }
 
   /** Only what was kept at `at`: an answer that came meanwhile is newer. */
-  #replace(key: string, at: number, change: (latest: Kept) => Kept | null): void {
+  #replace(key: string, at: number, change: (latest: Cached) => Cached | null): void {
     const latest = this.#kept.get(key);
     if (latest?.at !== at) return;
     const changed = change(latest);

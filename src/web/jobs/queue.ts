@@ -17,14 +17,14 @@ import {
   type Partition,
   pickJob,
 } from './ask-jobs.ts';
-import {KeptEnded} from './ended-jobs.ts';
+import {CachedEnded} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
 // One look for everybody who asks: its answer is used again for a moment, renewed beside it, and never older than who asks can bear.
 
 export type SharedReadOptions<T> = {
-  readonly look: () => Promise<T>;
+  readonly read: () => Promise<T>;
   /** Milliseconds, never going back. */
   readonly now: () => number;
   /** After this an answer is renewed while it is still given. */
@@ -82,9 +82,9 @@ export class SharedRead<T> {
   /** Joins the look that is under way. */
   #begin(): Promise<T> {
     if (this.#running !== undefined) return this.#running.answer;
-    const {look, now} = this.#options;
+    const {read, now} = this.#options;
     const begunAt = now();
-    const answer = look()
+    const answer = read()
       .then((value) => {
         this.#last = {begunAt, tookMs: now() - begunAt, value};
         return value;
@@ -102,9 +102,9 @@ const mostShared = 5000;
 /** Until it is seen whether there are fewer again. */
 const manyMs = 10 * 60_000;
 /** People whose own looks are remembered. */
-const mostLooks = 500;
+const mostReads = 500;
 /** Ended jobs of so many questions, and so many jobs of all of them (1 KB each). */
-const keptLimits = {questions: 1000, jobs: 20_000} as const;
+const cachedLimits = {questions: 1000, jobs: 20_000} as const;
 /** `PrivateData` only changes with slurm.conf. */
 const privacyMs = 5 * 60_000;
 
@@ -118,7 +118,7 @@ export type QueueOptions = {
 
 export class Queue {
   readonly #options: QueueOptions;
-  readonly #kept: KeptEnded;
+  readonly #kept: CachedEnded;
   /** By user; '' is everybody. */
   readonly #looks = new Map<string, SharedRead<ActiveJobs>>();
   readonly #counts: SharedRead<JobCounts>;
@@ -129,9 +129,9 @@ export class Queue {
 
   constructor(options: QueueOptions) {
     this.#options = options;
-    this.#kept = new KeptEnded(options.now, keptLimits);
-    const shared = <T>(freshMs: number, look: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
-      new SharedRead({look: async () => look(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
+    this.#kept = new CachedEnded(options.now, cachedLimits);
+    const shared = <T>(freshMs: number, read: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
+      new SharedRead({read: async () => read(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
     this.#counts = shared(5000, askStatistics);
     this.#partitions = shared(5000, askPartitions);
     this.#privacy = shared(privacyMs, askPrivacy);
@@ -204,11 +204,11 @@ export class Queue {
     const known = this.#looks.get(user);
     if (known !== undefined) return known;
     const {now} = this.#options;
-    const look = async () => askActive(this.#run(), user === '' ? {} : {user});
-    const made = new SharedRead({look, now, freshMs: 1000, usableMs: 5000});
+    const read = async () => askActive(this.#run(), user === '' ? {} : {user});
+    const made = new SharedRead({read, now, freshMs: 1000, usableMs: 5000});
     this.#looks.set(user, made);
     const [oldest] = this.#looks.keys();
-    if (this.#looks.size > mostLooks && oldest !== undefined) this.#looks.delete(oldest);
+    if (this.#looks.size > mostReads && oldest !== undefined) this.#looks.delete(oldest);
     return made;
   }
 }
@@ -217,7 +217,7 @@ export class Queue {
 async function askPrivacy(run: SlurmRun): Promise<boolean> {
   const output = await runSlurm(run, 'scontrol', ['show', 'config']);
   if (output.code !== 0) throw slurmRefusal(output);
-  const said = /^PrivateData\s*=\s*(\S+)/m.exec(output.stdout)?.[1];
-  if (said === undefined) throw new WebRefusal('slurm-unreadable', {command: 'scontrol'});
-  return said !== 'none';
+  const printed = /^PrivateData\s*=\s*(\S+)/m.exec(output.stdout)?.[1];
+  if (printed === undefined) throw new WebRefusal('slurm-unreadable', {command: 'scontrol'});
+  return printed !== 'none';
 }

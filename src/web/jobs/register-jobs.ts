@@ -161,7 +161,7 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
       const {user, phase = null, partition = null, name = null, fresh: isFresh, ...rest} = request.query;
       const filter = {...rest, phase, partition, name, user: userAskedFor(request, user)};
       if (!(await queue.hidesJobs())) return queue.list(filter, isFresh);
-      return ask.client.ask(ask.look(request, reply), {kind: 'jobs', filter}, pageSchema);
+      return ask.client.ask(ask.read(request, reply), {kind: 'jobs', filter}, pageSchema);
     },
   );
   app.get(
@@ -169,7 +169,7 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     {onRequest, schema: {summary: 'Jobs by state', tags: ['jobs'], response: {200: statisticsSchema}}},
     async (request, reply) => {
       if (!(await queue.hidesJobs())) return queue.statistics(askerOf(request).claims.unix);
-      return ask.client.ask(ask.look(request, reply), {kind: 'stats'}, statisticsSchema);
+      return ask.client.ask(ask.read(request, reply), {kind: 'stats'}, statisticsSchema);
     },
   );
   app.get(
@@ -234,7 +234,7 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
     async (request, reply) => {
       const {id} = request.params;
       const job = (await queue.hidesJobs())
-        ? await ask.client.ask(ask.look(request, reply), {kind: 'job', id}, jobSchema)
+        ? await ask.client.ask(ask.read(request, reply), {kind: 'job', id}, jobSchema)
         : await queue.job(id, request.query.fresh);
       const {claims} = askerOf(request);
       if (job.user !== claims.unix && !includesRole(claims.role, 'operator')) throw new WebRefusal('job-foreign', {id});
@@ -278,7 +278,7 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
     async (request, reply) => {
       const {stream, bytes, from = null, motions} = request.query;
       const asked = {kind: 'tail', id: request.params.id, stream, bytes, from, motions} as const;
-      return ask.client.ask(ask.look(request, reply), asked, outputSchema);
+      return ask.client.ask(ask.read(request, reply), asked, outputSchema);
     },
   );
 }

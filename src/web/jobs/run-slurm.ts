@@ -43,10 +43,10 @@ const deadlineMs = 30_000;
 export async function runSlurm(
   run: SlurmRun,
   command: SlurmCommand,
-  words: readonly string[],
+  args: readonly string[],
   {stdin = null, mayBeCut = false, allTasks = false}: SlurmOptions = {},
 ): Promise<SlurmOutput> {
-  const child = spawn(path.join(run.bin, command), words, {
+  const child = spawn(path.join(run.bin, command), args, {
     cwd: '/',
     env: environmentOf(run, command, allTasks),
     stdio: ['pipe', 'pipe', 'pipe'],
@@ -90,14 +90,14 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
   };
 }
 
-const silent =
+const unresponsive =
   /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge/i;
 
 /** What a command said when it failed, as a refusal: Slurm that does not answer is another thing than Slurm that says no. */
 export function slurmRefusal(output: SlurmOutput): WebRefusal {
-  const said = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
-  const why = said.slice(0, 500) || `exit code ${output.code}`;
-  return new WebRefusal(silent.test(said) ? 'slurm-down' : 'job-refused', {why});
+  const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
+  const why = printed.slice(0, 500) || `exit code ${output.code}`;
+  return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
 
 // Reads what Slurm's commands print as columns, in a way that no job's name can forge: every column ends with a mark made for this call.

@@ -29,26 +29,26 @@ function optionOf(name: string): keyof SbatchOptions | undefined {
  * Words after `sbatch`, up to the script's name: what follows are the script's own. A value with blanks cannot be told from several words and ends
  * the search.
  */
-export function sbatchOptions(words: readonly string[]): SbatchOptions {
+export function sbatchOptions(args: readonly string[]): SbatchOptions {
   const found: Record<keyof SbatchOptions, string | null> = {output: null, error: null, array: null};
   const note = (option: keyof SbatchOptions | undefined, value: string | undefined): void => {
     if (option !== undefined) found[option] = value ?? null;
   };
   let at = 0;
-  for (; at < words.length; at += 1) {
-    const word = words[at] ?? '';
+  for (; at < args.length; at += 1) {
+    const word = args[at] ?? '';
     if (!/^-(-.|[^-])/.test(word)) break;
     if (word.startsWith('--')) {
       const [name = '', ...value] = word.slice(2).split('=');
       if (value.length > 0) note(optionOf(name), value.join('='));
-      else if (!alone.has(name)) note(optionOf(name), words[++at]);
+      else if (!alone.has(name)) note(optionOf(name), args[++at]);
       continue;
     }
     const cluster = word.slice(1);
     const taking = [...cluster].findIndex((letter) => !aloneLetters.includes(letter));
     if (taking < 0) continue;
     const attached = cluster.slice(taking + 1);
-    note(letters[cluster.charAt(taking)], attached === '' ? words[++at] : attached);
+    note(letters[cluster.charAt(taking)], attached === '' ? args[++at] : attached);
   }
   return found;
 }
@@ -58,7 +58,7 @@ export function sbatchOptions(words: readonly string[]): SbatchOptions {
  * components has options of its own. Line by line: one pattern over a script of four megabytes kept its helper busy for hours.
  */
 export function scriptOptions(script: string): SbatchOptions | null {
-  const words: string[] = [];
+  const args: string[] = [];
   for (const line of script.split('\n')) {
     if (!line.startsWith('#SBATCH')) {
       if (/^\s*[^\s#]/.test(line)) break;
@@ -66,14 +66,14 @@ export function scriptOptions(script: string): SbatchOptions | null {
     }
     const given = line.slice('#SBATCH'.length);
     if (/^\s*(?:het|pack)job(?:\s|$)/i.test(given)) return null;
-    words.push(...wordsOf(given));
+    args.push(...argsOf(given));
   }
-  return sbatchOptions(words);
+  return sbatchOptions(args);
 }
 
 /** As sbatch splits such a line (opt.c, get_argument): quotes, backslashes, and a remark from the first bare `#` on. */
-function wordsOf(line: string): readonly string[] {
-  const words: string[] = [];
+function argsOf(line: string): readonly string[] {
+  const args: string[] = [];
   let word = '';
   let quote = '';
   for (let at = 0; at < line.length; at += 1) {
@@ -86,11 +86,11 @@ function wordsOf(line: string): readonly string[] {
     else if (letter === '#') break;
     else if (!/\s/.test(letter)) word += letter;
     else if (word !== '') {
-      words.push(word);
+      args.push(word);
       word = '';
     }
   }
-  return word === '' ? words : [...words, word];
+  return word === '' ? args : [...args, word];
 }
 
 // The words of sbatch for a submission. Pure; every value was checked by the schema and travels in one word with its option.

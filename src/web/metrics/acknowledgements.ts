@@ -63,28 +63,28 @@ function read(text: string): readonly Acknowledged[] {
   }
 }
 
-const saidSchema = z.strictObject({
+const shownSchema = z.strictObject({
   id: z.string().max(64).refine(isEventId, 'an id of the stream'),
   comment: z.string().trim().min(1).max(500),
 });
 
-export function serveAcknowledgements(app: WebApp, context: WebContext, kept: Acknowledgements): void {
+export function serveAcknowledgements(app: WebApp, context: WebContext, retained: Acknowledgements): void {
   const {gate, log, now} = context;
   app.get(
     '/acknowledgements',
     {onRequest: gate.requireUser, schema: {response: {200: z.array(acknowledgedSchema)}}},
-    async () => [...(await unlessAway(kept.list))],
+    async () => [...(await unlessAway(retained.list))],
   );
   app.post(
     '/acknowledgements',
     {
       onRequest: gate.requireRole('operator'),
-      schema: {body: saidSchema, response: {200: acknowledgedSchema}},
+      schema: {body: shownSchema, response: {200: acknowledgedSchema}},
     },
     async (request) => {
       const {id, comment} = request.body;
       const by = askerOf(request).claims.name;
-      const stands = await unlessAway(() => kept.add({id, by, comment, at: now()}));
+      const stands = await unlessAway(() => retained.add({id, by, comment, at: now()}));
       log('info', 'alert-acknowledged', {id, by, from: request.ip});
       return stands;
     },

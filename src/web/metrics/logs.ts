@@ -95,8 +95,8 @@ export async function journalOf(host: string, ask: () => Promise<Journal>): Prom
   } catch (thrown) {
     const isLate = thrown instanceof Error && thrown.name === 'TimeoutError';
     const cause = thrown instanceof Error && thrown.cause instanceof Error ? `: ${thrown.cause.message}` : '';
-    const said = thrown instanceof Error ? `${thrown.message}${cause}` : String(thrown);
-    return {host, kind: 'lost', why: isLate ? 'it did not answer in time' : said.slice(0, 300)};
+    const message = thrown instanceof Error ? `${thrown.message}${cause}` : String(thrown);
+    return {host, kind: 'lost', why: isLate ? 'it did not answer in time' : message.slice(0, 300)};
   }
 }
 
@@ -153,7 +153,7 @@ export function serveInside(
 
 async function ownJournal(reader: HostReader, node: string, query: LogQuery): Promise<Journal> {
   const {span, unit, priority, text} = query;
-  const output = await reader.look(logCommand(span, false), AbortSignal.timeout(logMs));
+  const output = await reader.read(logCommand(span, false), AbortSignal.timeout(logMs));
   const wanted = text?.toLowerCase();
   const lines = output.stdout.split('\n').flatMap((raw) => {
     const line = parseLogLine(raw, node)?.line;

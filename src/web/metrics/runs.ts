@@ -6,8 +6,8 @@ import type {Finding} from '../../core/finding.ts';
 import type {Language, Text} from '../../core/message.ts';
 import {auditTailCommand} from '../../probes/host/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
+import {formOf, forms} from '../../text/action-forms.ts';
 import {findingText} from '../../text/findings.ts';
-import {offerOf, offers} from '../../text/offers.ts';
 import {recognized} from '../../text/stored.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
@@ -55,8 +55,8 @@ export function peerRuns(port: number, path: string): AskPeerRun {
       const {error} = errorSchema.parse(body);
       if (error.code === 'run-unknown') return {kind: 'unknown'};
       if (error.code !== 'refused') return {kind: 'lost'};
-      const {where: place, what} = error;
-      return {kind: 'refused', error: new HpchaError({code: 'refused', where: place, what})};
+      const {where: location, what} = error;
+      return {kind: 'refused', error: new HpchaError({code: 'refused', where: location, what})};
     } catch {
       // It could not be reached, or said nothing that can be read: whether it knows the run is not known.
       return {kind: 'lost'};
@@ -78,7 +78,7 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     const {token} = askerOf(request);
     const [answer, audit] = await Promise.all([
       act({ask: 'runs', token}),
-      reader.look(auditTailCommand, AbortSignal.timeout(8_000)),
+      reader.read(auditTailCommand, AbortSignal.timeout(8_000)),
     ]);
     if (answer.kind !== 'runs') throw unexpected();
     return {runs: answer.runs, audit: auditEntries(audit.stdout)};
@@ -158,7 +158,7 @@ const actionParams = z.object({id: z.string().regex(/^[a-z-]{1,40}$/)});
 
 export function serveActions(app: WebApp, {gate}: WebContext, act: typeof askAct): void {
   const onRequest = gate.requireRole('operator');
-  app.get('/actions', {onRequest}, async () => ({actions: offers}));
+  app.get('/actions', {onRequest}, async () => ({actions: forms}));
   app.post('/actions/:id/plan', {onRequest, schema: {params: actionParams, body: planBody}}, async (request) => {
     const {token} = askerOf(request);
     const answer = await act({ask: 'plan', token, action: known(request.params.id), input: request.body.input});
@@ -186,7 +186,7 @@ export function serveActions(app: WebApp, {gate}: WebContext, act: typeof askAct
 }
 
 function known(id: string): string {
-  if (offerOf(id) === undefined) throw new WebRefusal('not-found');
+  if (formOf(id) === undefined) throw new WebRefusal('not-found');
   return id;
 }
 

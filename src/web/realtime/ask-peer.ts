@@ -7,7 +7,7 @@ import type {Text} from '../../core/message.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {decodeUpdate, type Heard} from './offered-readings.ts';
+import {decodeUpdate, type Received} from './peer-updates.ts';
 
 // Proof that a question between controllers, and its answer, come from who knows the cluster's key: HMAC, a time and a nonce.
 
@@ -142,7 +142,7 @@ export class AskPeer {
   }
 
   /** Rejects with `unreachable`, `timeout`, `auth` (wrong key, clocks apart) or `parse`. After a failure everything is asked anew. */
-  async ask(signal: AbortSignal): Promise<Heard> {
+  async ask(signal: AbortSignal): Promise<Received> {
     const {node, key, now} = this.#deps;
     const path = `${readingsPath}?boot=${this.#boot}&after=${this.#revision}`;
     const headers = signQuestion(key, node, path, now());
@@ -153,12 +153,12 @@ export class AskPeer {
       if (status !== 200)
         throw this.#error(status === 401 ? 'auth' : 'command', `it answered ${status}: ${body.slice(0, 200)}`);
       checkAnswer(key, headers[signatureHeaders.nonce], body, signature, this.peer.hostname);
-      const offer = decodeUpdate(body);
-      if (offer === undefined || offer.node !== this.peer.hostname)
+      const update = decodeUpdate(body);
+      if (update === undefined || update.node !== this.peer.hostname)
         throw this.#error('parse', 'its readings cannot be read: another version?');
-      this.#boot = offer.boot;
-      this.#revision = offer.revision;
-      return {offer, rttMs, at: now()};
+      this.#boot = update.boot;
+      this.#revision = update.revision;
+      return {offer: update, rttMs, at: now()};
     } catch (thrown) {
       this.#boot = '';
       this.#revision = -1;

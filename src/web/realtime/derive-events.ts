@@ -18,7 +18,7 @@ import type {HostReader} from '../../transport/host.ts';
 export type Known = ReadonlyMap<string, string>;
 
 /** An event (null: nothing that anybody need be told), and what is to be known afterwards (null: it may be forgotten). */
-export type Told = {readonly event: LiveEvent | null; readonly subject: string; readonly known: string | null};
+export type Reported = {readonly event: LiveEvent | null; readonly subject: string; readonly known: string | null};
 
 export type SeenJob = {readonly job: string; readonly state: string; readonly user: string; readonly name: string};
 
@@ -83,8 +83,8 @@ function parseJob(line: string): SeenJob | null {
  * Events of jobs. A pending array is one line (`12_[3-9]`) whose name changes as its members leave it: it is one subject whatever its name,
  * and tells nothing when it is no longer there; its members speak for themselves.
  */
-export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, at: number): readonly Told[] {
-  const told: Told[] = [];
+export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, at: number): readonly Reported[] {
+  const reported: Reported[] = [];
   const there = new Set<string>();
   for (const job of jobs) {
     const subject = `job ${job.job.replace(/\[.*/, '[]')}`;
@@ -93,18 +93,18 @@ export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, a
     const before = jobOf(known.get(subject));
     if (before?.state === job.state) continue;
     const event: JobEvent = {kind: 'job', ...job, was: before?.state ?? null, at};
-    told.push({event, subject, known: `${job.state}|${job.user}|${job.name}`});
+    reported.push({event, subject, known: `${job.state}|${job.user}|${job.name}`});
   }
   for (const [subject, value] of known) {
     if (unread !== undefined || !subject.startsWith('job ') || there.has(subject)) continue;
     if (!hasWaiting && jobOf(value)?.state === 'PENDING') continue;
-    told.push(...leftEvents(subject, value, at));
+    reported.push(...leftEvents(subject, value, at));
   }
-  return told;
+  return reported;
 }
 
 /** A job that squeue no longer lists: forgotten where its end was told, told as gone where it was not. */
-function leftEvents(subject: string, value: string, at: number): readonly Told[] {
+function leftEvents(subject: string, value: string, at: number): readonly Reported[] {
   const before = jobOf(value);
   const job = subject.slice('job '.length);
   if (before === undefined || finalStates.has(before.state) || job.includes('['))
@@ -128,8 +128,8 @@ function jobOf(value: string | undefined): {state: string; user: string; name: s
 }
 
 /** Events of findings; `info` is no alert. */
-export function alertEvents(findings: readonly Finding[], known: Known, at: number): readonly Told[] {
-  const told: Told[] = [];
+export function alertEvents(findings: readonly Finding[], known: Known, at: number): readonly Reported[] {
+  const reported: Reported[] = [];
   const there = new Set<string>();
   for (const finding of findings) {
     const {code, where, level, params} = finding;
@@ -140,15 +140,19 @@ export function alertEvents(findings: readonly Finding[], known: Known, at: numb
     const was = known.get(subject);
     if (was === level) continue;
     const what = findingText(finding, 'en');
-    told.push({event: {kind: 'alert', code, where, level, was: levelOf(was), what, params, at}, subject, known: level});
+    reported.push({
+      event: {kind: 'alert', code, where, level, was: levelOf(was), what, params, at},
+      subject,
+      known: level,
+    });
   }
   for (const [subject, value] of known) {
     if (!subject.startsWith('alert ') || there.has(subject)) continue;
     const [code = '', where = ''] = subject.slice('alert '.length).split('@');
     const event: AlertEvent = {kind: 'alert', code, where, level: null, was: levelOf(value), what: '', params: {}, at};
-    told.push({event, subject, known: null});
+    reported.push({event, subject, known: null});
   }
-  return told;
+  return reported;
 }
 
 function levelOf(text: string | undefined): FindingLevel | null {
@@ -162,8 +166,8 @@ export type SeenRun = Omit<RunLiveEvent, 'kind' | 'at'>;
  * Events of runs: of the one that holds the lock, and of those at the end of the audit journal. With `isFirst` nobody has ever
  * watched: what had ended by then is history, not news.
  */
-export function runEvents(seen: readonly SeenRun[], known: Known, at: number, isFirst: boolean): readonly Told[] {
-  const told: Told[] = [];
+export function runEvents(seen: readonly SeenRun[], known: Known, at: number, isFirst: boolean): readonly Reported[] {
+  const reported: Reported[] = [];
   const there = new Set<string>();
   for (const run of seen) {
     const event: RunLiveEvent = {kind: 'run', ...run, at};
@@ -172,13 +176,13 @@ export function runEvents(seen: readonly SeenRun[], known: Known, at: number, is
     if (there.has(subject) && run.state === 'running') continue;
     there.add(subject);
     if (known.get(subject) === run.state) continue;
-    told.push({event: isFirst && run.state !== 'running' ? null : event, subject, known: run.state});
+    reported.push({event: isFirst && run.state !== 'running' ? null : event, subject, known: run.state});
   }
   for (const [subject, state] of known) {
     if (!subject.startsWith('run ') || there.has(subject)) continue;
-    told.push({event: state === 'running' ? vanished(subject, at) : null, subject, known: null});
+    reported.push({event: state === 'running' ? vanished(subject, at) : null, subject, known: null});
   }
-  return told;
+  return reported;
 }
 
 /** It let go of the lock and no audit journal has it: how it ended is not known here. */
@@ -199,7 +203,7 @@ const restMs = 15_000;
  * cut: a part of them would end all the others. `now` in milliseconds.
  */
 export function watchJobs(
-  reader: Pick<HostReader, 'host' | 'look'>,
+  reader: Pick<HostReader, 'host' | 'read'>,
   slurm: ClusterConfig['slurm'],
   now: () => number,
 ): (signal: AbortSignal) => Promise<SeenQueue> {
@@ -207,12 +211,12 @@ export function watchJobs(
   let last: {readonly at: number; readonly seen: SeenQueue} | null = null;
   return async (signal) => {
     if (now() >= longUntil) {
-      const all = await reader.look(slurmJobsCommand(slurm), signal);
+      const all = await reader.read(slurmJobsCommand(slurm), signal);
       if (!all.truncated) return queueOf(all.stdout, true);
       longUntil = now() + longQueueMs;
     }
     if (last !== null && now() - last.at < restMs) return last.seen;
-    const begun = await reader.look(slurmBegunJobsCommand(slurm), signal);
+    const begun = await reader.read(slurmBegunJobsCommand(slurm), signal);
     if (begun.truncated) {
       const what = 'there are more jobs than one answer of squeue holds: job events are not told';
       throw new HpchaError({code: 'parse', where: reader.host, what});
@@ -223,10 +227,10 @@ export function watchJobs(
 }
 
 /** Operations of any console or page: each controller that took part has its lock and its line of the audit journal. */
-export async function lookAtRuns(reader: HostReader, signal: AbortSignal): Promise<readonly SeenRun[]> {
+export async function readRuns(reader: HostReader, signal: AbortSignal): Promise<readonly SeenRun[]> {
   const [lock, audit] = await Promise.all([
-    reader.look(operationLockCommand, signal),
-    reader.look(auditTailCommand, signal),
+    reader.read(operationLockCommand, signal),
+    reader.read(auditTailCommand, signal),
   ]);
   const ended = audit.stdout.split('\n').flatMap((line): readonly SeenRun[] => {
     const entry = parseAuditLine(line);
@@ -242,8 +246,8 @@ export async function lookAtRuns(reader: HostReader, signal: AbortSignal): Promi
 
 /** One for each incident, as bad as it ever was, and what was found from the beginning without a cause. */
 export function alarmingFindings({findings, incidents = []}: Judgement): readonly Finding[] {
-  const standing = findings.filter(({heads, follows}) => heads === undefined && follows === undefined);
-  return [...incidents.filter(isAlarming).map(({cause, worst}) => ({...cause, level: worst})), ...standing];
+  const status = findings.filter(({heads, follows}) => heads === undefined && follows === undefined);
+  return [...incidents.filter(isAlarming).map(({cause, worst}) => ({...cause, level: worst})), ...status];
 }
 
 // What happens in a cluster, as web clients are told: jobs, runs and alerts.
@@ -306,7 +310,7 @@ function subjectOf(event: LiveEvent): string {
 }
 
 /** Everybody gets alerts; of jobs and runs a `user` gets own jobs alone. */
-export function mayHear(event: LiveEvent, who: {readonly role: string; readonly unix: string | null}): boolean {
+export function mayReceive(event: LiveEvent, who: {readonly role: string; readonly unix: string | null}): boolean {
   if (who.role === 'operator' || who.role === 'admin' || event.kind === 'alert') return true;
   return event.kind === 'job' && who.unix !== null && event.user === who.unix;
 }

@@ -8,10 +8,10 @@ import {
   alertEvents,
   jobEvents,
   type Known,
+  type Reported,
   runEvents,
   type SeenQueue,
   type SeenRun,
-  type Told,
 } from './derive-events.ts';
 import type {EventStore} from './event-store.ts';
 
@@ -35,7 +35,7 @@ const roundMs = 1_500;
 const alertRounds = 2;
 
 /** After so many looks in a row that brought no jobs (munge has stopped here, Slurm is not enabled here) another may tell. */
-const blindLooks = 3;
+const blindReads = 3;
 /** So many rounds without us: the lease runs out after five seconds, and the others ask for it in each of theirs. */
 const restRounds = 6;
 /** Before we make way again (five minutes): nobody else may see jobs either, and alerts and runs are late while the lease is free. */
@@ -91,12 +91,12 @@ class Keeper {
       const seen = await this.#look(signal);
       // Read after the looks: what somebody told meanwhile must not be told again.
       const {known, isFirst} = await store.known();
-      const told = [
+      const reported = [
         ...(seen.jobs === undefined ? [] : jobEvents(seen.jobs, known, now())),
         ...this.#settledAlerts(known),
         ...(seen.runs === undefined ? [] : runEvents(seen.runs, known, now(), isFirst)),
       ];
-      if (told.length > 0 || isFirst) this.isHolder = await store.tell(holder, told);
+      if (reported.length > 0 || isFirst) this.isHolder = await store.tell(holder, reported);
       this.#trouble('store', null);
       this.#makeWay();
     } catch (thrown) {
@@ -107,7 +107,7 @@ class Keeper {
 
   /** Whoever goes on renewing the lease without seeing jobs keeps those who see them from telling. */
   #makeWay(): void {
-    if (!this.#deps.othersHaveJobs || this.#blind < blindLooks || this.#sinceRest < againRounds) return;
+    if (!this.#deps.othersHaveJobs || this.#blind < blindReads || this.#sinceRest < againRounds) return;
     this.isHolder = false;
     this.#squeue = null;
     this.#blind = 0;
@@ -153,13 +153,13 @@ class Keeper {
     }
   }
 
-  #settledAlerts(known: Known): readonly Told[] {
+  #settledAlerts(known: Known): readonly Reported[] {
     const judgement = this.#deps.judgement();
     if (judgement === undefined) return [];
-    const told = alertEvents(alarmingFindings(judgement), known, this.#deps.now());
-    const keys = new Set(told.map(keyOf));
+    const reported = alertEvents(alarmingFindings(judgement), known, this.#deps.now());
+    const keys = new Set(reported.map(keyOf));
     for (const key of [...this.#pendingAlerts.keys()]) if (!keys.has(key)) this.#pendingAlerts.delete(key);
-    return told.filter((one) => {
+    return reported.filter((one) => {
       const rounds = (this.#pendingAlerts.get(keyOf(one)) ?? 0) + 1;
       this.#pendingAlerts.set(keyOf(one), rounds);
       return rounds >= alertRounds;
@@ -174,6 +174,6 @@ class Keeper {
   }
 }
 
-function keyOf({subject, known}: Told): string {
+function keyOf({subject, known}: Reported): string {
   return `${subject} ${known ?? ''}`;
 }

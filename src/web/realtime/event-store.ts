@@ -5,7 +5,7 @@ import {withConstants} from '../../core/argv.ts';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {storedJson} from '../../core/json.ts';
 import type {WebRedis} from '../redis.ts';
-import type {Known, LiveEvent, Told} from './derive-events.ts';
+import type {Known, LiveEvent, Reported} from './derive-events.ts';
 
 export type StoredEvent = {readonly id: string; readonly event: LiveEvent};
 
@@ -15,7 +15,7 @@ export type EventStore = {
   /** What was told last of each subject; `isFirst`: nothing was ever told. */
   known(): Promise<{readonly known: Known; readonly isFirst: boolean}>;
   /** Writes events and what is known together, in order; false: the lease is not ours any more, and nothing was written. */
-  tell(holder: string, told: readonly Told[]): Promise<boolean>;
+  tell(holder: string, reported: readonly Reported[]): Promise<boolean>;
   /** Id of the newest entry; `0-0` for an empty stream. */
   lastId(): Promise<string>;
   /**
@@ -53,7 +53,7 @@ const mostAtOnce = 200;
 const holdScript = programText('web/hold-events.lua');
 
 /** ARGV: holder, lease, length of the stream, then triples: subject, known ('' forgets it), event ('' tells nothing). */
-const tellScript = withConstants(programText('web/add-events.lua'), {beganField});
+const addEventsScript = withConstants(programText('web/add-events.lua'), {beganField});
 
 /** All methods reject while Redis does not answer; nobody may take that for "no events". */
 export function redisEventStore(redis: WebRedis): EventStore {
@@ -64,14 +64,14 @@ export function redisEventStore(redis: WebRedis): EventStore {
       const {[beganField]: began, ...subjects} = all;
       return {known: new Map(Object.entries(subjects)), isFirst: began === undefined};
     },
-    async tell(holder, told) {
-      for (let from = 0; from === 0 || from < told.length; from += mostAtOnce) {
-        const words = told
+    async tell(holder, reported) {
+      for (let from = 0; from === 0 || from < reported.length; from += mostAtOnce) {
+        const words = reported
           .slice(from, from + mostAtOnce)
           .flatMap(({subject, known, event}) => [subject, known ?? '', event === null ? '' : storedJson(event)]);
         const keys = [leaseKey, streamKey, knownKey];
         const head = [holder, String(leaseMs), String(streamLength)];
-        if ((await redis.eval(tellScript, 3, ...keys, ...head, ...words)) !== 1) return false;
+        if ((await redis.eval(addEventsScript, 3, ...keys, ...head, ...words)) !== 1) return false;
       }
       return true;
     },
@@ -108,7 +108,7 @@ export type EventFollowerDeps = {
 const roundMs = 250;
 const mostFollowedAtOnce = 500;
 /** Kept in memory for clients that fell behind by a little: no question to Redis for each of them. */
-const keptEvents = 2_000;
+const retainedEvents = 2_000;
 /** Whoever was away for longer than this many events is better off with a whole snapshot. */
 const mostResumed = 5_000;
 
@@ -164,8 +164,8 @@ class Follower {
   }
 
   async resume(after: string): Promise<readonly StoredEvent[] | null> {
-    const kept = this.#fromMemory(after);
-    if (kept !== undefined) return kept;
+    const retained = this.#fromMemory(after);
+    if (retained !== undefined) return retained;
     const events = await this.#deps.store.after(after, mostResumed);
     return events === null || events.length >= mostResumed ? null : events;
   }
@@ -201,7 +201,7 @@ class Follower {
 
   #keep(events: readonly StoredEvent[]): void {
     this.#kept.push(...events);
-    const gone = this.#kept.splice(0, Math.max(0, this.#kept.length - keptEvents));
+    const gone = this.#kept.splice(0, Math.max(0, this.#kept.length - retainedEvents));
     this.#base = gone.at(-1)?.id ?? this.#base;
   }
 

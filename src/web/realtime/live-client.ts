@@ -1,7 +1,7 @@
 // The connected clients of this controller: what each has and wants, and what is done when one reads too slowly. No I/O of its own.
 
 import type {Judgement} from '../../core/verdict.ts';
-import {type EventKind, mayHear} from './derive-events.ts';
+import {type EventKind, mayReceive} from './derive-events.ts';
 import {compareIds, type StoredEvent} from './event-store.ts';
 import {StatusChannel, type StatusFrames, type StatusView} from './status-channel.ts';
 
@@ -162,7 +162,7 @@ export class LiveClient {
       const {id, event} = stored;
       if (this.#cursor !== undefined && compareIds(id, this.#cursor) <= 0) continue;
       this.#cursor = id;
-      if (this.#kinds.has(event.kind) && mayHear(event, this.who)) this.#sink.send(eventFrame(stored));
+      if (this.#kinds.has(event.kind) && mayReceive(event, this.who)) this.#sink.send(eventFrame(stored));
     }
   }
 

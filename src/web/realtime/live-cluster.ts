@@ -16,7 +16,7 @@ import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import type {AskPeer} from './ask-peer.ts';
-import {ageOut, foldSilence, foldUpdate, OfferedReadings, type PeerUpdate} from './offered-readings.ts';
+import {ageOut, foldSilence, foldUpdate, OfferedReadings, type PeerUpdate} from './peer-updates.ts';
 
 // Questions about the cluster as a whole: asked by one controller, the first that is reached; the others take its answer.
 
@@ -41,7 +41,7 @@ const settleMs = 15_000;
  */
 export function electedFor(id: PerClusterProbe, snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
   return perClusterProbes[id]
-    .vantages(snapshot, config)
+    .observers(snapshot, config)
     .find((host) => readingOf(snapshot, 'reach', host).kind === 'seen');
 }
 
@@ -60,10 +60,10 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
       const ours = elected === node || (!isServed && now() - deps.startedAt > settleMs);
       deps.elected(id, ours);
       if (!ours) return {answered: true, fold: (latest) => latest};
-      const ownWords = async () => snapshot.hosts.glusterfs;
+      const ownReports = async () => snapshot.hosts.glusterfs;
       const before = known.kind === 'seen' ? known.value : null;
       const reading = await attempt<PerClusterFacts[P]>(
-        async (limit) => definition.read(reader, {config, ownWords, now, before}, limit),
+        async (limit) => definition.read(reader, {config, ownReports, now, before}, limit),
         {where: node, timeoutMs: definition.timeoutMs, now, signal},
       );
       return {
@@ -122,7 +122,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
       ...hostPollTasks([own], {config, transport, now}),
       ...shared,
       ...deps.peers.map((peer) => peerTask(peer, deps, () => poke(undefined))),
-      ...withoutWeb(deps).map((host) => silentTask(host, deps)),
+      ...withoutWeb(deps).map((host) => unresponsiveTask(host, deps)),
     ],
     initial: initialSnapshot({config, now}),
     judge: (snapshot, history) => judge({snapshot: ageOut(snapshot, now()), config, history}),
@@ -140,7 +140,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
       );
     },
     isWatched: (key) => watch.covers(key),
-    beatLateMs: beatLateMs(deps),
+    heartbeatLateMs: heartbeatLateMs(deps),
     failed: deps.failed,
   });
   const watch = watchChanges({
@@ -150,7 +150,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
       changes += 1;
       poke(keys);
     },
-    told: () => undefined,
+    reported: () => undefined,
   });
   return {
     offer: (boot, after) => ({
@@ -166,7 +166,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
 }
 
 /** Controllers look in turn: often they share disks or a hypervisor, and each one's files and database wait for the others'. */
-function beatLateMs({config, own}: LiveClusterDeps): number {
+function heartbeatLateMs({config, own}: LiveClusterDeps): number {
   const names = config.nodes.controllers.map(({hostname}) => hostname);
   const shortest = Math.min(...Object.values(probeDefinitions).flatMap(({watchedMs}) => watchedMs ?? []));
   return Math.round((names.indexOf(own.hostname) / names.length) * shortest);
@@ -182,11 +182,11 @@ function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onCha
     intervalMs: peerMs,
     async read(_snapshot, signal) {
       try {
-        const heard = await peer.ask(signal);
-        if (changes !== undefined && heard.offer.changes !== changes) onChange();
-        notifier?.hear(heard.offer.notices ?? []);
-        changes = heard.offer.changes;
-        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, heard)};
+        const received = await peer.ask(signal);
+        if (changes !== undefined && received.offer.changes !== changes) onChange();
+        notifier?.hear(received.offer.notices ?? []);
+        changes = received.offer.changes;
+        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, received)};
       } catch (thrown) {
         const error = toHpchaError(thrown, hostname);
         const asked = (id: Parameters<typeof asksOn>[0]): boolean =>
@@ -198,7 +198,7 @@ function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onCha
 }
 
 /** A controller without web services tells nobody anything: lost, with the reason, and judged by its peers. */
-function silentTask(controller: ControllerConfig, {config, now}: LiveClusterDeps): PollTask {
+function unresponsiveTask(controller: ControllerConfig, {config, now}: LiveClusterDeps): PollTask {
   const what = 'it runs no web services, so nothing is known from itself';
   const error = new HpchaError({code: 'unreachable', where: controller.hostname, what});
   return {

@@ -12,7 +12,7 @@ import {errorFields} from '../app/web-log.ts';
 import {lookClient, lookSocketPath} from '../helpers/look/look-client.ts';
 import {publicConfig} from '../helpers/this-controller.ts';
 import {AskPeer, QuestionCheck} from './ask-peer.ts';
-import {lookAtRuns, watchJobs} from './derive-events.ts';
+import {readRuns, watchJobs} from './derive-events.ts';
 import {startEventKeeper} from './event-keeper.ts';
 import {type EventStore, redisEventStore, startEventFollower} from './event-store.ts';
 import {LiveHub} from './live-client.ts';
@@ -91,7 +91,7 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
       othersHaveJobs: config.nodes.controllers.some(({services, hostname}) => {
         return services.web && services.slurm && hostname !== own.hostname;
       }),
-      runs: (signal) => lookAtRuns(reader, signal),
+      runs: (signal) => readRuns(reader, signal),
       judgement: () => newest?.judgement,
       now,
       onTrouble: (what, error) =>
@@ -112,8 +112,8 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
     serveSnapshot(context, () => {
       if (newest === undefined) return undefined;
       const figures = {clients: hub.size, behind: hub.behind, looks: asked()};
-      const told = {...figures, writesEvents: keeper.isHolder(), lastEvent: follower.lastId()};
-      return {node: settings.node, ...newest, live: told};
+      const reported = {...figures, writesEvents: keeper.isHolder(), lastEvent: follower.lastId()};
+      return {node: settings.node, ...newest, live: reported};
     });
     await serveSocket(app, context, hub);
   };

@@ -10,7 +10,7 @@ import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type QuestionCheck, readingsPath, signAnswer, signatureHeaders} from './ask-peer.ts';
 import type {LiveCluster} from './live-cluster.ts';
-import {encodeUpdate} from './offered-readings.ts';
+import {encodeUpdate} from './peer-updates.ts';
 
 export const snapshotPath = '/internal/snapshot';
 

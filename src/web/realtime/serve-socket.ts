@@ -13,14 +13,14 @@ import type {LiveClient, LiveHub} from './live-client.ts';
 /** Close codes from 4000 are ours (RFC 6455 §7.4.2); 4401: sign in again and come back, 1013: come back later. */
 const signInAgain = 4401;
 const tryLater = 1013;
-const wrongWords = 1008;
+const wrongMessages = 1008;
 
 const longestMessage = 4 * 1024;
 /** A page says one or two things in its life, and asks after two silent seconds whether anybody is still there. */
 const messagesPerMinute = 60;
 const socketsPerSession = 20;
 /** A session that was ended must not go on watching; the standing is trusted for five seconds anyway. */
-const standingMs = 5_000;
+const statusMs = 5_000;
 const pingMs = 20_000;
 /** The bytes are text; ws would take a Buffer for binary otherwise. */
 const asText = {binary: false};
@@ -65,7 +65,7 @@ function attend(socket: WebSocket, claims: Claims, context: WebContext, hub: Liv
   }
   const timers = [
     setTimeout(() => socket.close(signInAgain, 'the access token has ended'), Math.max(0, claims.exp * 1000 - now())),
-    setInterval(() => void checkStanding(socket, claims, context), standingMs),
+    setInterval(() => void checkStatus(socket, claims, context), statusMs),
     keepHearing(socket),
   ];
   socket.on('message', listener(socket, client, context));
@@ -84,19 +84,19 @@ function attend(socket: WebSocket, claims: Claims, context: WebContext, hub: Liv
 }
 
 function listener(socket: WebSocket, client: LiveClient, {now}: WebContext): (data: {toString(): string}) => void {
-  let heard = 0;
+  let received = 0;
   let since = now();
   return (data) => {
     if (now() - since > 60_000) {
-      heard = 0;
+      received = 0;
       since = now();
     }
-    heard += 1;
-    const message = heard > messagesPerMinute ? undefined : parseClientMessage(data.toString());
+    received += 1;
+    const message = received > messagesPerMinute ? undefined : parseClientMessage(data.toString());
     if (message === undefined) {
       const error = {code: 'request-malformed', where: 'realtime', what: 'this is no message of /ws, or one too many'};
       socket.send(JSON.stringify({type: 'error', error}));
-      socket.close(wrongWords, 'not understood');
+      socket.close(wrongMessages, 'not understood');
       return;
     }
     obey(message, client, now());
@@ -120,8 +120,8 @@ function obey(message: ClientMessage, client: LiveClient, now: number): void {
 }
 
 /** `unknown` while Redis is away: watching goes on until the token ends, as reading does everywhere. */
-async function checkStanding(socket: WebSocket, claims: Claims, context: WebContext): Promise<void> {
-  if ((await context.standing(claims)) === 'ended') socket.close(signInAgain, 'this session has been ended');
+async function checkStatus(socket: WebSocket, claims: Claims, context: WebContext): Promise<void> {
+  if ((await context.sessionStatus(claims)) === 'ended') socket.close(signInAgain, 'this session has been ended');
 }
 
 /** A client whose machine went away never says so. */

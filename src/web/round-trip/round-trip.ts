@@ -11,14 +11,14 @@ import {
   cookiesOf,
   expectStatus,
   fieldOf,
-  lookAtCertificate,
+  inspectCertificate,
   type Site,
   sessionIdIn,
   type Visitor,
   visitorOf,
   wrong,
 } from './site-client.ts';
-import {hearJobs, type JobEars, seeLiveView} from './site-socket.ts';
+import {type JobEars, receiveJobEvents, seeLiveView} from './site-socket.ts';
 import type {ThrowawayUser} from './test-accounts.ts';
 
 export type PartResult = {
@@ -41,7 +41,7 @@ export type RoundTripDeps = {
   /** Makes the user that signs in; whoever calls takes it away. */
   readonly user: () => Promise<ThrowawayUser>;
   /** null: the user has no Unix account, and jobs and files must refuse. */
-  readonly errand: Task | null;
+  readonly task: Task | null;
   /** Told once somebody is signed in, so that the session is ended also where signing out is not reached. */
   readonly onSession: (sid: string) => void;
   readonly now: () => number;
@@ -56,7 +56,7 @@ const againMs = 500;
 export async function roundTrip(deps: RoundTripDeps): Promise<readonly PartResult[]> {
   const {site, now, signal} = deps;
   const certificate = await part('certificate', async () => {
-    const {saw, unchecked} = await lookAtCertificate(site, now(), signal);
+    const {saw, unchecked} = await inspectCertificate(site, now(), signal);
     return unchecked === null ? saw : {unchecked: `${saw}; ${unchecked}`};
   });
   const pages = await part('pages', () => seePages(site, signal));
@@ -106,7 +106,7 @@ async function seeRefusals(site: Site, signal: AbortSignal): Promise<string> {
 }
 
 async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]> {
-  const {site, user, signal, errand, onSession} = deps;
+  const {site, user, signal, task, onSession} = deps;
   let cookies: Cookies = new Map();
   const signIn = await part('sign in', async () => {
     const made = await user();
@@ -125,19 +125,19 @@ async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]>
     return [signIn, ...rest.map((name) => unchecked(name, 'nobody is signed in'))];
   }
   const visitor = visitorOf(site, cookies, signal);
-  const session = await part('session', () => seeSession(visitor, errand !== null));
+  const session = await part('session', () => seeSession(visitor, task !== null));
   const live = await part('live view', () => seeLiveView(site, visitor.cookie, signal));
-  const work = errand === null ? [noFiles, noJob] : await workParts(deps, visitor, errand);
+  const work = task === null ? [noFiles, noJob] : await workParts(deps, visitor, task);
   return [signIn, session, live, ...work, await part('sign out', () => seeSignOut(site, visitor, signal))];
 }
 
 /** As a Unix account: files and a job in a folder of their own, which is deleted through the site as well. */
-async function workParts(deps: RoundTripDeps, visitor: Visitor, errand: Task): Promise<readonly PartResult[]> {
+async function workParts(deps: RoundTripDeps, visitor: Visitor, task: Task): Promise<readonly PartResult[]> {
   const {site, signal} = deps;
-  const {account, job} = errand;
+  const {account, job} = task;
   let folder = '';
   const files = await part('files', async () => {
-    const wanted = `${await firstRootOf(visitor)}/${errand.folder}`;
+    const wanted = `${await firstRootOf(visitor)}/${task.folder}`;
     await makeFolder(visitor, wanted);
     folder = wanted;
     return seeFiles(visitor, folder);
@@ -281,7 +281,7 @@ const endings =
 /** Rejects with HpchaError `command` for whatever went wrong. `unchecked`: no node was free, so it never began. */
 async function seeJob(visit: JobVisit): Promise<string | {readonly unchecked: string}> {
   const {site, visitor, signal} = visit;
-  const ears = await hearJobs(site, visitor.cookie, signal);
+  const ears = await receiveJobEvents(site, visitor.cookie, signal);
   try {
     const startedAt = performance.now();
     const id = await submit(visit);
@@ -322,11 +322,11 @@ async function giveUp({visitor}: JobVisit, ears: JobEars, id: string, states: re
   const {body} = await visitor.expect(200, `/api/jobs/${id}`);
   const [state, reason] = [String(fieldOf(body, 'state')), String(fieldOf(body, 'reason') ?? '')];
   await visitor.expect(200, `/api/jobs/${id}/cancel`, {method: 'POST'});
-  const heard = await ears.hear(id, hasEnded, firstEventMs);
+  const received = await ears.hear(id, hasEnded, firstEventMs);
   if (state !== 'PENDING')
-    throw wrong(`job ${id}`, `it is ${state} after ${endMs / 1000} s; heard ${heard.join(', ')}${why(ears)}`);
-  if (!hasEnded(heard)) throw wrong('job event', `its end was not heard, only ${states.join(', ')}${why(ears)}`);
-  return {unchecked: `job ${id} waited ${endMs / 1000} s (${reason}) and was cancelled; heard ${heard.join(', ')}`};
+    throw wrong(`job ${id}`, `it is ${state} after ${endMs / 1000} s; heard ${received.join(', ')}${why(ears)}`);
+  if (!hasEnded(received)) throw wrong('job event', `its end was not heard, only ${states.join(', ')}${why(ears)}`);
+  return {unchecked: `job ${id} waited ${endMs / 1000} s (${reason}) and was cancelled; heard ${received.join(', ')}`};
 }
 
 /** Who it ran as (a node that does not know the name says the number), where, and what it wrote: read through the site. */

@@ -57,8 +57,8 @@ export async function runRoundTrip(wish: RoundTripWish, through: string, io: Adm
       const onSession = (id: string): void => {
         sid = id;
       };
-      const errand = taskOf(wish, settings);
-      return told(await roundTrip({site, user, errand, onSession, now: () => Date.now(), signal}), io);
+      const task = taskOf(wish, settings);
+      return reported(await roundTrip({site, user, task, onSession, now: () => Date.now(), signal}), io);
     } finally {
       for (const {id} of made) await users.remove(id, sid);
     }
@@ -72,7 +72,7 @@ function taskOf({account, partition}: RoundTripWish, {node}: WebSettings): Task 
 }
 
 /** One line a part. */
-export function told(results: readonly PartResult[], io: AdministratorIo): number {
+export function reported(results: readonly PartResult[], io: AdministratorIo): number {
   for (const {part, result, saw} of results) io.stdout(`${marks[result]}: ${part}: ${saw}\n`);
   return results.some(({result}) => result === 'failed') ? 1 : 0;
 }

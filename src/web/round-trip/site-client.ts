@@ -148,8 +148,8 @@ export function sessionIdIn(cookies: Cookies): string | null {
 
 export function expectStatus({status, body}: SiteAnswer, wanted: number, where: string): void {
   if (status === wanted) return;
-  const said = status >= 400 ? `: ${body.slice(0, 200).replaceAll('\n', ' ')}` : '';
-  throw wrong(where, `it answered ${status}, not ${wanted}${said}`);
+  const text = status >= 400 ? `: ${body.slice(0, 200).replaceAll('\n', ' ')}` : '';
+  throw wrong(where, `it answered ${status}, not ${wanted}${text}`);
 }
 
 /** A field of a JSON text; undefined where it is none, or has no such field. */
@@ -188,7 +188,7 @@ export type CertificateWord = {
 };
 
 /** Rejects with HpchaError `command` where a browser would refuse it, `unreachable` or `timeout` where there is none. */
-export async function lookAtCertificate(site: Site, now: number, signal: AbortSignal): Promise<CertificateWord> {
+export async function inspectCertificate(site: Site, now: number, signal: AbortSignal): Promise<CertificateWord> {
   const {certificate, protocol, chainFault} = await handshake(site, signal);
   const {hostname} = new URL(site.origin);
   const [from, until] = [Date.parse(certificate.valid_from), Date.parse(certificate.valid_to)];

@@ -93,7 +93,7 @@ export type JobEars = {
 };
 
 /** Listens to job events from now on: whatever happens after this has resolved is heard, or `trouble` says why not. */
-export async function hearJobs(site: Site, cookie: string, signal: AbortSignal): Promise<JobEars> {
+export async function receiveJobEvents(site: Site, cookie: string, signal: AbortSignal): Promise<JobEars> {
   const {socket, texts} = await openSocket(site, cookie, signal);
   const ears = new Ears();
   const ended = ears.listen(texts);

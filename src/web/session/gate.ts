@@ -4,7 +4,7 @@ import type {FastifyInstance, FastifyRequest} from 'fastify';
 import {includesRole, type Role} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader, isSafeMethod} from './cookies.ts';
-import {type AskStanding, type Claims, requireSettled, type VerifyToken} from './verify-token.ts';
+import {type AskSessionStatus, type Claims, requireSettled, type VerifyToken} from './verify-token.ts';
 
 /** Who asked, once a gate let them in. `token` is for the helpers, which verify it again; it goes nowhere else. */
 export type Asker = {
@@ -32,7 +32,7 @@ export type Gate = {
 
 export type GateRules = {
   readonly verify: VerifyToken;
-  readonly standing: AskStanding;
+  readonly sessionStatus: AskSessionStatus;
   /** The site's own origins, of the settings. */
   readonly origins: readonly string[];
 };
@@ -89,7 +89,7 @@ export function makeGate(rules: GateRules): Gate {
         origin,
         rules.origins.map((each) => `https://${new URL(each).hostname}:${port}`),
       );
-      await checkStanding(rules, claims, changes);
+      await checkStatus(rules, claims, changes);
       request.setDecorator(decorator, {claims, token, via});
     },
     requireSocketUser: async (request) => {
@@ -109,15 +109,15 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Aske
     const header = request.headers[csrfHeader];
     checkCsrf(claims.sid, request.cookies[cookieNames.csrf], typeof header === 'string' ? header : undefined);
   }
-  await checkStanding(rules, claims, !isSafeMethod(request.method));
+  await checkStatus(rules, claims, !isSafeMethod(request.method));
   return {claims, token, via};
 }
 
-async function checkStanding(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
-  const standing = await rules.standing(claims);
-  if (standing === 'ended') throw new WebRefusal('session-ended');
+async function checkStatus(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
+  const sessionStatus = await rules.sessionStatus(claims);
+  if (sessionStatus === 'ended') throw new WebRefusal('session-ended');
   // Reading goes on until the token ends: a failover of Redis must not log anybody out (docs/architecture.md#tokens).
-  if (standing === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
+  if (sessionStatus === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
 }
 
 /** A header wins over a cookie: a script that brings its own token does not mean the browser's. */

@@ -53,7 +53,7 @@ export const tokenIssuer = 'hpcha';
 const clockToleranceSeconds = 5;
 const longestToken = 4096;
 /** Tokens that were found good and are remembered; the oldest goes first. A browser sends the same one for ten minutes. */
-const mostKept = 5_000;
+const mostRetained = 5_000;
 
 /**
  * Makes the verifier. It takes EdDSA with our one key and nothing else: `none`, HMAC with the public key as its secret and foreign keys
@@ -64,16 +64,16 @@ const mostKept = 5_000;
  * everything else that is done for a look.
  */
 export function makeVerifyToken(rules: TokenRules): VerifyToken {
-  const kept = new Map<string, Claims>();
+  const cached = new Map<string, Claims>();
   const verify = verifier(rules);
   return async (token) => {
-    const known = kept.get(token);
+    const known = cached.get(token);
     if (known !== undefined && known.exp + clockToleranceSeconds > rules.now() / 1000) return known;
-    kept.delete(token);
+    cached.delete(token);
     const claims = await verify(token);
-    kept.set(token, claims);
-    const [oldest] = kept.keys();
-    if (kept.size > mostKept && oldest !== undefined) kept.delete(oldest);
+    cached.set(token, claims);
+    const [oldest] = cached.keys();
+    if (cached.size > mostRetained && oldest !== undefined) cached.delete(oldest);
     return claims;
   };
 }
@@ -126,17 +126,17 @@ export async function verifyOperator(token: string, settingsFile = settingsPath)
 
 /** `unknown`: Redis did not answer in time. */
 export type Presence = 'valid' | 'ended' | 'unknown';
-export type AskStanding = (claims: Claims) => Promise<Presence>;
+export type AskSessionStatus = (claims: Claims) => Promise<Presence>;
 
 const trustMs = 5000;
 /** Sessions whose standing is kept in memory; the oldest goes first. */
-const mostSessionsKept = 10_000;
+const mostSessionsRetained = 10_000;
 
 export const revokedKey = (sid: string): string => `hpcha:web:revoked:{${sid}}`;
 export const epochKey = (userId: string): string => `hpcha:web:epoch:{${userId}}`;
 
 /** Asks Redis about the session and about the user. Rejects when Redis does not answer. */
-export function standingFromRedis(redis: WebRedis): (claims: Claims) => Promise<'valid' | 'ended'> {
+export function statusFromRedis(redis: WebRedis): (claims: Claims) => Promise<'valid' | 'ended'> {
   return async ({sid, sub, epoch}) => {
     const [revoked, newest] = await Promise.all([redis.exists(revokedKey(sid)), redis.get(epochKey(sub))]);
     return revoked > 0 || (newest !== null && Number(newest) > epoch) ? 'ended' : 'valid';
@@ -147,24 +147,24 @@ export function standingFromRedis(redis: WebRedis): (claims: Claims) => Promise<
  * Remembers answers for five seconds and asks once for requests that come together. An end that was seen once is never forgotten while
  * the token lives, also while Redis is away.
  */
-export function trustedStanding(
+export function trustedStatus(
   ask: (claims: Claims) => Promise<'valid' | 'ended'>,
   now: () => number,
   onFailure: (error: unknown) => void = () => undefined,
-): AskStanding {
-  const kept = new Map<string, {readonly standing: 'valid' | 'ended'; readonly until: number}>();
+): AskSessionStatus {
+  const cached = new Map<string, {readonly sessionStatus: 'valid' | 'ended'; readonly until: number}>();
   const asking = new Map<string, Promise<Presence>>();
-  const keep = (id: string, claims: Claims, standing: 'valid' | 'ended'): void => {
-    kept.delete(id);
-    kept.set(id, {standing, until: standing === 'ended' ? claims.exp * 1000 : now() + trustMs});
-    const [oldest] = kept.keys();
-    if (kept.size > mostSessionsKept && oldest !== undefined) kept.delete(oldest);
+  const keep = (id: string, claims: Claims, sessionStatus: 'valid' | 'ended'): void => {
+    cached.delete(id);
+    cached.set(id, {sessionStatus, until: sessionStatus === 'ended' ? claims.exp * 1000 : now() + trustMs});
+    const [oldest] = cached.keys();
+    if (cached.size > mostSessionsRetained && oldest !== undefined) cached.delete(oldest);
   };
   const askNow = async (id: string, claims: Claims): Promise<Presence> => {
     try {
-      const standing = await ask(claims);
-      keep(id, claims, standing);
-      return standing;
+      const sessionStatus = await ask(claims);
+      keep(id, claims, sessionStatus);
+      return sessionStatus;
     } catch (error) {
       onFailure(error);
       return 'unknown';
@@ -175,8 +175,8 @@ export function trustedStanding(
   return (claims) => {
     // The epoch belongs to the question: after a change of the password the same session goes on with a newer one.
     const id = `${claims.sid}/${claims.epoch}`;
-    const known = kept.get(id);
-    if (known !== undefined && known.until > now()) return Promise.resolve(known.standing);
+    const known = cached.get(id);
+    if (known !== undefined && known.until > now()) return Promise.resolve(known.sessionStatus);
     const under = asking.get(id);
     if (under !== undefined) return under;
     const asked = askNow(id, claims);

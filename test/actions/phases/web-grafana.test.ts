@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
-import type {GrafanaStanding} from '../../../src/core/facts/host.ts';
+import type {GrafanaStatus} from '../../../src/core/facts/host.ts';
 import {revealContent, Secret} from '../../../src/core/secret.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {findingText} from '../../../src/text/findings.ts';
@@ -17,7 +17,7 @@ import {fileOn, filesOf, partOf} from '../support/parts.ts';
 const config = configOf(3, {web: {grafana_password: 'hidden-grafana'}});
 
 /** The controllers as the survey saw them, in order. */
-function surveyed(standings: readonly (GrafanaStanding | null)[], of = config): Snapshot {
+function surveyed(standings: readonly (GrafanaStatus | null)[], of = config): Snapshot {
   const bare = bareSnapshot(of);
   const readings = Object.fromEntries(
     of.nodes.controllers.map(({hostname, ip_address}, index) => [
@@ -28,7 +28,7 @@ function surveyed(standings: readonly (GrafanaStanding | null)[], of = config): 
   return withReadings(bare, 'survey', {...bare.hosts.survey, ...readings});
 }
 
-const planned = (standings: readonly (GrafanaStanding | null)[], of = config) =>
+const planned = (standings: readonly (GrafanaStatus | null)[], of = config) =>
   partOf(webPhase.plan(surveyed(standings, of), of));
 
 describe('Grafana', () => {

@@ -4,7 +4,7 @@ import {appendFileSync, mkdtempSync, readFileSync, rmSync, statSync} from 'node:
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {keptLines, openMemory} from '../../../src/cli/console/console-memory.ts';
+import {openMemory, storedLines} from '../../../src/cli/console/console-memory.ts';
 import type {Alert} from '../../../src/state/alerts.ts';
 
 let folder = '';
@@ -59,7 +59,7 @@ describe('the memory of a console', () => {
 
   it('never grows without bound', async () => {
     const file = path.join(folder, 'lines');
-    const lines = keptLines(file, 10);
+    const lines = storedLines(file, 10);
     for (let count = 0; count < 55; count += 1) await lines.append(`line ${count}`);
     expect(await lines.read()).toEqual(Array.from({length: 10}, (_, index) => `line ${45 + index}`));
     expect(readFileSync(file, 'utf8').split('\n').length).toBeLessThanOrEqual(21);

@@ -14,8 +14,8 @@ function readerOf(answer: string): HostReader {
   return {
     host: 'server1',
     address: '10.0.0.1',
-    look: () => Promise.resolve(output),
-    readAll: (looks) => Promise.resolve(looks.map((each) => ({kind: 'output', look: each, output}))),
+    read: () => Promise.resolve(output),
+    readAll: (looks) => Promise.resolve(looks.map((each) => ({kind: 'output', command: each, output}))),
     query: () =>
       Promise.resolve([
         {Variable_name: 'wsrep_ready', Value: 'ON'},
@@ -52,7 +52,7 @@ describe('the log of exchanges', () => {
   it('is bounded in length and number, and says what it left out', async () => {
     const log = new ExchangeLog(() => 1);
     const talk = log.begin('host', 'server1', readerOf('x'.repeat(100_000)));
-    for (let count = 0; count < 200; count += 1) await talk.reader.look(look, signal);
+    for (let count = 0; count < 200; count += 1) await talk.reader.read(look, signal);
     talk.keep();
     const kept = log.recall('host', 'server1');
     expect(kept.length).toBeLessThanOrEqual(32);
@@ -63,12 +63,12 @@ describe('the log of exchanges', () => {
   it('replaces a conversation as a whole, and keeps the last one while nothing was asked', async () => {
     const log = new ExchangeLog(() => 1);
     const first = log.begin('host', 'server1', readerOf('one'));
-    await first.reader.look(look, signal);
+    await first.reader.read(look, signal);
     first.keep();
     log.begin('host', 'server1', readerOf('two')).keep();
     expect(log.recall('host', 'server1')).toHaveLength(1);
     const third = log.begin('host', 'server1', readerOf('three'));
-    await third.reader.look(look, signal);
+    await third.reader.read(look, signal);
     third.keep();
     expect(log.recall('host', 'server1').map(({answer}) => answer.split('\n')[0])).toEqual(['three']);
   });
@@ -77,7 +77,7 @@ describe('the log of exchanges', () => {
     const log = new ExchangeLog(() => 1);
     const faces = {connection: () => connectionOf(readerOf('volume'))};
     const talk = log.beginShared('glusterVolume', faces);
-    await talk.transport.connection('server2').reader.look(look, signal);
+    await talk.transport.connection('server2').reader.read(look, signal);
     talk.keep();
     expect(log.recall('glusterVolume', 'cluster')[0]?.command).toMatch(/^server2: gluster peer/);
   });

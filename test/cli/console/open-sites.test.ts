@@ -39,7 +39,7 @@ describe('several clusters', () => {
       type: 'judged',
       judgement: buildJudgement({findings: [buildFinding('Bad', {level: 'critical'})]}),
     });
-    front.tellSites();
+    front.reportSites();
     expect(seoul.store.current().sites).toMatchObject([
       {name: 'seoul', level: null},
       {name: 'busan', level: busan.store.current().judgement?.level, vip: ['server1']},
@@ -49,7 +49,7 @@ describe('several clusters', () => {
 
   it('goes into another with Enter and comes back to the list with Esc', () => {
     const {front, effects} = open();
-    front.tellSites();
+    front.reportSites();
     front.store.dispatch(press('sites'));
     front.store.dispatch(press('open', 'site:busan'));
     expect(effects).toContainEqual({type: 'enter-site', name: 'busan'});
@@ -72,14 +72,14 @@ describe('several clusters', () => {
 
   it('tells nobody of moments that move while nobody looks at the list', () => {
     const {front, seoul} = open();
-    front.tellSites();
+    front.reportSites();
     const {sites} = seoul.store.current();
     seoul.store.dispatch({type: 'judged', judgement: buildJudgement({at: startOfTest})});
-    front.tellSites();
+    front.reportSites();
     const judged = seoul.store.current().sites;
     expect(judged).not.toBe(sites);
     seoul.store.dispatch({type: 'judged', judgement: buildJudgement({at: startOfTest + 2000})});
-    front.tellSites();
+    front.reportSites();
     expect(seoul.store.current().sites).toBe(judged);
   });
 });

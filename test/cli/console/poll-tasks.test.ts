@@ -26,7 +26,7 @@ function readerOf(name: string, ping: () => Promise<{rttMs: number; clockOffsetM
   const reader: HostReader = {
     host: name,
     address: '10.0.0.1',
-    look: hang('look'),
+    read: hang('look'),
     readAll: hang('readAll'),
     query: hang('query'),
     redis: hang('redis'),

@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import {foldDrill, keptTicks, type LiveDrill} from '../../../src/core/drill/timeline.ts';
+import {foldDrill, type LiveDrill, retainedTicks} from '../../../src/core/drill/timeline.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
 
 const spec = {drill: 'D04', target: 'server3', streams: []} as unknown;
@@ -24,11 +24,11 @@ const tick = (seq: number): RunEvent => ({
 it('keeps its states in order and a bounded number of ticks', () => {
   const state: RunEvent = {type: 'drill-state', step: 's', state: 'observe', elapsedMs: 20_000, seq: 1, at: 1};
   let live = foldDrill(begun(), state);
-  for (let seq = 2; seq < keptTicks + 50; seq += 1) live = foldDrill(live, tick(seq));
+  for (let seq = 2; seq < retainedTicks + 50; seq += 1) live = foldDrill(live, tick(seq));
   expect(live?.state).toBe('observe');
   expect(live?.states).toEqual([{state: 'observe', at: 20_000}]);
-  expect(live?.ticks).toHaveLength(keptTicks);
-  expect(live?.ticks.at(-1)?.at).toBe((keptTicks + 49) * 1000);
+  expect(live?.ticks).toHaveLength(retainedTicks);
+  expect(live?.ticks.at(-1)?.at).toBe((retainedTicks + 49) * 1000);
 });
 
 it('is nothing for a run without a drill', () => {

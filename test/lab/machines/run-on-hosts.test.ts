@@ -115,9 +115,9 @@ describe('the lock', () => {
   it('is gone on a controller that lost its power, and that alone does not end the run', async () => {
     const lock = await acquireLock(request('dddd01'), permit, soon());
     await lab.poweroff('server3');
-    expect(await lock.beat('working', 6_000)).toEqual({kind: 'held'});
+    expect(await lock.heartbeat('working', 6_000)).toEqual({kind: 'held'});
     await lab.poweron('server3');
-    await expect.poll(async () => lock.beat('working', 6_000), {timeout: 30_000}).toEqual({kind: 'held'});
+    await expect.poll(async () => lock.heartbeat('working', 6_000), {timeout: 30_000}).toEqual({kind: 'held'});
     await lock.release(soon());
     expect((await lab.ssh('server3', 'ls /run/hpcha/op.json')).exitCode).not.toBe(0);
   });

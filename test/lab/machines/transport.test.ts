@@ -116,7 +116,7 @@ describe('as root', () => {
   it("thirty looks at once stay within sshd's MaxSessions", async () => {
     const {reader} = connect();
     const answers = await Promise.all(
-      Array.from({length: 30}, (_, n) => reader.look(look(['echo', String(n)], {timeoutMs: 15_000}), never)),
+      Array.from({length: 30}, (_, n) => reader.read(look(['echo', String(n)], {timeoutMs: 15_000}), never)),
     );
     expect(answers.map((output) => output.stdout.trim())).toEqual(Array.from({length: 30}, (_, n) => String(n)));
   });
@@ -408,7 +408,7 @@ describe('a host that goes away', () => {
     await open.reader.ping(never);
     await lab.ssh('server1', 'systemctl kill --kill-whom=main -s STOP ssh');
     try {
-      expect((await open.reader.look(look(['hostname']), never)).stdout).toBe('server1\n');
+      expect((await open.reader.read(look(['hostname']), never)).stdout).toBe('server1\n');
       const {value, ms} = await timed(() => failure(connect().reader.ping(never)));
       expect(value).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd says nothing')});
       expect(ms).toBeLessThan(5000);
@@ -426,7 +426,7 @@ describe('a host that goes away', () => {
     const {reader} = connect();
     await reader.ping(never);
     const work = [
-      failure(reader.look(look(['sleep', '60'], {timeoutMs: 60_000}), never)),
+      failure(reader.read(look(['sleep', '60'], {timeoutMs: 60_000}), never)),
       failure(reader.query('SELECT SLEEPY FROM (SELECT 1) t', never)),
     ];
     await work[1];
@@ -434,13 +434,13 @@ describe('a host that goes away', () => {
     const {value, ms} = await timed(async () => work[0]);
     expect(value).toMatchObject({code: 'unreachable'});
     expect(ms).toBeLessThan(5000);
-    const {ms: next} = await timed(() => failure(reader.look(look(['hostname']), never)));
+    const {ms: next} = await timed(() => failure(reader.read(look(['hostname']), never)));
     expect(next).toBeLessThan(4500);
     await lab.mend('server1');
     await expect
       .poll(
         () =>
-          reader.look(look(['hostname']), never).then(
+          reader.read(look(['hostname']), never).then(
             (output) => output.stdout,
             () => 'lost',
           ),
@@ -465,7 +465,7 @@ describe('a host that goes away', () => {
     await expect
       .poll(
         () =>
-          reader.look(look(['hostname']), never).then(
+          reader.read(look(['hostname']), never).then(
             (output) => output.stdout,
             () => 'lost',
           ),

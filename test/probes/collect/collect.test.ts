@@ -17,7 +17,7 @@ const never = new Promise<never>(() => undefined);
 const notHere = (host: string): HpchaError => new HpchaError({code: 'missing', where: host, what: 'no such program'});
 const blocks = 'Id=x\nLoadState=not-found\nActiveState=inactive\nSubState=dead\n';
 
-type Fake = Partial<Pick<HostReader, 'ping' | 'look' | 'readAll' | 'query'>>;
+type Fake = Partial<Pick<HostReader, 'ping' | 'read' | 'readAll' | 'query'>>;
 
 /** A bare host: nothing is installed. `over` replaces single faces of one host. */
 function fakeTransport(over: Readonly<Record<string, Fake>>, asked: ReadCommand[] = []): Pick<Transport, 'connection'> {
@@ -27,15 +27,16 @@ function fakeTransport(over: Readonly<Record<string, Fake>>, asked: ReadCommand[
 function bareReader(host: string, asked: ReadCommand[], over: Fake): HostReader {
   const answer = (look: ReadCommand): ReadResult => {
     asked.push(look);
-    if (look.argv[0] !== 'systemctl' || look.argv[1] !== 'show') return {kind: 'output', look, output: output('')};
+    if (look.argv[0] !== 'systemctl' || look.argv[1] !== 'show')
+      return {kind: 'output', command: look, output: output('')};
     const units = look.argv.filter((word) => /^[\w@-]+\.service$/.test(word)).length;
-    return {kind: 'output', look, output: output(Array.from({length: units}, () => blocks).join('\n'))};
+    return {kind: 'output', command: look, output: output(Array.from({length: units}, () => blocks).join('\n'))};
   };
   return {
     host,
     address: host,
     ping: async () => ({rttMs: 1, clockOffsetMs: 0, user: 'root'}),
-    look: async (look) => {
+    read: async (look) => {
       asked.push(look);
       throw notHere(host);
     },
@@ -91,7 +92,7 @@ describe('collecting', () => {
   it('a host that cannot be reached loses everything at once, with one error', async () => {
     const gone = new HpchaError({code: 'unreachable', where: 'server3', what: 'no route to host'});
     const transport = fakeTransport({
-      server3: {ping: () => Promise.reject(gone), look: () => never, readAll: () => never, query: () => never},
+      server3: {ping: () => Promise.reject(gone), read: () => never, readAll: () => never, query: () => never},
     });
     const started = performance.now();
     const {hosts} = await collect(['reach', 'host', 'glusterfs', 'mariadb'], deps(transport, 5000), signal());
@@ -109,7 +110,7 @@ describe('collecting', () => {
     const slow: Fake = {readAll: () => never, query: () => never};
     const transport = fakeTransport({
       server1: slow,
-      server3: {...slow, look: () => never, ping: () => Promise.reject(gone)},
+      server3: {...slow, read: () => never, ping: () => Promise.reject(gone)},
     });
     const started = performance.now();
     const {hosts} = await collect(['reach', 'mariadb'], {...deps(transport, 5000), afterLossUntilMs: 50}, signal());
@@ -119,9 +120,10 @@ describe('collecting', () => {
 
   it('peers are asked whether a silent controller still answers their pings, and silence for all ends the waiting', async () => {
     const asked: ReadCommand[] = [];
-    const silent: Fake = {ping: () => never, look: () => never, readAll: () => never, query: () => never};
+    const silent: Fake = {ping: () => never, read: () => never, readAll: () => never, query: () => never};
     const hearing: Fake = {
-      readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: {...output(''), exitCode: 1}})),
+      readAll: async (looks) =>
+        looks.map((look) => ({kind: 'output', command: look, output: {...output(''), exitCode: 1}})),
     };
     const transport = fakeTransport({server1: hearing, server2: hearing, server3: silent}, asked);
     const started = performance.now();
@@ -140,7 +142,7 @@ describe('collecting', () => {
       readAll: () => Promise.reject(new HpchaError({code: 'command', where: 'server1', what: 'no glusterd'})),
     };
     const telling: Fake = {
-      readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: output(volumes)})),
+      readAll: async (looks) => looks.map((look) => ({kind: 'output', command: look, output: output(volumes)})),
     };
     const {shared} = await collect(
       ['reach', 'glusterVolume'],
@@ -158,7 +160,7 @@ describe('collecting', () => {
     const once: Fake = {
       readAll: async (looks) => {
         times++;
-        return looks.map((look) => ({kind: 'output', look, output: output(times === 1 ? busy : volumes)}));
+        return looks.map((look) => ({kind: 'output', command: look, output: output(times === 1 ? busy : volumes)}));
       },
     };
     const {shared} = await collect(['reach', 'glusterVolume'], deps(fakeTransport({server1: once}), 5000), signal());

@@ -17,10 +17,10 @@ function readerThat(answer: (look: ReadCommand) => string, asked: string[]): Hos
   return {
     host: 'server1',
     address: 'server1',
-    look: async (look) => output(look),
+    read: async (look) => output(look),
     readAll: async (looks) => {
       asked.push(looks.map((look) => look.argv.slice(look.argv.indexOf('--') + 1).join(' ')).join(' | '));
-      return looks.map((look) => ({kind: 'output', look, output: output(look)}));
+      return looks.map((look) => ({kind: 'output', command: look, output: output(look)}));
     },
     query: refuse,
     redis: refuse,
@@ -50,7 +50,7 @@ describe('gathered units', () => {
         ? [
             ...parseUnitShow(
               result.output.stdout,
-              result.look === one ? ['a.service', 'b.service'] : ['b.service', 'c.service'],
+              result.command === one ? ['a.service', 'b.service'] : ['b.service', 'c.service'],
               'server1',
             ).values(),
           ].map((unit) => unit.active)
@@ -60,7 +60,7 @@ describe('gathered units', () => {
       ['active', 'failed'],
       ['failed', 'inactive'],
     ]);
-    expect(first.map((result) => result.look.name)).toEqual(['one', 'other']);
+    expect(first.map((result) => result.command.name)).toEqual(['one', 'other']);
   });
 
   it('an answer with another number of units is no answer to anybody', async () => {

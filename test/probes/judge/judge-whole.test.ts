@@ -149,7 +149,7 @@ describe('the word of the peers', () => {
   const galeraLost = withHost(dead, 'mariadb', {server1: seen(two), server2: seen(two)});
 
   it('Gluster alone still connected and Galera gone: not enough to call it lost', () => {
-    expect(witnessOf({snapshot: galeraLost, config}, 'server3').standing).toBe('alive');
+    expect(witnessOf({snapshot: galeraLost, config}, 'server3').presence).toBe('alive');
   });
 
   it('two services have lost it: gone, also while Gluster has not noticed', () => {
@@ -169,14 +169,14 @@ describe('the word of the peers', () => {
       problems: [],
     });
     const snapshot = withHost(galeraLost, 'slurm', {server1: slurm});
-    expect(witnessOf({snapshot, config}, 'server3').standing).toBe('lost');
+    expect(witnessOf({snapshot, config}, 'server3').presence).toBe('lost');
   });
 
   it('a ping that peers get no answer to is a witness too; one that is answered proves life', () => {
     const hears = (answered: boolean) =>
       withHost(galeraLost, 'reach', {server1: seen({user: 'root', root: true, rttMs: 1, hears: {server3: answered}})});
-    expect(witnessOf({snapshot: hears(false), config}, 'server3').standing).toBe('lost');
-    expect(witnessOf({snapshot: hears(true), config}, 'server3').standing).toBe('alive');
+    expect(witnessOf({snapshot: hears(false), config}, 'server3').presence).toBe('lost');
+    expect(witnessOf({snapshot: hears(true), config}, 'server3').presence).toBe('alive');
   });
 
   it('a service that nobody who answered has is not looked for on a lost controller', () => {
@@ -209,7 +209,7 @@ describe('the word of the peers', () => {
       server2: lost(),
     });
     const quiet = withHost(before, 'glusterfs', {server1: lost(), server2: lost()});
-    expect(witnessOf({snapshot: quiet, config}, 'server3').standing).toBe('unwitnessed');
+    expect(witnessOf({snapshot: quiet, config}, 'server3').presence).toBe('unwitnessed');
   });
 
   it('does not age by our own retries: one that works with it outweighs one that misses a service there', () => {
@@ -222,8 +222,8 @@ describe('the word of the peers', () => {
       const gone = {user: 'root', root: true, rttMs: 1, hears: {server3: false}};
       return withHost(there, 'reach', {server1: seen(gone, at + 8000), server3: reach});
     };
-    expect(witnessOf({snapshot: said(at + 3000), config}, 'server3').standing).toBe('alive');
+    expect(witnessOf({snapshot: said(at + 3000), config}, 'server3').presence).toBe('alive');
     // From before the outage it proves no life, and no death either before that peer is asked again.
-    expect(witnessOf({snapshot: said(at - 5000), config}, 'server3').standing).toBe('unwitnessed');
+    expect(witnessOf({snapshot: said(at - 5000), config}, 'server3').presence).toBe('unwitnessed');
   });
 });

@@ -23,14 +23,14 @@ const checked = (weight: number, body = '', tracked = 'chk') =>
 async function read(conf: string, others: Record<string, string> = {}) {
   const reader = fileHost({[keepalivedConfPath]: conf, ...others});
   const [first, scripts] = await Promise.all([
-    reader.look(keepalivedConfCommand(), signal),
-    reader.look(keepalivedSetupCommand, signal),
+    reader.read(keepalivedConfCommand(), signal),
+    reader.read(keepalivedSetupCommand, signal),
   ]);
   expect(first.stdout + scripts.stdout).not.toContain('s3cret');
   const files = await withIncludes(
     reader,
     first.stdout,
-    {includeOf: keepalivedInclude, look: keepalivedConfCommand},
+    {includeOf: keepalivedInclude, read: keepalivedConfCommand},
     signal,
   );
   return parseSetup(files ?? new Map(), {vip: '10.0.0.5', host: 'server1.example.org'}, linesByFile(scripts.stdout));

@@ -30,8 +30,8 @@ function notAsked(): never {
 const reader: HostReader = {
   host: 'node001',
   address: '10.0.0.201',
-  look: async (look) => answer(look),
-  readAll: async (looks) => looks.map((look) => ({kind: 'output', look, output: answer(look)})),
+  read: async (look) => answer(look),
+  readAll: async (looks) => looks.map((look) => ({kind: 'output', command: look, output: answer(look)})),
   query: notAsked,
   redis: notAsked,
   ping: notAsked,

@@ -1,7 +1,7 @@
 // What reading the services' answers promises: each answer to its own service, and nothing taken for health that is none.
 
 import {expect, test} from 'vitest';
-import {parseAnswers, parseCertificate, parseHealthWords} from '../../../src/probes/web/read.ts';
+import {parseAnswers, parseCertificate, parseHealthAnswer} from '../../../src/probes/web/read.ts';
 import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
@@ -20,7 +20,7 @@ hpcha ${at(5002)} 000 3.001 28
   const answers = parseAnswers(text);
   expect(answers.get(at(5000))).toEqual({http: 200, latencyMs: 2, error: null});
   expect(answers.get(at(5002))).toEqual({http: null, latencyMs: 3001, error: 'no answer within 3 s'});
-  const words = parseHealthWords(text);
+  const words = parseHealthAnswer(text);
   expect(words.get('auth')).toMatchObject({status: 'degraded', checks: {redis: 'failed'}});
   expect(words.get('jobs')?.status).toBe('ok');
 });
@@ -32,8 +32,8 @@ test('an older curl, which does not say how it ended, is understood by the statu
 });
 
 test('half a body and a foreign page are nobody’s word', () => {
-  expect(parseHealthWords('{"service":"auth","status":"ok"').size).toBe(0);
-  expect(parseHealthWords('<html>{"ok":true}</html>').size).toBe(0);
+  expect(parseHealthAnswer('{"service":"auth","status":"ok"').size).toBe(0);
+  expect(parseHealthAnswer('<html>{"ok":true}</html>').size).toBe(0);
   expect(parseAnswers('hpcha x').size).toBe(0);
 });
 

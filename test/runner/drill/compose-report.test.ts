@@ -21,7 +21,7 @@ const deps: DrillDeps = {
     power: null,
     program: () => ({path: null, why: 'none'}),
     ask: async () => never(),
-    look: async () => never(),
+    read: async () => never(),
   },
   ...{runId: 'abcdef', state: '', cluster: 'lab', by: 'root@c1', reason: null, step: 's'},
   clock: {now: () => 0, sleep: async () => undefined},

@@ -58,7 +58,7 @@ function deps(): DrillDeps {
     throw new Error('not asked for here');
   };
   return {
-    support: {config: labConfig(), look: unused, power: null, program: unused, ask: unused},
+    support: {config: labConfig(), read: unused, power: null, program: unused, ask: unused},
     ...{runId: 'ab12', state: '', cluster: 'lab', by: 'root@c1', reason: null, step: 's'},
     clock: {now: () => 0, sleep: async () => undefined},
     ...{permit: makePermit('test', 'hash'), secrets: new Map(), connection},

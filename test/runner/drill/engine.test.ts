@@ -77,7 +77,7 @@ async function carryOut(world: World) {
       power: null,
       program: () => ({path: null, why: 'none'}),
       ask: async () => ({kind: 'refusal', findings: []}),
-      look: async () => {
+      read: async () => {
         const findings = world.look?.(now) ?? [];
         return {level: findings.length === 0 ? 'ok' : 'critical', findings};
       },

@@ -4,14 +4,14 @@ import {mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {type DrillReport, withStanding} from '../../../src/core/drill/report.ts';
+import {type DrillReport, withHistory} from '../../../src/core/drill/report.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {
+  EarlierDrills,
+  readEarlierDrills,
   readLastDrills,
   readReports,
-  readStanding,
-  StandingDrills,
   writeReport,
 } from '../../../src/runner/drill/drill-store.ts';
 import {findingText} from '../../../src/text/findings.ts';
@@ -39,7 +39,7 @@ function report(over: Partial<DrillReport>): DrillReport {
 
 let home = '';
 const state = (): string => join(home, 'hpcha');
-const standing = (cluster = 'test') => readStanding(cluster, {XDG_STATE_HOME: home});
+const standing = (cluster = 'test') => readEarlierDrills(cluster, {XDG_STATE_HOME: home});
 
 beforeEach(async () => {
   home = await mkdtemp(join(tmpdir(), 'last-drills-'));
@@ -51,7 +51,7 @@ afterEach(async () => {
 describe('what a drill left standing', () => {
   it('is nothing where there was none, and where this machine keeps no state', async () => {
     expect(await standing()).toEqual([]);
-    expect(await readStanding('test', {})).toEqual([]);
+    expect(await readEarlierDrills('test', {})).toEqual([]);
   });
 
   it('is the disagreement with the prediction alone, as information, with its report and the way to try it again', async () => {
@@ -105,14 +105,14 @@ describe('a judgement with it', () => {
 
   it('is as good as without: the verdict is about the cluster as it is now', async () => {
     await writeReport(state(), report({findings: [slow]}));
-    const told = withStanding(judged, await standing());
+    const told = withHistory(judged, await standing());
     expect(told.level).toBe(judged.level);
     expect(told.services).toEqual(judged.services);
     expect(told.findings.map(({code}) => code)).toContain('DrillRtoDisagrees');
   });
 
   it('is the same where nothing stands', () => {
-    expect(withStanding(judged, [])).toBe(judged);
+    expect(withHistory(judged, [])).toBe(judged);
   });
 });
 
@@ -120,7 +120,7 @@ describe('the console', () => {
   it('shows what was read last, and reads again when that is old', async () => {
     const answers: (readonly Finding[])[] = [[slow], []];
     let reads = 0;
-    const drills = new StandingDrills(
+    const drills = new EarlierDrills(
       async () => answers[reads++] ?? [],
       () => undefined,
     );
@@ -136,7 +136,7 @@ describe('the console', () => {
 
   it('tells a read that failed, and keeps what it had', async () => {
     const failures: unknown[] = [];
-    const drills = new StandingDrills(
+    const drills = new EarlierDrills(
       () => Promise.reject(new Error('disk')),
       (thrown) => failures.push(thrown),
     );

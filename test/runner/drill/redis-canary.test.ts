@@ -4,10 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {keySlot} from '../../../src/actions/verify.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import {redisKey} from '../../../src/runner/drill/canary-data.ts';
-import {type AskRedis, type RedisPlaces, redisCanary} from '../../../src/runner/drill/redis-canary.ts';
+import {type AskRedis, type RedisLocations, redisCanary} from '../../../src/runner/drill/redis-canary.ts';
 
 const hosts = [1, 2, 3].map((number) => ({name: `server${number}`, address: `10.0.0.10${number}`}));
-const places = (mode: RedisPlaces['mode']): RedisPlaces => ({
+const places = (mode: RedisLocations['mode']): RedisLocations => ({
   ...{mode, masterName: 'mymaster', hosts},
   asked: ['server2', 'server3'],
 });

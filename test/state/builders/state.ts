@@ -5,7 +5,7 @@ import type {Danger, Plan, Step} from '../../../src/core/plan.ts';
 import type {ActionPlan, ConsoleSummary} from '../../../src/state/console-deps.ts';
 import {type ConsoleEvent, type ConsoleState, initialState} from '../../../src/state/console-state.ts';
 import {reduce} from '../../../src/state/reduce.ts';
-import {offers} from '../../../src/text/offers.ts';
+import {forms} from '../../../src/text/action-forms.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';
 
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'];
@@ -19,7 +19,7 @@ export function buildSummary(hosts: readonly string[] = threeHosts): ConsoleSumm
     controllers: hosts,
     computeNodes: 1,
     nodes: ['node1'],
-    actions: offers,
+    actions: forms,
     phases: phaseNames.map((name, number) => ({
       number,
       name,

@@ -1,12 +1,12 @@
 // The exact command for what a page may not run.
 
 import {describe, expect, it} from 'vitest';
-import {offerOf} from '../../../src/text/offers.ts';
+import {formOf} from '../../../src/text/action-forms.ts';
 import {commandOf} from '../../../web/admin/actions/command-of.ts';
 import type {PeerUpdate, ShownPlan} from '../../../web/shared/api/actions.ts';
 
 function offer(id: string): PeerUpdate {
-  const found = offerOf(id);
+  const found = formOf(id);
   if (found === undefined) throw new Error(`there is no action ${id}`);
   return {...found, fields: found.fields.map((field) => ({...field, choices: field.choices ?? null}))};
 }

@@ -4,15 +4,15 @@ import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import type {FileHandle} from 'node:fs/promises';
 import {open} from 'node:fs/promises';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {createUpload, openUploads} from '../../../src/web/helpers/as/files/upload-places.ts';
+import {createUpload, openUploads} from '../../../src/web/helpers/as/files/upload-folders.ts';
 import {appendUpload} from '../../../src/web/helpers/as/files/uploads.ts';
-import type {Place} from '../../../src/web/helpers/as/files/walk.ts';
+import type {Location} from '../../../src/web/helpers/as/files/walk.ts';
 
 const id = 'a'.repeat(32);
 const mebibyte = Buffer.alloc(1024 * 1024, 1);
 const size = 70 * mebibyte.length;
 
-let place: Place;
+let place: Location;
 beforeEach(async () => {
   const mount = mkdtempSync('/dev/shm/hpcha-receive-');
   place = {mount, roots: [[]], node: 'server1', mustBeMounted: false};

@@ -1,7 +1,7 @@
 // What the accounting said is used again only while it cannot be wrong, is renewed beside the answers, and is forgotten when it fails.
 
 import {beforeEach, expect, it} from 'vitest';
-import {type EndedJobs, freshMs, KeptEnded, unheardMs} from '../../../src/web/jobs/ended-jobs.ts';
+import {CachedEnded, type EndedJobs, freshMs, unheardMs} from '../../../src/web/jobs/ended-jobs.ts';
 import type {Job} from '../../../src/web/jobs/job.ts';
 
 let now: number;
@@ -9,7 +9,7 @@ let active: readonly string[];
 let ended: readonly string[] | null;
 let asked: string[];
 let answerRenewal: ((fails?: Error) => void)[];
-let kept: KeptEnded;
+let kept: CachedEnded;
 
 beforeEach(() => {
   now = 1000;
@@ -17,7 +17,7 @@ beforeEach(() => {
   ended = ['5'];
   asked = [];
   answerRenewal = [];
-  kept = new KeptEnded(() => now, {questions: 4, jobs: 8});
+  kept = new CachedEnded(() => now, {questions: 4, jobs: 8});
 });
 
 // Only the number of a job is looked at here.

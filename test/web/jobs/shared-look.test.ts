@@ -11,7 +11,7 @@ beforeEach(() => {
   now = 1000;
   begun = [];
   shared = new SharedRead({
-    look: () => {
+    read: () => {
       const answer = Promise.withResolvers<string>();
       begun.push(answer);
       return answer.promise;

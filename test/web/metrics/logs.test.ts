@@ -31,7 +31,7 @@ function journalLine(second: number, text: string, unit = 'mariadb.service'): st
 
 function readerWith(lines: readonly string[]): HostReader {
   const reader: Partial<HostReader> = {
-    look: async () => ({exitCode: 0, stdout: lines.join('\n'), stderr: '', tookMs: 1, truncated: false}),
+    read: async () => ({exitCode: 0, stdout: lines.join('\n'), stderr: '', tookMs: 1, truncated: false}),
   };
   return reader as HostReader;
 }
@@ -39,19 +39,19 @@ function readerWith(lines: readonly string[]): HostReader {
 let key: TestKey;
 let there: TestService;
 let port: number;
-let standing: 'valid' | 'ended';
+let sessionStatus: 'valid' | 'ended';
 
 /** The metrics service of a controller; `askPort`: where it finds those of the others, all on this machine. */
 function service(node: string, lines: readonly string[], askPort: number): Promise<TestService> {
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
     async (app, context) => serveInside(app, context, configOf(), readerWith(lines), peerJournals(askPort, path)),
-    {name: 'metrics', key, settings: {node, controllers}, standing: () => standing},
+    {name: 'metrics', key, settings: {node, controllers}, sessionStatus: () => sessionStatus},
   );
 }
 
 beforeEach(async () => {
-  standing = 'valid';
+  sessionStatus = 'valid';
   key = makeTestKey();
   there = await service('server2', [journalLine(5, 'from the second'), journalLine(1, 'older')], 9);
   await there.app.listen({host: '127.0.0.1', port: 0});
@@ -101,7 +101,7 @@ describe('the logs', () => {
 
   it('are asked elsewhere as the person: a session that has ended there opens nothing', async () => {
     const here = await service('server1', [], port);
-    standing = 'ended';
+    sessionStatus = 'ended';
     const refused = await ask(there, '');
     expect(refused.statusCode).toBe(401);
     const part = await journalOf('server2', async () =>

@@ -7,15 +7,15 @@ import {
   jobEvents as eventsOf,
   type Known,
   parseJobs,
+  type Reported,
   runEvents,
   type SeenJob,
-  type Told,
 } from '../../../src/web/realtime/derive-events.ts';
 
-const jobEvents = (jobs: readonly SeenJob[], known: Known, at: number): readonly Told[] =>
+const jobEvents = (jobs: readonly SeenJob[], known: Known, at: number): readonly Reported[] =>
   eventsOf({jobs, hasWaiting: true}, known, at);
 
-function afterwards(known: Known, told: readonly Told[]): Known {
+function afterwards(known: Known, told: readonly Reported[]): Known {
   const next = new Map(known);
   for (const one of told) {
     if (one.known === null) next.delete(one.subject);
@@ -30,7 +30,7 @@ function squeue(...jobs: readonly (readonly [job: string, state: string, user: s
   return jobs.map(([job, state, user, name]) => `${job}|${state.padStart(14)}|${user}|${cut(name)}\n`).join('');
 }
 
-const wordsOf = (told: readonly Told[]): readonly string[] =>
+const wordsOf = (told: readonly Reported[]): readonly string[] =>
   told.flatMap(({event}) => (event?.kind === 'job' ? [`${event.job} ${event.was ?? '-'}→${event.state}`] : []));
 
 describe('job events', () => {

@@ -13,7 +13,7 @@ import {
   freshMs,
   OfferedReadings,
   type PeerUpdate,
-} from '../../../src/web/realtime/offered-readings.ts';
+} from '../../../src/web/realtime/peer-updates.ts';
 import {bareSnapshot, configOf, lost, running, seen, withReadings} from '../../actions/support/cluster.ts';
 
 const config = configOf();

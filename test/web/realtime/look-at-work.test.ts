@@ -13,7 +13,7 @@ let asked: string[];
 /** Cuts what is longer than an answer may be, as every transport does. */
 const reader = {
   host: 'server1',
-  look: async ({name, argv}: ReadCommand) => {
+  read: async ({name, argv}: ReadCommand) => {
     asked.push(name);
     const text = `${row('7', 'RUNNING')}${argv.includes('all') ? waiting : ''}`;
     return {exitCode: 0, stdout: text.slice(0, longest), stderr: '', truncated: text.length > longest, tookMs: 1};

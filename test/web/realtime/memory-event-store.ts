@@ -1,6 +1,6 @@
 // An event store in memory that behaves as the one in Redis: bounded, with a lease, and able to lose what it had.
 
-import type {Told} from '../../../src/web/realtime/derive-events.ts';
+import type {Reported} from '../../../src/web/realtime/derive-events.ts';
 import type {EventStore, StoredEvent} from '../../../src/web/realtime/event-store.ts';
 
 export class MemoryEventStore implements EventStore {
@@ -35,7 +35,7 @@ export class MemoryEventStore implements EventStore {
     return {known: new Map(this.#known), isFirst: this.#known.size === 0};
   }
 
-  async tell(holder: string, told: readonly Told[]): Promise<boolean> {
+  async tell(holder: string, told: readonly Reported[]): Promise<boolean> {
     this.#answer();
     if (this.holder !== holder) return false;
     for (const {subject, known, event} of told) {
@@ -68,7 +68,7 @@ export class MemoryEventStore implements EventStore {
   }
 }
 
-export function jobTold(job: number, user = 'kim'): Told {
+export function jobTold(job: number, user = 'kim'): Reported {
   const event = {kind: 'job', job: String(job), user, name: 'n', state: 'RUNNING', was: null, at: job} as const;
   return {event, subject: `job ${job}`, known: `RUNNING|${user}|n`};
 }

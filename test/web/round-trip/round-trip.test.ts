@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {afterEach, describe, expect, test} from 'vitest';
 import {Secret} from '../../../src/core/secret.ts';
 import {jobScript, type PartResult, roundTrip, type Task} from '../../../src/web/round-trip/round-trip.ts';
-import {told} from '../../../src/web/round-trip/run-round-trip.ts';
+import {reported} from '../../../src/web/round-trip/run-round-trip.ts';
 import {kimsPassword} from '../support/test-auth.ts';
 import {testOrigin} from '../support/test-service.ts';
 import {openTestSite, type TestSite} from '../support/test-site.ts';
@@ -33,14 +33,14 @@ async function workingSite(): Promise<TestSite> {
 }
 
 const sessions: string[] = [];
-const errand = {account: 'hpcha-test', folder: 'hpcha-test-web-1', job: {name: 'a job', partition: 'long'}};
+const task = {account: 'hpcha-test', folder: 'hpcha-test-web-1', job: {name: 'a job', partition: 'long'}};
 
 type Changed = {
   readonly now?: number;
   readonly password?: string;
   readonly authority?: string;
   readonly port?: number;
-  readonly errand?: Task;
+  readonly task?: Task;
 };
 
 function visit({port, certificate}: TestSite, changed: Changed = {}): Promise<readonly PartResult[]> {
@@ -53,7 +53,7 @@ function visit({port, certificate}: TestSite, changed: Changed = {}): Promise<re
       authority: changed.authority ?? certificate,
     },
     user: async () => ({id: '7', name: 'kim', password}),
-    errand: changed.errand ?? null,
+    task: changed.task ?? null,
     onSession: (sid) => void sessions.push(sid),
     now: () => changed.now ?? Date.now(),
     signal: AbortSignal.timeout(20_000),
@@ -95,7 +95,7 @@ describe('a visit to a site that is well', () => {
   test('tells one line a part and ends with 0', async () => {
     const lines: string[] = [];
     const io = {stdout: (text: string) => void lines.push(text), stderr: () => undefined};
-    expect(told(await visit(await site()), io)).toBe(0);
+    expect(reported(await visit(await site()), io)).toBe(0);
     expect(lines).toHaveLength(whole.length);
     expect(lines.join('')).not.toContain(kimsPassword);
     expect(lines.at(-2)).toMatch(/^not checked: job: there is no compute node/);
@@ -105,7 +105,7 @@ describe('a visit to a site that is well', () => {
 describe('a visit that works as a Unix account', () => {
   test('uploads in two pieces, reads back, submits a job, hears its end, and deletes all of it again', async () => {
     const made = await workingSite();
-    const results = await visit(made, {errand});
+    const results = await visit(made, {task});
     expect(inShort(results), results.map(({part, saw}) => `${part}: ${saw}`).join('\n')).toEqual(working);
     expect(sawOf(results, 'files')).toBe('300000 bytes uploaded in two pieces, downloaded whole and in part, the same');
     expect(sawOf(results, 'job')).toMatch(
@@ -131,14 +131,14 @@ describe('a visit that works as a Unix account', () => {
 
   test('tells its session to whoever has to end it, should it not come to signing out', async () => {
     sessions.length = 0;
-    await visit(await workingSite(), {errand});
+    await visit(await workingSite(), {task});
     expect(sessions).toEqual([expect.stringMatching(/^[\w-]{22,64}$/)]);
   });
 
   test('finds a file that comes back as another one, and deletes its folder all the same', async () => {
     const made = await workingSite();
     made.work.spoil = (text) => text.slice(1);
-    const results = await visit(made, {errand});
+    const results = await visit(made, {task});
     expect(sawOf(results, 'files')).toMatch(/it is not what was uploaded/);
     expect(sawOf(results, 'job')).toMatch(/what it wrote is another thing/);
     expect(made.work.folders.size).toBe(0);
@@ -147,13 +147,13 @@ describe('a visit that works as a Unix account', () => {
   test('fails where a job ends in another way', async () => {
     const made = await workingSite();
     made.work.states = ['RUNNING', 'FAILED'];
-    expect(sawOf(await visit(made, {errand}), 'job')).toMatch(/it ended as RUNNING, FAILED/);
+    expect(sawOf(await visit(made, {task}), 'job')).toMatch(/it ended as RUNNING, FAILED/);
   });
 
   test('fails where the one who signed in has no Unix account after all', async () => {
     const made = await workingSite();
     made.auth.setUser('7', {unix: null});
-    const results = await visit(made, {errand});
+    const results = await visit(made, {task});
     expect(sawOf(results, 'files')).toMatch(/\/api\/files\/roots: it answered 403/);
     expect(results.find(({part}) => part === 'job')?.result).toBe('unchecked');
   });
@@ -214,7 +214,7 @@ describe('what goes wrong is told by its part', () => {
       'job: unchecked',
       'sign out: unchecked',
     ]);
-    expect(told(results, {stdout: () => undefined, stderr: () => undefined})).toBe(1);
+    expect(reported(results, {stdout: () => undefined, stderr: () => undefined})).toBe(1);
   });
 
   test('a site that is not there fails every part that asks it', async () => {

@@ -52,7 +52,7 @@ export async function makeHelpedService(
     settings,
     key,
     now,
-    standing: ({sid}) => (ended.has(sid) ? 'ended' : 'valid'),
+    sessionStatus: ({sid}) => (ended.has(sid) ? 'ended' : 'valid'),
   });
   return {
     ended,

@@ -52,7 +52,7 @@ export async function makeTestAuth(
       session_key: 'a session key of this test',
       ...(changed.oidcSecret === undefined ? {} : {oidc_secret: changed.oidcSecret}),
     },
-    standing: ({sid, sub, epoch}) =>
+    sessionStatus: ({sid, sub, epoch}) =>
       sessions.away
         ? 'unknown'
         : sessions.revoked.has(sid) || (sessions.epochs.get(sub) ?? 0) > epoch

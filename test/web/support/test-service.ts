@@ -80,14 +80,14 @@ export type TestService = {
 export type TestServiceOptions = {
   readonly name?: WebServiceName;
   readonly settings?: Partial<WebSettings>;
-  readonly standing?: (claims: Claims) => Presence | Promise<Presence>;
+  readonly sessionStatus?: (claims: Claims) => Presence | Promise<Presence>;
   readonly now?: () => number;
   readonly redis?: AppDeps['redis'];
   readonly credentials?: Readonly<Partial<Record<CredentialName, string>>>;
   readonly key?: TestKey;
 };
 
-/** The service with real middle parts and no network: sessions stand as `standing` says (valid when it is left out). */
+/** The service with real middle parts and no network: sessions stand as `sessionStatus` says (valid when it is left out). */
 export async function makeTestService(
   register: RegisterService,
   options: TestServiceOptions = {},
@@ -111,7 +111,7 @@ export async function makeTestService(
       if (value === '') throw new HpchaError({code: 'config', where: name, what: 'the credential is empty'});
       return new Secret(value);
     },
-    standing: async (claims) => options.standing?.(claims) ?? 'valid',
+    sessionStatus: async (claims) => options.sessionStatus?.(claims) ?? 'valid',
     signal: new AbortController().signal,
   };
   const app = await buildApp(service, settings, deps, register);

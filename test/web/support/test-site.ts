@@ -25,11 +25,11 @@ const html = '<!doctype html><script type="module" src="/assets/page.js"></scrip
 export async function openTestSite(names = 'DNS:cluster.example'): Promise<TestSite> {
   const {key, cert} = makeCertificate(names);
   const auth = await makeTestAuth();
-  const standing: NonNullable<Parameters<typeof makeTestService>[1]>['standing'] = ({sid}) =>
+  const sessionStatus: NonNullable<Parameters<typeof makeTestService>[1]>['sessionStatus'] = ({sid}) =>
     auth.sessions.revoked.has(sid) ? 'ended' : 'valid';
   const faults = {pagesAway: false, open: false, mute: false};
   const behind = (name: 'jobs' | 'files' | 'metrics', register: RegisterService) =>
-    makeTestService(register, {name, key: auth.key, standing, now: auth.now});
+    makeTestService(register, {name, key: auth.key, sessionStatus, now: auth.now});
   const work = makeTestWork();
   const services = {
     '/api/auth': auth,

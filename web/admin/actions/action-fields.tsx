@@ -3,7 +3,7 @@
 import {Checkbox, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {isAsked} from '../../../src/core/action-offer.ts';
+import {isAsked} from '../../../src/core/action-form.ts';
 import type {ActionInput, Offer, OfferField} from '../../shared/api/actions.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {headOf} from '../../shared/words/head-of.ts';

@@ -1,6 +1,6 @@
 // The exact command of a terminal for what a page may not run.
 
-import {flagOf} from '../../../src/core/action-offer.ts';
+import {flagOf} from '../../../src/core/action-form.ts';
 import type {ActionInput, Offer, ShownPlan} from '../../shared/api/actions.ts';
 
 /** Its flags are made as the command line makes them; the reason is left to whoever types it. */

@@ -1,6 +1,6 @@
 // Actions as the metrics service offers, plans and starts them: the same as in the terminal.
 
-import type {FieldKind} from '../../../src/core/action-offer.ts';
+import type {FieldKind} from '../../../src/core/action-form.ts';
 import type {FindingLevel} from '../../../src/core/finding.ts';
 import type {Danger} from '../../../src/core/plan.ts';
 import type {Question} from './ask.ts';

@@ -171,7 +171,7 @@ export const asSocketPath = '/run/hpcha/as.sock';
 export type AskAs = {
   readonly client: AsClient;
   /** For looks: given up when the browser goes away. */
-  readonly look: (request: FastifyRequest, reply: FastifyReply) => OnBehalf;
+  readonly read: (request: FastifyRequest, reply: FastifyReply) => OnBehalf;
   /** For changes: carried to their end whoever still listens, so that nothing stops half-way. */
   readonly change: (request: FastifyRequest) => OnBehalf;
 };
@@ -183,7 +183,7 @@ export function askAs(context: WebContext, socketPath: string): AskAs {
   context.root.addHook('onClose', async () => pool.close());
   return {
     client: new AsClient(pool),
-    look: (request, reply) => {
+    read: (request, reply) => {
       const gone = new AbortController();
       reply.raw.once('close', () => {
         if (!reply.raw.writableFinished) gone.abort();

@@ -198,7 +198,7 @@ function busy(): WebRefusal {
   return new WebRefusal('helper-busy', {}, {retryAfterSeconds: 2});
 }
 
-function hasPlace({unix, transfers}: User, inUse: readonly User[]): boolean {
+function hasRoom({unix, transfers}: User, inUse: readonly User[]): boolean {
   const own = inUse.filter((user) => user.unix === unix);
   const answering = own.filter((user) => !user.transfers).length;
   return inUse.length < mostAtOnce && own.length < mostOfOneUser && (transfers || answering < mostAnswering);
@@ -208,7 +208,7 @@ export class AsPool {
   readonly #options: PoolOptions;
   readonly #idle = new Map<string, Line[]>();
   readonly #soonFree = new SoonFree<Line>();
-  readonly #places = new Turns<User>({mayGo: hasPlace, mostWaiting, waitMs, busy});
+  readonly #places = new Turns<User>({mayGo: hasRoom, mostWaiting, waitMs, busy});
   readonly #starts = new Turns<string>({
     mayGo: (_unix, going) => going.length < mostStarting,
     mostWaiting,

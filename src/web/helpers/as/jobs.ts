@@ -8,13 +8,13 @@ import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../files/path-rules.ts';
 import {statisticsOf} from '../../jobs/active-jobs.ts';
 import {askActive, askJob, askOwnJob, askStatistics, jobsOf, listJobs, pickJob} from '../../jobs/ask-jobs.ts';
-import {KeptEnded} from '../../jobs/ended-jobs.ts';
+import {CachedEnded} from '../../jobs/ended-jobs.ts';
 import {type Job, longestScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
 import {openFile} from './files/read-file.ts';
-import {errnoOf, type Place} from './files/walk.ts';
+import {errnoOf, type Location} from './files/walk.ts';
 import type {AsRequestOf} from './protocol.ts';
 import type {UnixAccount} from './unix-account.ts';
 
@@ -31,8 +31,8 @@ export async function submitJob(
   return sbatch(run, submitArgs(options, script, defaultDir), script);
 }
 
-export async function sbatch(run: SlurmRun, words: readonly string[], script: string): Promise<{id: string}> {
-  const output = await runSlurm(run, 'sbatch', words, {stdin: Buffer.from(script)});
+export async function sbatch(run: SlurmRun, args: readonly string[], script: string): Promise<{id: string}> {
+  const output = await runSlurm(run, 'sbatch', args, {stdin: Buffer.from(script)});
   if (output.code !== 0) throw slurmRefusal(output);
   const id = submittedId(output.stdout);
   if (id === null) throw new WebRefusal('slurm-unreadable', {command: 'sbatch'});
@@ -54,7 +54,7 @@ export type Order = 'cancel' | 'hold' | 'release';
 
 /** Longer than slurmctld takes to note it; a job that takes longer to die is COMPLETING by then, which counts. */
 const settleMs = 5000;
-const lookAgainMs = 200;
+const pollMs = 200;
 
 /**
  * Gives the order and looks until it holds. Slurm itself refuses it for a job of another user; asking first only makes the answer say
@@ -85,7 +85,7 @@ async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'
   if (asked === null) throw new WebRefusal('job-foreign', {id});
   await askOwnJob(run, id);
   const target = jobToOrder(asked) ?? asked.job;
-  const words =
+  const args =
     request.kind === 'requeue'
       ? ['requeue', target.replace(/\+.*/, '')]
       : [
@@ -94,7 +94,7 @@ async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'
           ...(request.timeLimit ? [`TimeLimit=${request.timeLimit}`] : []),
           ...(request.partition ? [`Partition=${request.partition}`] : []),
         ];
-  const output = await runSlurm(run, 'scontrol', words);
+  const output = await runSlurm(run, 'scontrol', args);
   if (output.code !== 0) throw slurmRefusal(output);
   return askJob(run, id);
 }
@@ -118,8 +118,8 @@ async function targetOf(run: SlurmRun, asked: SlurmJobId, before: Job, order: Or
 
 /** The tasks of an array that wait, all of them, whatever squeue leaves out of a list of jobs; null where all have begun. */
 async function waitingTasks(run: SlurmRun, job: string): Promise<SlurmJobId | null> {
-  const words = ['--noheader', '--states=PENDING', `--jobs=${job}`, '--format=%K'];
-  const output = await runSlurm(run, 'squeue', words, {allTasks: true});
+  const args = ['--noheader', '--states=PENDING', `--jobs=${job}`, '--format=%K'];
+  const output = await runSlurm(run, 'squeue', args, {allTasks: true});
   if (output.code !== 0) throw slurmRefusal(output);
   const lists = output.stdout.split('\n').map((line) => parseJobId(`${job}_[${line.trim()}]`)?.part);
   const ranges = lists.flatMap((part) => (part?.kind === 'tasks' ? part.ranges : []));
@@ -134,7 +134,7 @@ async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: Or
     const open = rows.find((job) => !holds(job, order, target));
     if (open === undefined) return pickJob(rows, target) ?? {...before, state: 'CANCELLED', phase: 'ended'};
     if (performance.now() > until) throw new WebRefusal('job-unsettled', {id: before.id, state: open.state});
-    await sleep(lookAgainMs);
+    await sleep(pollMs);
     run.signal.throwIfAborted();
   }
 }
@@ -170,11 +170,11 @@ export type OutputTail = {
 };
 
 /** Throws `output-missing` where there is no such file (yet), `path-outside` where it lies outside of the user's roots. */
-export async function tailOutput(run: SlurmRun, place: Place, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
+export async function tailOutput(run: SlurmRun, location: Location, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
   const job = await askOwnJob(run, asked.id);
   const path = asked.stream === 'stdout' ? job.stdout : job.stderr;
   if (path === null) throw new WebRefusal('output-missing', {id: asked.id});
-  const handle = await openFile(place, parsePath(path)).catch((thrown: unknown) => {
+  const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
     if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: asked.id}, {cause: thrown});
     throw thrown;
   });
@@ -224,11 +224,11 @@ type Given = {
   readonly body: AsyncIterable<Buffer>;
   readonly signal: AbortSignal;
   readonly settings: WebSettings;
-  readonly place: Place;
+  readonly place: Location;
 };
 
 /** A process serves one account: a few filters are all that its pages have. */
-const keptEnded = new KeptEnded(() => performance.now(), {questions: 4, jobs: 20_000});
+const cachedEnded = new CachedEnded(() => performance.now(), {questions: 4, jobs: 20_000});
 
 export async function carryOutJobs(request: JobRequest, given: Given): Promise<unknown> {
   const {enabled, bin} = given.settings.slurm;
@@ -238,7 +238,7 @@ export async function carryOutJobs(request: JobRequest, given: Given): Promise<u
     case 'submit':
       return submitJob(run, request.options, given.body, pathOf(given.place.roots[0] ?? []));
     case 'jobs':
-      return listJobs(request.filter, {run, kept: keptEnded});
+      return listJobs(request.filter, {run, kept: cachedEnded});
     case 'job':
       return askJob(run, request.id);
     case 'cancel':

@@ -12,7 +12,7 @@ import {deleteEntry, freePath, makeFolder, moveEntry} from './files/change.ts';
 import {listFolder, listRoots, statEntry} from './files/list-folder.ts';
 import {readFile} from './files/read-file.ts';
 import {appendUpload, beginUpload, finishUpload, giveUpUpload, listUploads, uploadStatus} from './files/uploads.ts';
-import type {Place} from './files/walk.ts';
+import type {Location} from './files/walk.ts';
 import {carryOutJobs} from './jobs.ts';
 import {type Answered, type Carry, serveConnection} from './serve-connection.ts';
 import {dropRights, ensureFirstRoot, lookUpAccount, type UnixAccount} from './unix-account.ts';
@@ -27,7 +27,7 @@ export type CarryOptions = {
 };
 
 /** Where this user may go. */
-export function placeOf(options: CarryOptions, user: string): Place {
+export function locationOf(options: CarryOptions, user: string): Location {
   const {mount, roots} = options.settings.files;
   const {node} = options.settings;
   return {mount, roots: rootsOf(mount, roots, user), node, mustBeMounted: options.mustBeMounted};
@@ -35,40 +35,41 @@ export function placeOf(options: CarryOptions, user: string): Place {
 
 export function makeCarry(options: CarryOptions): Carry {
   return async (request, given) => {
-    const place = placeOf(options, given.account.name);
+    const location = locationOf(options, given.account.name);
     const limits = {maxBytes: options.settings.files.maxUploadBytes, now: options.now()};
-    if (isAppRequest(request)) return only(carryOutApps(request, {...given, settings: options.settings, place}));
+    if (isAppRequest(request))
+      return only(carryOutApps(request, {...given, settings: options.settings, place: location}));
     switch (request.kind) {
       case 'roots':
-        return only(listRoots(place));
+        return only(listRoots(location));
       case 'list':
-        return only(listFolder(place, request));
+        return only(listFolder(location, request));
       case 'stat':
-        return only(statEntry(place, request.path));
+        return only(statEntry(location, request.path));
       case 'read':
-        return readFile(place, request);
+        return readFile(location, request);
       case 'free-path':
-        return only(freePath(place, request.path));
+        return only(freePath(location, request.path));
       case 'mkdir':
-        return only(makeFolder(place, request));
+        return only(makeFolder(location, request));
       case 'move':
-        return only(moveEntry(place, request));
+        return only(moveEntry(location, request));
       case 'delete':
-        return only(deleteEntry(place, request, given.signal));
+        return only(deleteEntry(location, request, given.signal));
       case 'uploads':
-        return only(listUploads(place, limits.now));
+        return only(listUploads(location, limits.now));
       case 'upload-create':
-        return only(beginUpload(place, request, limits));
+        return only(beginUpload(location, request, limits));
       case 'upload-status':
-        return only(uploadStatus(place, request.id));
+        return only(uploadStatus(location, request.id));
       case 'upload-append':
-        return only(appendUpload(place, request, given.body));
+        return only(appendUpload(location, request, given.body));
       case 'upload-finish':
-        return only(finishUpload(place, request.id));
+        return only(finishUpload(location, request.id));
       case 'upload-remove':
-        return only(giveUpUpload(place, request.id));
+        return only(giveUpUpload(location, request.id));
       default:
-        return only(carryOutJobs(request, {...given, settings: options.settings, place}));
+        return only(carryOutJobs(request, {...given, settings: options.settings, place: location}));
     }
   };
 }
@@ -105,7 +106,7 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
   await serveConnection(wire, {
     verify: makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now}),
     lookUp: options.lookUp ?? ((name) => lookUpAccount(name, now())),
-    prepare: (account) => ensureFirstRoot(placeOf(carry, account.name), account),
+    prepare: (account) => ensureFirstRoot(locationOf(carry, account.name), account),
     drop: dropRights,
     carry: makeCarry(carry),
     // At once and whole: the process may end right after.

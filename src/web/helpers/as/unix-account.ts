@@ -7,7 +7,7 @@ import {promisify} from 'node:util';
 import {HpchaError} from '../../../core/error.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
-import {enterFolder, errnoOf, type HeldFolder, openMount, type Place} from './files/walk.ts';
+import {enterFolder, errnoOf, type HeldFolder, type Location, openMount} from './files/walk.ts';
 
 export type UnixAccount = {
   readonly name: string;
@@ -166,10 +166,10 @@ function canBecomeRoot(): boolean {
  * Every folder on the way must be root's own and writable by nobody else: then nobody can put a link where the new folder goes. An
  * existing root is left exactly as it is, whoever owns it. Throws `storage-missing` where the mount is not there.
  */
-export async function ensureFirstRoot(place: Place, account: UnixAccount): Promise<void> {
-  const [root] = place.roots;
+export async function ensureFirstRoot(location: Location, account: UnixAccount): Promise<void> {
+  const [root] = location.roots;
   if (root === undefined) return;
-  let folder = await openMount(place);
+  let folder = await openMount(location);
   // The helper's unit says 0077: made with that, the folders on the way would be closed to everybody but root.
   const umask = process.umask(0o022);
   try {

@@ -29,7 +29,7 @@ const longestAnswer = 16 * 1024 * 1024;
 const words = z.tuple([z.string()], z.string());
 const id = z.int().nonnegative();
 
-export const lookQuestionSchema = z.discriminatedUnion('ask', [
+export const readQuestionSchema = z.discriminatedUnion('ask', [
   z.strictObject({id, ask: z.literal('look'), argv: words}),
   z.strictObject({id, ask: z.literal('follow'), argv: words}),
   z.strictObject({id, ask: z.literal('query'), sql: z.string()}),
@@ -39,24 +39,24 @@ export const lookQuestionSchema = z.discriminatedUnion('ask', [
   z.strictObject({id, ask: z.literal('stop')}),
 ]);
 
-export type LookQuestion = z.output<typeof lookQuestionSchema>;
+export type ReadQuestion = z.output<typeof readQuestionSchema>;
 
-export type LookFailure = {
+export type ReadFailure = {
   readonly code: ErrorCode;
   readonly where: string;
   readonly what: Text;
   readonly hint?: Text;
 };
 
-export type LookAnswer =
+export type ReadAnswer =
   | {readonly id: number; readonly kind: 'output'; readonly output: Output}
   | {readonly id: number; readonly kind: 'rows'; readonly rows: readonly SqlRow[]}
   | {readonly id: number; readonly kind: 'reply'; readonly reply: RedisReply}
   | {readonly id: number; readonly kind: 'pong'; readonly user: string; readonly clockOffsetMs: number}
   | {readonly id: number; readonly kind: 'line'; readonly line: string}
   | {readonly id: number; readonly kind: 'open'}
-  | {readonly id: number; readonly kind: 'lost'; readonly error: LookFailure; readonly retryMs: number}
-  | {readonly id: number; readonly kind: 'error'; readonly error: LookFailure};
+  | {readonly id: number; readonly kind: 'lost'; readonly error: ReadFailure; readonly retryMs: number}
+  | {readonly id: number; readonly kind: 'error'; readonly error: ReadFailure};
 
 /** Above the helper's own deadlines, which say more than ours. */
 const graceMs = 2_000;
@@ -65,8 +65,8 @@ const pingMs = 5_000;
 const connectMs = 4_000;
 const retryMs = 1_000;
 
-type Waiting = {answer(answer: LookAnswer): void; fail(error: HpchaError): void};
-type Ask = LookQuestion extends infer Q ? (Q extends LookQuestion ? Omit<Q, 'id'> : never) : never;
+type Waiting = {answer(answer: ReadAnswer): void; fail(error: HpchaError): void};
+type Ask = ReadQuestion extends infer Q ? (Q extends ReadQuestion ? Omit<Q, 'id'> : never) : never;
 
 export type LookClient = Pick<HostConnection, 'reader' | 'follow'> & {
   /** Questions asked since the start: shows that clients do not multiply them. */
@@ -79,28 +79,28 @@ export function lookClient(host: HostName, address: string, socketPath: string):
   const helper = new HelperLine(host, socketPath);
   return {
     reader: readerOf(host, address, helper),
-    follow: (look, sink, signal) => void follow(helper, look, sink, signal),
+    follow: (command, sink, signal) => void follow(helper, command, sink, signal),
     asked: () => helper.asked,
     close: () => helper.close(),
   };
 }
 
 function readerOf(host: HostName, address: string, helper: HelperLine): HostReader {
-  const look = async ({argv, timeoutMs}: ReadCommand, signal: AbortSignal): Promise<Output> => {
+  const read = async ({argv, timeoutMs}: ReadCommand, signal: AbortSignal): Promise<Output> => {
     const answer = await helper.ask({ask: 'look', argv: [...argv]}, timeoutMs, signal);
     if (answer.kind !== 'output') throw unexpected(host);
     return answer.output;
   };
-  const lookOne = (one: ReadCommand, signal: AbortSignal): Promise<ReadResult> =>
-    look(one, signal).then(
-      (output): ReadResult => ({kind: 'output', look: one, output}),
-      (thrown: unknown): ReadResult => ({kind: 'error', look: one, error: toHpchaError(thrown, host)}),
+  const readOne = (one: ReadCommand, signal: AbortSignal): Promise<ReadResult> =>
+    read(one, signal).then(
+      (output): ReadResult => ({kind: 'output', command: one, output}),
+      (thrown: unknown): ReadResult => ({kind: 'error', command: one, error: toHpchaError(thrown, host)}),
     );
   return {
     host,
     address,
-    look,
-    readAll: (looks, signal) => Promise.all(looks.map((one) => lookOne(one, signal))),
+    read,
+    readAll: (commands, signal) => Promise.all(commands.map((one) => readOne(one, signal))),
     async query(sql, signal, options) {
       const answer = await helper.ask({ask: 'query', sql}, options?.timeoutMs ?? queryMs, signal);
       if (answer.kind !== 'rows') throw unexpected(host);
@@ -122,9 +122,9 @@ function readerOf(host: HostName, address: string, helper: HelperLine): HostRead
 }
 
 /** Until the signal aborts: begun again whenever the helper is lost, as any followed look. */
-async function follow(helper: HelperLine, look: ReadCommand, sink: StreamSink, signal: AbortSignal): Promise<void> {
+async function follow(helper: HelperLine, command: ReadCommand, sink: StreamSink, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    const error = await helper.stream({ask: 'follow', argv: [...look.argv]}, sink, signal);
+    const error = await helper.stream({ask: 'follow', argv: [...command.argv]}, sink, signal);
     if (signal.aborted) return;
     sink.onState({kind: 'lost', error, retryMs});
     await pauseUnlessAborted(retryMs, signal);
@@ -152,9 +152,9 @@ class HelperLine {
     );
   }
 
-  async ask(question: Ask, timeoutMs: number, signal: AbortSignal): Promise<LookAnswer> {
+  async ask(question: Ask, timeoutMs: number, signal: AbortSignal): Promise<ReadAnswer> {
     const socket = await this.#connected();
-    const {promise, resolve, reject} = Promise.withResolvers<LookAnswer>();
+    const {promise, resolve, reject} = Promise.withResolvers<ReadAnswer>();
     const id = this.#begin(socket, question, {
       answer: (answer) => (answer.kind === 'error' ? reject(errorOf(answer.error)) : resolve(answer)),
       fail: reject,
@@ -241,7 +241,7 @@ class HelperLine {
     });
     socket.on('data', (chunk: Buffer) => {
       try {
-        for (const value of lines.read(chunk)) this.#take(value as LookAnswer);
+        for (const value of lines.read(chunk)) this.#take(value as ReadAnswer);
       } catch (thrown) {
         socket.destroy(toHpchaError(thrown, this.#host));
       }
@@ -252,12 +252,12 @@ class HelperLine {
   }
 
   /** What the helper says is believed: it is root's, on this machine, and this program itself. */
-  #take(answer: LookAnswer): void {
+  #take(answer: ReadAnswer): void {
     this.#waiting.get(answer.id)?.answer(answer);
   }
 }
 
-function errorOf({code, where, what, hint}: Extract<LookAnswer, {kind: 'error'}>['error']): HpchaError {
+function errorOf({code, where, what, hint}: Extract<ReadAnswer, {kind: 'error'}>['error']): HpchaError {
   return new HpchaError({code, where, what, ...(hint === undefined ? {} : {hint})});
 }
 

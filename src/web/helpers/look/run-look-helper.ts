@@ -29,11 +29,11 @@ import {RootRights, SudoPasswords} from '../../../transport/root-rights.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';
 import {localController, publicConfig, readRedisSecret, redisSecretPath} from '../this-controller.ts';
 import {
-  type LookAnswer,
-  type LookFailure,
-  type LookQuestion,
   longestQuestion,
-  lookQuestionSchema,
+  type ReadAnswer,
+  type ReadFailure,
+  type ReadQuestion,
+  readQuestionSchema,
 } from './look-client.ts';
 
 // The answering side of the look helper: questions from one connection, each checked against the catalogue, answers as they come.
@@ -80,7 +80,7 @@ class Conversation {
 
   /** Throws for what is no question at all: that ends the conversation. */
   take(value: unknown): void {
-    const read = lookQuestionSchema.safeParse(value);
+    const read = readQuestionSchema.safeParse(value);
     if (!read.success) throw new HpchaError({code: 'parse', where: 'look helper', what: 'this is no question'});
     const question = read.data;
     if (question.ask === 'stop') {
@@ -98,7 +98,7 @@ class Conversation {
     else void this.#answer(question, abort.signal);
   }
 
-  async #answer(question: LookQuestion, signal: AbortSignal): Promise<void> {
+  async #answer(question: ReadQuestion, signal: AbortSignal): Promise<void> {
     const {id} = question;
     try {
       const answer = await this.#ask(question, signal);
@@ -110,12 +110,12 @@ class Conversation {
     }
   }
 
-  async #ask(question: LookQuestion, signal: AbortSignal): Promise<LookAnswer> {
+  async #ask(question: ReadQuestion, signal: AbortSignal): Promise<ReadAnswer> {
     const {reader} = this.#connection;
     const {id} = question;
     switch (question.ask) {
       case 'look':
-        return {id, kind: 'output', output: await reader.look(this.#policy.look(question.argv), signal)};
+        return {id, kind: 'output', output: await reader.read(this.#policy.look(question.argv), signal)};
       case 'query':
         this.#policy.query(question.sql);
         return {id, kind: 'rows', rows: await reader.query(question.sql, signal)};
@@ -132,7 +132,7 @@ class Conversation {
     }
   }
 
-  #follow({id, argv}: Extract<LookQuestion, {ask: 'follow'}>, signal: AbortSignal): void {
+  #follow({id, argv}: Extract<ReadQuestion, {ask: 'follow'}>, signal: AbortSignal): void {
     try {
       const sink = {
         onLine: (line: string) => this.#send({id, kind: 'line', line}),
@@ -154,12 +154,12 @@ class Conversation {
     this.#send({id, kind: 'error', error: failureOf(toHpchaError(thrown, 'look helper'))});
   }
 
-  #send(answer: LookAnswer): void {
+  #send(answer: ReadAnswer): void {
     writeLine(this.#stream, answer);
   }
 }
 
-function failureOf({code, where, what, hint}: HpchaError): LookFailure {
+function failureOf({code, where, what, hint}: HpchaError): ReadFailure {
   return {code, where, what, ...(hint === undefined ? {} : {hint})};
 }
 
@@ -179,9 +179,9 @@ const withheld = 'monitor-secret';
 /** Made once a process: the catalogue depends on nothing but the configuration. */
 export function readPolicy(config: ClusterConfig): ReadPolicy {
   const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
-  const looks = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
-  const byWords = new Map(looks.map((look) => [keyOf(look.argv), look]));
-  const units = new Set(looks.flatMap((look) => unitsOf(look) ?? []));
+  const readCommands = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
+  const byWords = new Map(readCommands.map((command) => [keyOf(command.argv), command]));
+  const units = new Set(readCommands.flatMap((command) => unitsOf(command) ?? []));
   const queries = new Set([galeraStatusQuery, galeraVariablesQuery]);
   const commands = new Set(redisQuestions(config).map(([port, command]) => keyOf([String(port), ...command])));
   return {
@@ -220,8 +220,8 @@ function redisQuestions(config: ClusterConfig): readonly (readonly [number, read
   ];
 }
 
-function keyOf(words: readonly string[]): string {
-  return words.join('\0');
+function keyOf(args: readonly string[]): string {
+  return args.join('\0');
 }
 
 function refused(what: string): HpchaError {

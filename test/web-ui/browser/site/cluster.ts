@@ -138,7 +138,7 @@ export function helperReader(host: string, slurm: Slurm): HostReader {
   return {
     host,
     address: '127.0.0.1',
-    look: async ({argv}) => {
+    read: async ({argv}) => {
       const program = path.basename(argv[0]);
       if (program === 'journalctl')
         return output(

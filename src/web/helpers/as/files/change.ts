@@ -27,7 +27,7 @@ import {
   pathOf,
   rootHolding,
 } from '../../../files/path-rules.ts';
-import {enterFolder, errnoOf, findSpelled, type HeldFolder, openFolder, openParent, type Place} from './walk.ts';
+import {enterFolder, errnoOf, findSpelled, type HeldFolder, type Location, openFolder, openParent} from './walk.ts';
 
 // Where something new gets its name: the folder, the name as it will lie there, and what lies there already.
 
@@ -39,8 +39,8 @@ export type Target = {
 };
 
 /** Throws what `openParent` throws, and `name-unfit`, `path-reserved`. The folder must be closed. */
-export async function openTarget(place: Place, names: PathNames): Promise<Target> {
-  const {folder, name} = await openParent(place, names, 'alike');
+export async function openTarget(location: Location, names: PathNames): Promise<Target> {
+  const {folder, name} = await openParent(location, names, 'alike');
   try {
     const found = findSpelled(folder, name);
     const target = {folder, name: found?.name ?? name.normalize('NFC'), there: found?.facts ?? null};
@@ -58,7 +58,7 @@ const stickyBit = 0o1000;
  * Throws where the user may not put a file there, so that this is known before gigabytes have been sent: `EACCES` from the kernel,
  * `EPERM` for somebody else's file in a sticky folder, `path-exists`, and `path-is-folder`.
  */
-export function checkMayPlace({folder, there}: Target, overwrite: boolean): void {
+export function checkMayStore({folder, there}: Target, overwrite: boolean): void {
   accessSync(folder.here, constants.W_OK | constants.X_OK);
   if (there === null) return;
   if (!overwrite) throw new WebRefusal('path-exists');
@@ -72,8 +72,8 @@ export function checkMayPlace({folder, there}: Target, overwrite: boolean): void
 const mostTried = 1000;
 
 /** A name beside the one that is taken: `results (2).tar.gz`. Resolves to the path itself where nothing lies there. */
-export async function freePath(place: Place, asked: string): Promise<{path: string}> {
-  const {folder, name, there} = await openTarget(place, parsePath(asked));
+export async function freePath(location: Location, asked: string): Promise<{path: string}> {
+  const {folder, name, there} = await openTarget(location, parsePath(asked));
   try {
     if (there === null) return {path: pathOf([...folder.names, name])};
     for (let number = 2; number < mostTried; number += 1) {
@@ -92,9 +92,10 @@ export function numbered(name: string, number: number): string {
   const stem = name.slice(0, name.length - last.length);
   const ending = stem.endsWith('.tar') && stem !== '.tar' ? `.tar${last}` : last;
   const mark = ` (${number})${ending}`;
-  let kept = [...name.slice(0, name.length - ending.length)];
-  while (Buffer.byteLength(kept.join('') + mark) > longestName && kept.length > 1) kept = kept.slice(0, -1);
-  return kept.join('').trimEnd() + mark;
+  let retained = [...name.slice(0, name.length - ending.length)];
+  while (Buffer.byteLength(retained.join('') + mark) > longestName && retained.length > 1)
+    retained = retained.slice(0, -1);
+  return retained.join('').trimEnd() + mark;
 }
 
 /** One request deletes at most so many entries: it must end before a proxy gives it up. */
@@ -106,21 +107,21 @@ const deepest = 128;
  * where it lies, which is the existing spelling of its name.
  */
 export async function makeFolder(
-  place: Place,
+  location: Location,
   asked: {readonly path: string; readonly parents: boolean},
 ): Promise<{path: string}> {
   const names = parsePath(asked.path);
-  if (!asked.parents) return {path: pathOf(await makeOne(place, names, false))};
-  const root = rootHolding(names, place.roots) ?? names;
+  if (!asked.parents) return {path: pathOf(await makeOne(location, names, false))};
+  const root = rootHolding(names, location.roots) ?? names;
   // Refuses what lies outside, and says so where not even the root is there.
-  await (await openFolder(place, root)).close();
+  await (await openFolder(location, root)).close();
   let made: PathNames = root;
-  for (const name of names.slice(root.length)) made = await makeOne(place, [...made, name], true);
+  for (const name of names.slice(root.length)) made = await makeOne(location, [...made, name], true);
   return {path: pathOf(made)};
 }
 
-async function makeOne(place: Place, names: PathNames, mayExist: boolean): Promise<PathNames> {
-  const {folder, name, there} = await openTarget(place, names);
+async function makeOne(location: Location, names: PathNames, mayExist: boolean): Promise<PathNames> {
+  const {folder, name, there} = await openTarget(location, names);
   const path = [...folder.names, name];
   try {
     if (there === null) {
@@ -135,7 +136,7 @@ async function makeOne(place: Place, names: PathNames, mayExist: boolean): Promi
   }
   if (!mayExist) throw new WebRefusal('path-exists');
   // A link may lead to a folder; anything else throws `not-a-folder`.
-  const behind = await openFolder(place, path);
+  const behind = await openFolder(location, path);
   await behind.close();
   return behind.names;
 }
@@ -145,12 +146,12 @@ async function makeOne(place: Place, names: PathNames, mayExist: boolean): Promi
  * end, and where that folder is there, the source goes into it. Without `overwrite` nothing is replaced.
  */
 export async function moveEntry(
-  place: Place,
+  location: Location,
   asked: {readonly path: string; readonly to: string; readonly overwrite: boolean},
 ): Promise<{path: string}> {
-  const from = await openParent(place, parsePath(asked.path));
+  const from = await openParent(location, parsePath(asked.path));
   try {
-    const to = await openDestination(place, from, asked.to);
+    const to = await openDestination(location, from, asked.to);
     try {
       const source = [...from.folder.names, from.name];
       const isItself = pathOf(source) === pathOf([...to.folder.names, to.name]);
@@ -170,13 +171,13 @@ export async function moveEntry(
   }
 }
 
-async function openDestination(place: Place, from: Held, to: string): Promise<Target & {readonly asked: string}> {
+async function openDestination(location: Location, from: Held, to: string): Promise<Target & {readonly asked: string}> {
   const names = parsePath(to.startsWith('/') ? to : `${pathOf(from.folder.names)}/${to}`);
   const into = to.endsWith('/') ? [...names, from.name] : names;
-  const target = await openTarget(place, into).catch((thrown: unknown) => {
+  const target = await openTarget(location, into).catch((thrown: unknown) => {
     // `mv folder new/` names a folder that is not there yet.
     if (into === names || errnoOf(thrown) !== 'ENOENT') throw thrown;
-    return openTarget(place, names);
+    return openTarget(location, names);
   });
   return {...target, asked: into.at(-1) ?? ''};
 }
@@ -214,7 +215,7 @@ function renameFree(source: string, target: string): void {
  * Gives a finished upload its name: the old file stays until this one takes its place at once. Without `overwrite` by link(2), which
  * fails where there is something, so that a crash leaves two names of a whole file and never an empty one.
  */
-export async function placeFile(from: Held, to: Target, overwrite: boolean): Promise<void> {
+export async function storeFile(from: Held, to: Target, overwrite: boolean): Promise<void> {
   const [source, target] = [from.folder.at(from.name), to.folder.at(to.name)];
   if (!overwrite) {
     await link(source, target);
@@ -241,11 +242,11 @@ function keepRights(source: string, old: Stats): void {
 
 /** Deletes a file, a link itself, an empty folder, or with `recursive` a folder and all that is in it. */
 export async function deleteEntry(
-  place: Place,
+  location: Location,
   asked: {readonly path: string; readonly recursive: boolean},
   signal: AbortSignal,
 ): Promise<{deleted: number}> {
-  const {folder, name} = await openParent(place, parsePath(asked.path));
+  const {folder, name} = await openParent(location, parsePath(asked.path));
   try {
     const facts = await lstat(folder.at(name));
     if (!facts.isDirectory()) {

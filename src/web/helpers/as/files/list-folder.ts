@@ -5,19 +5,19 @@ import {isHpchaError} from '../../../../core/error.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/entry.ts';
 import {linkTarget, type PathNames, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
-import {errnoOf, type HeldFolder, openFolder, openMount, openParent, type Place, storageFailure} from './walk.ts';
+import {errnoOf, type HeldFolder, type Location, openFolder, openMount, openParent, storageFailure} from './walk.ts';
 
 // Looks at files as the user: roots, and one entry.
 
 export type Root = {readonly path: string; readonly exists: boolean};
 
 /** The user's roots, and which of them are there. */
-export async function listRoots(place: Place): Promise<readonly Root[]> {
+export async function listRoots(location: Location): Promise<readonly Root[]> {
   // Throws where the storage is not mounted: then nothing is known about any root.
-  await (await openMount(place)).close();
+  await (await openMount(location)).close();
   return Promise.all(
-    place.roots.map(async (root) => {
-      const folder = await openFolder(place, root).catch((thrown: unknown) => {
+    location.roots.map(async (root) => {
+      const folder = await openFolder(location, root).catch((thrown: unknown) => {
         if (errnoOf(thrown) === 'ENOENT') return null;
         throw thrown;
       });
@@ -28,10 +28,10 @@ export async function listRoots(place: Place): Promise<readonly Root[]> {
 }
 
 /** One entry itself: a symbolic link is not followed. */
-export async function statEntry(place: Place, path: string): Promise<Entry> {
+export async function statEntry(location: Location, path: string): Promise<Entry> {
   const names = parsePath(path);
-  if (place.roots.some((root) => pathOf(root) === pathOf(names))) return statRoot(place, names);
-  const {folder, name} = await openParent(place, names);
+  if (location.roots.some((root) => pathOf(root) === pathOf(names))) return statRoot(location, names);
+  const {folder, name} = await openParent(location, names);
   try {
     const facts = lstatSync(folder.at(name), {bigint: true});
     const target = facts.isSymbolicLink() ? readlinkSync(folder.at(name)) : null;
@@ -41,8 +41,8 @@ export async function statEntry(place: Place, path: string): Promise<Entry> {
   }
 }
 
-async function statRoot(place: Place, names: PathNames): Promise<Entry> {
-  const folder = await openFolder(place, names);
+async function statRoot(location: Location, names: PathNames): Promise<Entry> {
+  const folder = await openFolder(location, names);
   try {
     const facts: BigIntStats = lstatSync(`${folder.here}/.`, {bigint: true});
     return entryOf(facts, {
@@ -81,13 +81,13 @@ export type Listing = {
 export type ListAsked = ListOrder & {readonly path: string; readonly offset: number; readonly limit: number};
 
 /** A page of a folder, folders first. Only the page's entries are asked for their facts, unless they are what is sorted by. */
-export async function listFolder(place: Place, asked: ListAsked): Promise<Listing> {
-  const folder = await openFolder(place, parsePath(asked.path));
+export async function listFolder(location: Location, asked: ListAsked): Promise<Listing> {
+  const folder = await openFolder(location, parsePath(asked.path));
   try {
-    const {names, total, inFolder} = sortedNames(place, folder, asked);
+    const {names, total, inFolder} = sortedNames(location, folder, asked);
     const entries: Entry[] = [];
     for (const name of names.slice(asked.offset, asked.offset + asked.limit)) {
-      const entry = await entryIn(place, folder, name);
+      const entry = await entryIn(location, folder, name);
       if (entry !== null) entries.push(entry);
     }
     const reachable = names.length;
@@ -108,12 +108,12 @@ let recent: {readonly key: string; readonly until: number; readonly names: Names
 const recentMs = 15_000;
 const youngMs = 2000;
 
-function sortedNames(place: Place, folder: HeldFolder, order: ListOrder): Names {
+function sortedNames(location: Location, folder: HeldFolder, order: ListOrder): Names {
   const {dev, ino, mtimeNs, ctimeNs} = statSync(folder.here, {bigint: true});
   const key = [dev, ino, mtimeNs, ctimeNs, order.sort, order.descending, order.filter].join('\0');
   const now = Date.now();
   if (recent?.key === key && now < recent.until) return recent.names;
-  const names = readNames(place, folder, order);
+  const names = readNames(location, folder, order);
   const isSettled = Number(ctimeNs / 1_000_000n) < now - youngMs;
   recent = isSettled ? {key, until: now + recentMs, names} : null;
   return names;
@@ -121,8 +121,8 @@ function sortedNames(place: Place, folder: HeldFolder, order: ListOrder): Names 
 
 type Found = {readonly name: Buffer; readonly isFolder: boolean; readonly sortsAs: string; readonly amount: number};
 
-function readNames(place: Place, folder: HeldFolder, order: ListOrder): Names {
-  const isFirstRoot = place.roots[0] !== undefined && pathOf(place.roots[0]) === pathOf(folder.names);
+function readNames(location: Location, folder: HeldFolder, order: ListOrder): Names {
+  const isFirstRoot = location.roots[0] !== undefined && pathOf(location.roots[0]) === pathOf(folder.names);
   const wanted = comparable(order.filter);
   const found: Found[] = [];
   let [total, inFolder] = [0, 0];
@@ -171,7 +171,7 @@ function compare(a: string, b: string): number {
 }
 
 /** One entry of a held folder; null where it went away meanwhile. */
-async function entryIn(place: Place, folder: HeldFolder, name: Buffer): Promise<Entry | null> {
+async function entryIn(location: Location, folder: HeldFolder, name: Buffer): Promise<Entry | null> {
   const shown = name.toString('utf8');
   const addressable = Buffer.from(shown, 'utf8').equals(name);
   const at = folder.atBytes(name);
@@ -184,16 +184,16 @@ async function entryIn(place: Place, folder: HeldFolder, name: Buffer): Promise<
     if (errnoOf(thrown) === 'ENOENT') return null;
     throw thrown;
   }
-  const leadsTo = target === null ? null : await endOfLink(place, folder, target);
+  const leadsTo = target === null ? null : await endOfLink(location, folder, target);
   return entryOf(facts, {name: shown, path: pathOf([...folder.names, shown]), target, leadsTo, addressable});
 }
 
 /** What lies at the end of a link, gone to as every other path: within the roots, and with the user's own rights. */
-async function endOfLink(place: Place, folder: HeldFolder, target: string): Promise<LinkEnd> {
+async function endOfLink(location: Location, folder: HeldFolder, target: string): Promise<LinkEnd> {
   try {
     let names = linkTarget(folder.names, target);
     for (let links = 0; links < mostLinks; links += 1) {
-      const end = await statEntry(place, pathOf(names));
+      const end = await statEntry(location, pathOf(names));
       const {path, kind, size} = end;
       if (kind !== 'link') return {path, kind, size, refusal: null};
       names = linkTarget(parsePath(path).slice(0, -1), end.target ?? '');

@@ -5,7 +5,7 @@ import {WebRefusal} from '../../../app/web-refusal.ts';
 import {entityTag} from '../../../files/entry.ts';
 import {linkTarget, type PathNames, parsePath} from '../../../files/path-rules.ts';
 import {readFlags} from './list-folder.ts';
-import {openParent, type Place} from './walk.ts';
+import {type Location, openParent} from './walk.ts';
 
 // Which bytes of a file a request gets: the whole, a part, nothing because it is known already, or none at all (RFC 9110 §13–14). Pure.
 
@@ -64,11 +64,11 @@ export type ReadAnswer = {
 
 /** The answer, and the bytes where it has some. The file is closed when the bytes were read or given up. */
 export async function readFile(
-  place: Place,
+  location: Location,
   asked: RangeAsked & {readonly path: string},
 ): Promise<{readonly value: ReadAnswer; readonly body: AsyncGenerator<Buffer> | null}> {
   const names = parsePath(asked.path);
-  const handle = await openFile(place, names);
+  const handle = await openFile(location, names);
   try {
     const facts = await handle.stat({bigint: true});
     if (!facts.isFile()) throw new WebRefusal('not-a-file');
@@ -89,10 +89,10 @@ export async function readFile(
 }
 
 /** Opens an ordinary file. A link in the last place is followed by walking to where it leads, as every other. */
-export async function openFile(place: Place, wanted: PathNames): Promise<FileHandle> {
+export async function openFile(location: Location, wanted: PathNames): Promise<FileHandle> {
   let names = wanted;
   for (let links = 0; links <= mostLinks; links += 1) {
-    const {folder, name} = await openParent(place, names);
+    const {folder, name} = await openParent(location, names);
     try {
       const facts = await lstat(folder.at(name));
       if (facts.isSymbolicLink()) {

@@ -5,7 +5,7 @@ import {type FileHandle, lstat, statfs, unlink} from 'node:fs/promises';
 import {formatBytes} from '../../../../core/quantity.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf, uploadLifeMs} from '../../../files/path-rules.ts';
-import {checkMayPlace, openTarget, placeFile} from './change.ts';
+import {checkMayStore, openTarget, storeFile} from './change.ts';
 import {
   createUpload,
   dataName,
@@ -19,8 +19,8 @@ import {
   type UploadInfo,
   writeInfo,
   writeOffset,
-} from './upload-places.ts';
-import {errnoOf, type HeldFolder, type Place} from './walk.ts';
+} from './upload-folders.ts';
+import {errnoOf, type HeldFolder, type Location} from './walk.ts';
 
 export const mostUploads = 50;
 
@@ -53,20 +53,20 @@ export type UploadAsked = {
  * Begins an upload. What would refuse it at its end refuses it here already: a name that is taken, a folder that is not there, no room.
  */
 export async function beginUpload(
-  place: Place,
+  location: Location,
   asked: UploadAsked,
   limits: {readonly maxBytes: number; readonly now: number},
 ): Promise<UploadState> {
   if (asked.size > limits.maxBytes) throw new WebRefusal('upload-too-large', {limit: formatBytes(limits.maxBytes)});
-  const target = await openTarget(place, parsePath(asked.path));
+  const target = await openTarget(location, parsePath(asked.path));
   try {
-    checkMayPlace(target, asked.overwrite);
+    checkMayStore(target, asked.overwrite);
     const room = await statfs(target.folder.here);
     if (room.bavail * room.bsize < asked.size) throw new WebRefusal('storage-full');
   } finally {
     await target.folder.close();
   }
-  const folder = await openUploads(place);
+  const folder = await openUploads(location);
   try {
     const unfinished = await sweepUploads(folder, limits.now);
     if (unfinished.length >= mostUploads) throw new WebRefusal('uploads-too-many', {limit: mostUploads});
@@ -91,8 +91,8 @@ async function exists(at: string): Promise<boolean> {
   }
 }
 
-export async function uploadStatus(place: Place, id: string): Promise<UploadState> {
-  const folder = await openUploads(place);
+export async function uploadStatus(location: Location, id: string): Promise<UploadState> {
+  const folder = await openUploads(location);
   try {
     return await stateOf(folder, id);
   } finally {
@@ -102,11 +102,11 @@ export async function uploadStatus(place: Place, id: string): Promise<UploadStat
 
 export async function stateOf(folder: HeldFolder, id: string): Promise<UploadState> {
   const info = await readInfo(folder, id);
-  const placed = await isPlaced(folder, id, info);
-  const offset = placed ? info.size : await readOffset(folder, id);
+  const located = await isPlaced(folder, id, info);
+  const offset = located ? info.size : await readOffset(folder, id);
   const expiresAt = expiryOf((await lastTouched(folder, id)) ?? Date.parse(info.createdAt));
   const {path, size, createdAt, modified, overwrite} = info;
-  return {id, path, size, offset, createdAt, expiresAt, modified, placed, overwrite};
+  return {id, path, size, offset, createdAt, expiresAt, modified, placed: located, overwrite};
 }
 
 function expiryOf(touched: number): string {
@@ -119,8 +119,8 @@ export async function isPlaced(folder: HeldFolder, id: string, info: UploadInfo)
   return info.phase === 'placed' || !(await exists(folder.at(dataName(id))));
 }
 
-export async function listUploads(place: Place, now: number): Promise<readonly UploadState[]> {
-  const folder = await openUploads(place);
+export async function listUploads(location: Location, now: number): Promise<readonly UploadState[]> {
+  const folder = await openUploads(location);
   try {
     const states: UploadState[] = [];
     for (const id of (await sweepUploads(folder, now)).slice(0, mostUploads * 2)) {
@@ -136,8 +136,8 @@ export async function listUploads(place: Place, now: number): Promise<readonly U
   }
 }
 
-export async function giveUpUpload(place: Place, id: string): Promise<{removed: string}> {
-  const folder = await openUploads(place);
+export async function giveUpUpload(location: Location, id: string): Promise<{removed: string}> {
+  const folder = await openUploads(location);
   try {
     await readInfo(folder, id);
     await removeUpload(folder, id);
@@ -160,11 +160,11 @@ const writeBytes = 512 * 1024;
  * Pieces go to their own positions, never to "the end": two controllers that are sent the same piece write the same bytes twice.
  */
 export async function appendUpload(
-  place: Place,
+  location: Location,
   asked: {readonly id: string; readonly offset: number},
   body: AsyncIterable<Buffer>,
 ): Promise<{offset: number}> {
-  const folder = await openUploads(place);
+  const folder = await openUploads(location);
   try {
     const info = await readInfo(folder, asked.id);
     if (await isPlaced(folder, asked.id, info)) {
@@ -237,8 +237,8 @@ async function writeWhole(data: FileHandle, piece: Buffer, at: number): Promise<
 }
 
 /** Gives a complete upload its name. Doing it again changes nothing. */
-export async function finishUpload(place: Place, id: string): Promise<{path: string}> {
-  const folder = await openUploads(place);
+export async function finishUpload(location: Location, id: string): Promise<{path: string}> {
+  const folder = await openUploads(location);
   try {
     const info = await readInfo(folder, id);
     const names = parsePath(info.path);
@@ -247,11 +247,11 @@ export async function finishUpload(place: Place, id: string): Promise<{path: str
       return {path: pathOf(names)};
     }
     await checkComplete(folder, id, info);
-    const target = await openTarget(place, names);
+    const target = await openTarget(location, names);
     try {
       await writeInfo(folder, id, {...info, phase: 'placing'});
       if (!(await isSameFile(folder.at(dataName(id)), target.folder.at(target.name)))) {
-        await placeFile({folder, name: dataName(id)}, target, info.overwrite);
+        await storeFile({folder, name: dataName(id)}, target, info.overwrite);
       } else await unlink(folder.at(dataName(id)));
       await writeInfo(folder, id, {...info, phase: 'placed'});
       return {path: pathOf([...target.folder.names, target.name])};

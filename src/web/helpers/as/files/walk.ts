@@ -49,7 +49,7 @@ const folderFlags = holdOnly | constants.O_DIRECTORY | constants.O_NOFOLLOW;
 const mostLinks = 40;
 
 /** Where a user may go: the mount, the roots below it, and whether the mount must be one (false only in tests). */
-export type Place = {
+export type Location = {
   readonly mount: string;
   readonly roots: readonly PathNames[];
   readonly node: string;
@@ -95,19 +95,19 @@ export class HeldFolder {
 }
 
 /** Opens the mount. Throws `storage-missing` where nothing is mounted there: what would be written would lie on this controller alone. */
-export async function openMount(place: Place): Promise<HeldFolder> {
+export async function openMount(location: Location): Promise<HeldFolder> {
   const missing = (cause?: unknown): WebRefusal =>
-    new WebRefusal('storage-missing', {node: place.node, mount: place.mount}, cause === undefined ? {} : {cause});
+    new WebRefusal('storage-missing', {node: location.node, mount: location.mount}, cause === undefined ? {} : {cause});
   let fd: number;
   try {
-    fd = openSync(place.mount, holdOnly | constants.O_DIRECTORY);
+    fd = openSync(location.mount, holdOnly | constants.O_DIRECTORY);
   } catch (cause) {
     throw missing(cause);
   }
-  const names = place.mount.split('/').filter((name) => name !== '');
+  const names = location.mount.split('/').filter((name) => name !== '');
   const folder = new HeldFolder(names, fd);
   try {
-    if (place.mustBeMounted && fstatSync(fd).dev === statSync(path.dirname(place.mount)).dev) throw missing();
+    if (location.mustBeMounted && fstatSync(fd).dev === statSync(path.dirname(location.mount)).dev) throw missing();
     return folder;
   } catch (thrown) {
     await folder.close();
@@ -146,20 +146,24 @@ export async function enterFolder(folder: HeldFolder, name: Buffer): Promise<Hel
   return new HeldFolder([...folder.names, name.toString('utf8')], openSync(folder.atBytes(name), folderFlags));
 }
 
-export function outside(place: Place): WebRefusal {
-  return new WebRefusal('path-outside', {roots: place.roots.map(pathOf).join(', ')});
+export function outside(location: Location): WebRefusal {
+  return new WebRefusal('path-outside', {roots: location.roots.map(pathOf).join(', ')});
 }
 
 /**
  * Opens the folder of these names. A symbolic link on the way is followed only by beginning again at the root with where it leads: what
  * is opened in the end was reached from a root through real folders alone. Throws `path-outside`, `not-a-folder`, `too-many-links`.
  */
-export async function openFolder(place: Place, wanted: PathNames, spelling: Spelling = 'exact'): Promise<HeldFolder> {
+export async function openFolder(
+  location: Location,
+  wanted: PathNames,
+  spelling: Spelling = 'exact',
+): Promise<HeldFolder> {
   let names = wanted;
   for (let links = 0; links <= mostLinks; links += 1) {
-    const reached = await walk(place, names, spelling);
+    const reached = await walk(location, names, spelling);
     if (reached instanceof HeldFolder) {
-      await checkStillThere(place, reached);
+      await checkStillThere(location, reached);
       return reached;
     }
     names = reached;
@@ -168,10 +172,10 @@ export async function openFolder(place: Place, wanted: PathNames, spelling: Spel
 }
 
 /** One way from the root: the folder, or the names to try instead because there was a link. */
-async function walk(place: Place, names: PathNames, spelling: Spelling): Promise<HeldFolder | PathNames> {
-  const root = rootHolding(names, place.roots);
-  if (root === undefined) throw outside(place);
-  let folder = await openMount(place);
+async function walk(location: Location, names: PathNames, spelling: Spelling): Promise<HeldFolder | PathNames> {
+  const root = rootHolding(names, location.roots);
+  if (root === undefined) throw outside(location);
+  let folder = await openMount(location);
   try {
     for (const [at, asked] of names.entries()) {
       if (at < folder.names.length) continue;
@@ -181,7 +185,7 @@ async function walk(place: Place, names: PathNames, spelling: Spelling): Promise
       const next = await enter(folder, name);
       if (next === null) {
         // The administrator's own folders down to the root are no links.
-        if (at < root.length) throw outside(place);
+        if (at < root.length) throw outside(location);
         const target = readlinkSync(folder.at(name));
         const rest = names.slice(at + 1);
         const elsewhere = [...linkTarget(folder.names, target), ...rest];
@@ -199,22 +203,22 @@ async function walk(place: Place, names: PathNames, spelling: Spelling): Promise
 }
 
 /** A folder that was moved away while the walk went on lies elsewhere now: the kernel knows where (proc(5)). */
-export async function checkStillThere(place: Place, folder: HeldFolder): Promise<void> {
+export async function checkStillThere(location: Location, folder: HeldFolder): Promise<void> {
   const now = readlinkSync(folder.here);
   const names = now.split('/').filter((name) => name !== '');
-  if (now === pathOf(folder.names) && place.roots.some((root) => isBelow(names, root))) return;
+  if (now === pathOf(folder.names) && location.roots.some((root) => isBelow(names, root))) return;
   await folder.close();
   throw new WebRefusal('path-moved');
 }
 
 /** The folder that holds the last name, and that name. A root itself has no such folder: `root-protected`. */
 export async function openParent(
-  place: Place,
+  location: Location,
   names: PathNames,
   spelling: Spelling = 'exact',
 ): Promise<{folder: HeldFolder; name: string}> {
   const name = names.at(-1);
-  if (rootHolding(names, place.roots) === undefined) throw outside(place);
-  if (name === undefined || place.roots.some((root) => isBelow(root, names))) throw new WebRefusal('root-protected');
-  return {folder: await openFolder(place, names.slice(0, -1), spelling), name};
+  if (rootHolding(names, location.roots) === undefined) throw outside(location);
+  if (name === undefined || location.roots.some((root) => isBelow(root, names))) throw new WebRefusal('root-protected');
+  return {folder: await openFolder(location, names.slice(0, -1), spelling), name};
 }

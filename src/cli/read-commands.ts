@@ -11,7 +11,7 @@ import type {RunCommand} from './options.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
 import type {StatusDeps} from './status.ts';
 
-export function addLookCommands(program: Command, bind: Bind): void {
+export function addReadCommands(program: Command, bind: Bind): void {
   bind(program.allowExcessArguments(), async (io, options) => {
     const [word] = program.args;
     if (word !== undefined) throw unknownCommand(word, program);
@@ -31,7 +31,7 @@ export function addLookCommands(program: Command, bind: Bind): void {
       .option('--service <name>', 'one service alone: glusterfs, mariadb, redis, slurm, keepalived, web, host')
       // As the replaced script had it.
       .addOption(new Option('--format <format>').choices(['full', 'compact', 'json']).hideHelp()),
-    lookAtStatus,
+    readStatus,
   );
   bind(
     program
@@ -40,7 +40,7 @@ export function addLookCommands(program: Command, bind: Bind): void {
       .addOption(new Option('--output <format>', 'table or json').choices(['table', 'json']).default('table'))
       .option('--service <name>', 'one alone: auth, jobs, files, metrics, realtime, dashboard, monitoring, admin')
       .addOption(new Option('--format <format>').choices(['table', 'compact', 'json']).hideHelp()),
-    lookAtHealth,
+    readHealth,
   );
 }
 
@@ -66,7 +66,7 @@ function unknownCommand(word: string, program: Command): HpchaError {
 
 async function openConsole(io: CliIo, options: CommandOptions): Promise<number> {
   if (options['plain'] !== true && (!io.stdoutIsTty || !io.stdinIsTty || io.env['TERM'] === 'dumb'))
-    return lookAtStatus(io, options);
+    return readStatus(io, options);
   const {runConsoleCommand} = await import('./console.ts');
   return runConsoleCommand(io, options);
 }
@@ -77,12 +77,12 @@ const againAfterMs = 2000;
 async function withStatusDeps(
   io: CliIo,
   options: CommandOptions,
-  look: (deps: StatusDeps) => Promise<number>,
+  read: (deps: StatusDeps) => Promise<number>,
 ): Promise<number> {
   const {loadConfig} = await import('../config/load.ts');
-  const {tellWarnings} = await import('./loaded-config.ts');
+  const {printWarnings} = await import('./loaded-config.ts');
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
-  tellWarnings(io, loaded.warnings, languageOf(options, io.env));
+  printWarnings(io, loaded.warnings, languageOf(options, io.env));
   const {openTransport} = await import('../transport/open-transport.ts');
   const {sudoAnswer} = await import('./loaded-config.ts');
   const transport = openTransport(loaded.config, {
@@ -91,13 +91,13 @@ async function withStatusDeps(
     askPassword: sudoAnswer(io, loaded),
   });
   try {
-    return await look({...io, config: loaded.config, transport, now: () => Date.now()});
+    return await read({...io, config: loaded.config, transport, now: () => Date.now()});
   } finally {
     await transport.close();
   }
 }
 
-async function lookAtStatus(io: CliIo, options: CommandOptions): Promise<number> {
+async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
   const {runStatus} = await import('./status.ts');
   const wanted = {
     json: options.json,
@@ -144,7 +144,7 @@ function healthOutput(options: CommandOptions): 'json' | 'table' | 'old-json' | 
   return options['format'] === 'compact' ? 'compact' : 'table';
 }
 
-async function lookAtHealth(io: CliIo, options: CommandOptions): Promise<number> {
+async function readHealth(io: CliIo, options: CommandOptions): Promise<number> {
   const {runHealth} = await import('./health.ts');
   const wanted = {
     output: healthOutput(options),
@@ -164,22 +164,23 @@ export function addReplayCommands(program: Command, bind: Bind): void {
       .description('play what a console recorded; without a file list the recordings of this machine')
       .option('--speed <n>', 'times as fast, 0.25 to 64', speed, 1)
       .option('--judge', "judge its readings by today's rules, and show where the verdict differs"),
-    async (io, options, words) => {
+    async (io, options, args) => {
       const {listRecordings, runReplay} = await import('./replay.ts');
-      return words[0] === undefined ? listRecordings(io, options) : runReplay(io, options, words[0]);
+      return args[0] === undefined ? listRecordings(io, options) : runReplay(io, options, args[0]);
     },
   );
   const incidents = program
     .command('incidents')
     .description('what happened while a console of this machine watched')
     .option('--markdown', 'ready to paste into a ticket');
-  const tell: RunCommand = async (io, options, [id]) => (await import('./incidents.ts')).runIncidents(io, options, id);
-  bind(incidents, tell);
+  const report: RunCommand = async (io, options, [id]) =>
+    (await import('./incidents.ts')).runIncidents(io, options, id);
+  bind(incidents, report);
   bind(
     incidents
       .command('show <id>')
       .description('cause, course, gaps and what may be lost; a part of the id is enough, or "last"'),
-    tell,
+    report,
   );
   bind(
     program

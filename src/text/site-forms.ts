@@ -1,8 +1,8 @@
 // What can be done about Slurm's nodes, jobs and reservations, and about alerts, as data.
 
-import type {ActionForm} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-form.ts';
 
-export const siteOffers = [
+export const siteForms = [
   {
     id: 'slurm-node',
     title: {en: 'drain or resume nodes', ko: '노드 drain/resume'},

@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionForm} from '../../src/core/action-offer.ts';
-import {flagOf} from '../../src/core/action-offer.ts';
-import {offers} from '../../src/text/offers.ts';
+import type {ActionForm} from '../../src/core/action-form.ts';
+import {flagOf} from '../../src/core/action-form.ts';
+import {forms} from '../../src/text/action-forms.ts';
 
-const all: readonly ActionForm[] = offers;
+const all: readonly ActionForm[] = forms;
 
 describe('the list of actions', () => {
   it('names each action once, and each field of an action once', () => {

@@ -8,7 +8,7 @@ import {describe, expect, it, onTestFinished} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
 import type {Attempt} from '../../../src/core/drill/measure.ts';
 import {HpchaError} from '../../../src/core/error.ts';
-import {clearPlaces, readPlaces} from '../../../src/runner/drill/canary-places.ts';
+import {clearCanaryStores, readCanaryStores} from '../../../src/runner/drill/canary-stores.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {HostConnection} from '../../../src/transport/host.ts';
@@ -33,7 +33,7 @@ function deps(mode: 'sentinel' | 'cluster', mute: readonly string[], told: strin
       power: null,
       program: () => ({path: null, why: 'none'}),
       ask: async () => never(),
-      look: async () => never(),
+      read: async () => never(),
     },
     ...{runId: 'abcdef', state: '', cluster: 'lab', by: 'root@c1', reason: null, step: 's'},
     clock: {now: () => 0, sleep: async () => undefined},
@@ -53,7 +53,7 @@ function deps(mode: 'sentinel' | 'cluster', mute: readonly string[], told: strin
 }
 
 const read = async (mode: 'sentinel' | 'cluster', mute: readonly string[] = [], told: string[] = []) =>
-  (await readPlaces(spec, attempts, deps(mode, mute, told), new AbortController().signal)).redis;
+  (await readCanaryStores(spec, attempts, deps(mode, mute, told), new AbortController().signal)).redis;
 
 describe('the keys of a Redis cluster', () => {
   it('are what all its nodes have together', async () => {
@@ -100,6 +100,6 @@ it('cancels the jobs of drills, and none that only another job’s name speaks o
   };
   const jobs = {...built, streams: built.streams.filter(({way}) => way.kind === 'job').slice(0, 1)};
   expect(jobs.streams).toHaveLength(1);
-  await clearPlaces(jobs, [], {...made, connection}, new AbortController().signal);
+  await clearCanaryStores(jobs, [], {...made, connection}, new AbortController().signal);
   expect(readFileSync(`${prefix}/cancelled`, 'utf8')).toBe('7 10\n');
 });

@@ -8,7 +8,7 @@ const finding = (code: string, level: Finding['level']): Finding => ({code, leve
 
 function harmOf(look: () => Promise<readonly Finding[]>) {
   const told: string[] = [];
-  const support = {look: async () => ({level: 'critical' as const, findings: await look()})};
+  const support = {read: async () => ({level: 'critical' as const, findings: await look()})};
   return {harm: new Impact({support, progress: (line) => told.push(String(line))}, () => 1_234), told};
 }
 

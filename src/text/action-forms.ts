@@ -2,12 +2,12 @@
 //
 // A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
 
-import type {ActionForm} from '../core/action-offer.ts';
+import type {ActionForm} from '../core/action-form.ts';
 import {drillIds} from '../core/drill/drill.ts';
 import {managedServices} from '../core/service.ts';
-import {siteOffers} from './offers-site.ts';
+import {siteForms} from './site-forms.ts';
 
-const storageOffers = [
+const storageForms = [
   {
     id: 'restart-galera',
     title: {en: 'restart Galera, rolling', ko: 'Galera 순차 재시작'},
@@ -85,7 +85,7 @@ const storageOffers = [
       },
     ],
   },
-  ...siteOffers,
+  ...siteForms,
   {
     id: 'adopt',
     title: {en: 'take the cluster over', ko: '클러스터 인수'},
@@ -101,7 +101,7 @@ const storageOffers = [
 
 // What can be done about the virtual address, as data for menus and the command line.
 
-export const vipOffers = [
+export const vipForms = [
   {
     id: 'failover-vip',
     title: {en: 'move the VIP', ko: 'VIP 이동'},
@@ -128,7 +128,7 @@ export const vipOffers = [
 
 // What can be done about Galera, as data for menus and the command line.
 
-export const galeraOffers = [
+export const galeraForms = [
   {
     id: 'bootstrap-galera',
     title: {en: 'bring Galera back', ko: 'Galera 복구'},
@@ -144,7 +144,7 @@ export const galeraOffers = [
 
 // What can be done about the web services, as data for menus and the command line.
 
-export const webOffers = [
+export const webForms = [
   {
     id: 'reset-web-password',
     title: {en: 'new web password', ko: '웹 비밀번호 재발급'},
@@ -170,7 +170,7 @@ export const webOffers = [
 
 // Copies of the databases and the way back, as data.
 
-export const backupOffers = [
+export const backupForms = [
   {
     id: 'backup',
     title: {en: 'copy the databases', ko: '데이터베이스 백업'},
@@ -225,7 +225,7 @@ const to = {
   required: false,
 } as const;
 
-export const switchOffers = [
+export const switchForms = [
   {
     id: 'switch-redis',
     title: {en: 'move the Redis master', ko: 'Redis 마스터 이동'},
@@ -288,7 +288,7 @@ export const switchOffers = [
   },
 ] as const satisfies readonly ActionForm[];
 
-export const offers = [
+export const forms = [
   {
     id: 'phases',
     title: {en: 'converge phases', ko: '단계 설정 적용'},
@@ -387,16 +387,16 @@ export const offers = [
     services: [],
     fields: [{name: 'run', kind: 'text', title: {en: 'id of the run', ko: '실행 번호'}, required: true}],
   },
-  ...galeraOffers,
-  ...vipOffers,
-  ...switchOffers,
-  ...storageOffers,
-  ...backupOffers,
-  ...webOffers,
+  ...galeraForms,
+  ...vipForms,
+  ...switchForms,
+  ...storageForms,
+  ...backupForms,
+  ...webForms,
 ] as const satisfies readonly ActionForm[];
 
-export type ActionId = (typeof offers)[number]['id'];
+export type ActionId = (typeof forms)[number]['id'];
 
-export function offerOf(id: string): ActionForm | undefined {
-  return offers.find((offer) => offer.id === id);
+export function formOf(id: string): ActionForm | undefined {
+  return forms.find((form) => form.id === id);
 }

@@ -91,22 +91,22 @@ export class OfferedReadings {
   }
 }
 
-export function encodeUpdate(offer: PeerUpdate): string {
-  return encodeValue(offer);
+export function encodeUpdate(update: PeerUpdate): string {
+  return encodeValue(update);
 }
 
 /** Undefined where it is none. Its signature was checked before: who wrote it is this very program on a peer. */
 export function decodeUpdate(text: string): PeerUpdate | undefined {
   try {
     const value = decodeValue(text);
-    return isOffer(value) ? value : undefined;
+    return isPeerUpdate(value) ? value : undefined;
   } catch {
     // No JSON: the same as no offer.
     return undefined;
   }
 }
 
-function isOffer(value: unknown): value is PeerUpdate {
+function isPeerUpdate(value: unknown): value is PeerUpdate {
   if (typeof value !== 'object' || value === null) return false;
   const one: Partial<Record<keyof PeerUpdate, unknown>> = value;
   const numbers = [one.revision, one.now, one.changes].every((each) => typeof each === 'number');
@@ -127,10 +127,10 @@ function isReadings(value: unknown): boolean {
 /** Longer than the slowest interval and timeout together: whoever has said nothing newer is not being asked any more. */
 export const freshMs = 60_000;
 
-export type Heard = {readonly offer: PeerUpdate; readonly rttMs: number; readonly at: Instant};
+export type Received = {readonly offer: PeerUpdate; readonly rttMs: number; readonly at: Instant};
 
 /** `asked`: probes that are enabled on that controller; the others stay `none`. */
-export function foldUpdate(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}: Heard): Snapshot {
+export function foldUpdate(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}: Received): Snapshot {
   // The answer was written half a round trip ago.
   const shift = at - rttMs / 2 - offer.now;
   let folded = snapshot;
@@ -215,10 +215,10 @@ function outdated<T>(reading: Reading<T>, now: Instant): Reading<T> {
 
 /** That it answers us is our own observation; how far away it is too. Who it looks as is its own word. */
 function withReach(before: Snapshot, snapshot: Snapshot, peer: HostName, rttMs: number, at: Instant): Snapshot {
-  const told = readingOf(snapshot, 'reach', peer);
+  const reported = readingOf(snapshot, 'reach', peer);
   const known = readingOf(before, 'reach', peer);
-  if (told.kind !== 'seen' || (known.kind === 'seen' && at - known.at < reachNoteMs)) return snapshot;
-  return withHostReading(snapshot, 'reach', peer, {...told, value: {...told.value, rttMs}, at});
+  if (reported.kind !== 'seen' || (known.kind === 'seen' && at - known.at < reachNoteMs)) return snapshot;
+  return withHostReading(snapshot, 'reach', peer, {...reported, value: {...reported.value, rttMs}, at});
 }
 
 function shifted<T>(reading: Reading<T>, ms: number): Reading<T> {

@@ -24,7 +24,7 @@ import type {DrillDeps} from './drill-deps.ts';
 import {clearRedis, readRedis} from './redis-canary.ts';
 
 /** Resolves to the password of the canary's own database account. */
-export async function makePlaces(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<string> {
+export async function makeCanaryStores(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<string> {
   const password = randomBytes(18).toString('base64url');
   const [database] = hostsOf(deps, 'mariadb').filter((host) => host !== spec.target);
   if (database !== undefined) {
@@ -45,7 +45,7 @@ export async function makePlaces(spec: DrillSpec, deps: DrillDeps, signal: Abort
 type Reads = Partial<Record<CanaryService, FinalReads>>;
 
 /** Every node's own copy. A node that does not answer has no entry: silence is neither loss nor health. */
-export async function readPlaces(
+export async function readCanaryStores(
   spec: DrillSpec,
   attempts: readonly Attempt[],
   deps: DrillDeps,
@@ -80,9 +80,9 @@ async function readRows(host: HostName, deps: DrillDeps, signal: AbortSignal): P
 
 /** Name and content must agree; a file that holds something else is named as what it holds. */
 async function readFiles(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<readonly string[]> {
-  const look =
+  const probeScript =
     'cd "$1" && find . -type f -print0 | xargs -0 -r awk \'FNR==1{n=FILENAME; sub(/^\\.\\//,"",n); split(n,p,"/"); print p[1] "#" p[2] (p[2]==$0?"":"≠" $0)}\'';
-  const argv = script('hpcha-drill-files', look, fileDirectory(deps.support.config, deps.runId));
+  const argv = script('hpcha-drill-files', probeScript, fileDirectory(deps.support.config, deps.runId));
   const output = await deps.connection(host).inspector.inspect(argv, {timeoutMs: 60_000}, signal);
   if (output.exitCode !== 0) throw commandFailed(host, argv, output);
   return output.stdout.split('\n').filter((line) => line !== '');
@@ -103,7 +103,7 @@ const cancelJobs =
   '"$1"squeue --noheader --format="%i %12j" | awk \'$2 == "hpcha-drill-" {print $1}\' | xargs -r "$1"scancel';
 
 /** Best effort on each, and every failure is told: what is left has a name that says whose it is. */
-export async function clearPlaces(
+export async function clearCanaryStores(
   spec: DrillSpec,
   attempts: readonly Attempt[],
   deps: DrillDeps,

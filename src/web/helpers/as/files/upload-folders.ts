@@ -6,7 +6,7 @@ import {type FileHandle, lstat, mkdir, open, opendir, rename, unlink} from 'node
 import * as z from 'zod';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {uploadFolderName, uploadLifeMs} from '../../../files/path-rules.ts';
-import {enterFolder, errnoOf, type HeldFolder, openFolder, outside, type Place} from './walk.ts';
+import {enterFolder, errnoOf, type HeldFolder, type Location, openFolder, outside} from './walk.ts';
 
 const infoSchema = z.strictObject({
   version: z.literal(1),
@@ -29,10 +29,10 @@ export const offsetName = (id: string): string => `${id}.offset`;
 const longestInfo = 32 * 1024;
 
 /** The folder of unfinished uploads, made where it is missing. Its owner alone may look into it. */
-export async function openUploads(place: Place): Promise<HeldFolder> {
-  const [root] = place.roots;
-  if (root === undefined) throw outside(place);
-  const home = await openFolder(place, root);
+export async function openUploads(location: Location): Promise<HeldFolder> {
+  const [root] = location.roots;
+  if (root === undefined) throw outside(location);
+  const home = await openFolder(location, root);
   try {
     await mkdir(home.at(uploadFolderName), 0o700).catch((thrown: unknown) => {
       if (errnoOf(thrown) !== 'EEXIST') throw thrown;
