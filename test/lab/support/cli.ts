@@ -3,6 +3,7 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {resolve} from 'node:path';
+import {setTimeout as pause} from 'node:timers/promises';
 import {execa, type Options} from 'execa';
 
 export const program = resolve(import.meta.dirname, '../../../bin/hpcha-tui');
@@ -137,27 +138,36 @@ export type Status = {
 /** What `setup` deploys, and the machines themselves. */
 export const deployedServices = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'host'] as const;
 
-/** Polls `status` until it is ok; fails with what it last said. */
-export async function untilGreen(config: string, deadlineMs: number): Promise<Status> {
-  const end = performance.now() + deadlineMs;
-  for (;;) {
-    const {code, status} = await statusOf(config);
-    if (code === 0 && status.verdict === 'ok') return status;
-    if (performance.now() > end) {
-      throw new Error(
-        `not green after ${deadlineMs} ms: ${status.verdict}\n${status.findings.map((finding) => `${finding.level} ${finding.where} ${finding.code}: ${finding.what}`).join('\n')}`,
-      );
-    }
-  }
-}
+/** A `status` costs more than a processor second: asked without a pause it takes the time from what it waits for. */
+const statusPauseMs = 1500;
 
-/** Green but for the remark that the address moved often, which is what tests of moves do. */
-export async function untilCalm(config: string, deadlineMs = 60_000): Promise<void> {
+/** Polls `status` until `complaints` has none; fails with the last ones. */
+export async function untilStatus(
+  config: string,
+  deadlineMs: number,
+  complaints: (status: Status) => readonly string[],
+): Promise<Status> {
   const end = performance.now() + deadlineMs;
   for (;;) {
     const {status} = await statusOf(config);
-    const rest = status.findings.filter(({level, code}) => level !== 'info' && code !== 'VipFlapping');
-    if (rest.length === 0) return;
-    if (performance.now() > end) throw new Error(rest.map(({code, what}) => `${code}: ${what}`).join('\n'));
+    const left = complaints(status);
+    if (left.length === 0) return status;
+    if (performance.now() > end) throw new Error(`after ${deadlineMs} ms:\n${left.join('\n')}`);
+    await pause(statusPauseMs);
   }
+}
+
+const lineOf = ({level, where, code, what}: Status['findings'][number]): string => `${level} ${where} ${code}: ${what}`;
+
+export function untilGreen(config: string, deadlineMs: number): Promise<Status> {
+  return untilStatus(config, deadlineMs, ({verdict, findings}) =>
+    verdict === 'ok' ? [] : [verdict, ...findings.map(lineOf)],
+  );
+}
+
+/** Green but for the remark that the address moved often, which is what tests of moves do. */
+export function untilCalm(config: string, deadlineMs = 60_000): Promise<Status> {
+  return untilStatus(config, deadlineMs, ({findings}) =>
+    findings.filter(({level, code}) => level !== 'info' && code !== 'VipFlapping').map(lineOf),
+  );
 }

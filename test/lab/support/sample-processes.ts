@@ -6,6 +6,9 @@ const [, , outPath] = process.argv;
 if (outPath === undefined) throw new Error('usage: sample-processes.ts OUT');
 
 const seen = new Set<string>();
+/** For how many samples in a row each process had nothing new. */
+const quiet = new Map<string, number>();
+const samplesPerSecond = 20;
 const gaps: number[] = [];
 let last = performance.now();
 const limit = 200_000;
@@ -23,12 +26,17 @@ const timer = setInterval(() => {
   const now = performance.now();
   gaps.push(now - last);
   last = now;
-  for (const pid of readdirSync('/proc')) {
+  const pids = new Set(readdirSync('/proc'));
+  // Numbers are used again.
+  for (const pid of quiet.keys()) if (!pids.has(pid)) quiet.delete(pid);
+  for (const pid of pids) {
     if (!/^\d+$/.test(pid) || seen.size > limit) continue;
-    for (const what of ['cmdline', 'environ']) {
-      const text = readText(`/proc/${pid}/${what}`);
-      if (text !== '') seen.add(text);
-    }
+    const known = quiet.get(pid) ?? 0;
+    // Secrets would be handed to a process when it starts: one that has been the same for a second is read once a second.
+    if (known >= samplesPerSecond && gaps.length % samplesPerSecond !== 0) continue;
+    const texts = ['cmdline', 'environ'].map((what) => readText(`/proc/${pid}/${what}`));
+    quiet.set(pid, texts.every((text) => seen.has(text)) ? known + 1 : 0);
+    for (const text of texts) seen.add(text);
   }
 }, 50);
 
