@@ -2,6 +2,13 @@
 
 import {defineConfig} from 'vitest/config';
 
+const onLab = {
+  globalSetup: ['test/lab/support/take-down.ts'],
+  testTimeout: 600_000,
+  hookTimeout: 1_800_000,
+  fileParallelism: false,
+};
+
 export default defineConfig({
   test: {
     setupFiles: ['test/support/phrases-as-english.ts'],
@@ -60,12 +67,13 @@ export default defineConfig({
         test: {
           name: 'cluster',
           include: ['test/lab/cluster/**/*.test.ts'],
-          globalSetup: ['test/lab/support/take-down.ts'],
-          testTimeout: 600_000,
-          hookTimeout: 1_800_000,
-          fileParallelism: false,
-          sequence: {concurrent: false},
+          ...onLab,
         },
+      },
+      {
+        // On the same cluster: what has to happen within a moment. `npm test` runs nothing beside these.
+        extends: true,
+        test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },
       {
         // On bare machines.
@@ -73,11 +81,7 @@ export default defineConfig({
         test: {
           name: 'machines',
           include: ['test/lab/machines/**/*.test.ts'],
-          globalSetup: ['test/lab/support/take-down.ts'],
-          testTimeout: 600_000,
-          hookTimeout: 1_800_000,
-          fileParallelism: false,
-          sequence: {concurrent: false},
+          ...onLab,
         },
       },
       {

@@ -1,9 +1,12 @@
-// `npm test`: the checks and all test projects, one after another; ends with one line: `N passed, N failed`.
+// `npm test`: the checks and all test projects, in lanes side by side; ends with one line: `N passed, N failed`.
 
-import {existsSync} from 'node:fs';
-import {cpus} from 'node:os';
+import {existsSync, mkdtempSync, rmSync} from 'node:fs';
+import {cpus, tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {labName} from '../test/lab/support/deployed-lab.ts';
+import {wipe} from '../test/lab/support/take-down.ts';
 import {check, run, say, type Tally} from './test/step.ts';
-import {type Timed, vitest} from './test/vitest.ts';
+import {type Report, type Timed, vitest} from './test/vitest.ts';
 
 const long = process.argv.includes('long');
 const inCi = process.env['CI'] === 'true';
@@ -17,26 +20,48 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const wanted = (name: string): boolean => only.length === 0 || only.includes(name);
+const labProjects = long ? ['long'] : ['cluster', 'deadlines', 'machines'];
+const wanted = (name: string): boolean =>
+  only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
 /** So many files are tried again; more than that is no chance. */
 const secondTries = 6;
 
-/**
- * Runs one vitest project and adds its counts. Screens and labs have deadlines, and machines are shared: a few files that failed are
- * run once more by themselves. What fails again has failed; what passes then is named as unsteady, which is a defect to mend.
- */
+/** Of each lane its own: `runs list` and the bound of 50 runs are about a whole state directory. */
+const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
+
+/** `cluster` and `deadlines` share one deployment, which is taken down here and not by either. */
+function environmentOf(name: string): NodeJS.ProcessEnv {
+  if (name === 'cluster' || name === 'deadlines') return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
+  return name === 'machines' ? {XDG_STATE_HOME: join(states, name)} : {};
+}
+
+const toTryAgain = new Map<string, Report>();
+
+/** Runs one vitest project, if it is wanted, and adds its counts. */
 async function project(name: string, more: readonly string[] = []): Promise<void> {
+  if (!wanted(name)) return;
   say(`tests: ${name}`);
-  const first = await vitest(name, [], more);
-  const again = first.failedFiles.length > 0 && first.failedFiles.length <= secondTries ? first.failedFiles : [];
-  if (again.length > 0) say(`tests: ${name}, once more: ${again.join(' ')}`);
-  const second = again.length === 0 ? undefined : await vitest(name, again);
-  tally.passed += first.passed + (second === undefined ? 0 : Math.max(0, first.failed - second.failed));
-  tally.failed += second === undefined ? first.failed : second.failed;
-  times.push(...first.times);
-  if (second !== undefined && second.failed === 0) unsteady.push(...again);
+  const report = await vitest(name, [], more, environmentOf(name));
+  tally.passed += report.passed;
+  times.push(...report.times);
+  if (report.failedFiles.length > 0 && report.failedFiles.length <= secondTries) toTryAgain.set(name, report);
+  else tally.failed += report.failed;
   say(`tests: ${name}: done`);
+}
+
+/**
+ * Screens and labs have deadlines, and machines are shared: a few files that failed are run once more, with nothing beside them.
+ * What fails again has failed; what passes then is named as unsteady, which is a defect to mend.
+ */
+async function tryAgain(): Promise<void> {
+  for (const [name, {failedFiles, failed}] of toTryAgain) {
+    say(`tests: ${name}, once more: ${failedFiles.join(' ')}`);
+    const second = await vitest(name, failedFiles, [], environmentOf(name));
+    tally.passed += Math.max(0, failed - second.failed);
+    tally.failed += second.failed;
+    if (second.failed === 0) unsteady.push(...failedFiles);
+  }
 }
 
 /** The lab needs root on Linux. Elsewhere it is left out with one loud line, except in CI, where that is a failure. */
@@ -64,6 +89,7 @@ async function browserProject(): Promise<void> {
 }
 
 async function checks(): Promise<void> {
+  if (!wanted('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
   await check(tally, 'types', 'types', 'tsc', ['--noEmit']);
   await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '-p', 'web']);
@@ -73,19 +99,50 @@ async function checks(): Promise<void> {
 const packaged = (kinds: readonly string[]): Promise<boolean> =>
   check(tally, 'package', 'packages', 'node', ['scripts/package.ts', ...kinds]);
 
-const labs = (long ? ['long'] : ['cluster', 'machines']).filter((name) => wanted(name) || wanted('lab'));
-const built = await check(tally, 'build', 'build', 'node', ['scripts/build.ts']);
+/** What has no cluster to wait for. `made`: whether the packages are there. */
+async function withoutCluster(made: Promise<boolean>, labs: Promise<boolean>): Promise<void> {
+  await project('pure', ['--maxWorkers=100%']);
+  await project('screen');
+  if ((await made) && (await labs)) await project('machines');
+}
 
-const installs = wanted('package') && !long;
+/**
+ * The processors are the limit, so both are kept busy: while the cluster's tests wait, the others work. What has to happen within a
+ * moment comes last, when it has the machine to itself.
+ */
+async function inLanes(): Promise<void> {
+  const needsLab = labProjects.some(wanted);
+  const made = wanted('package')
+    ? packaged(['npm', 'deb'])
+    : needsLab
+      ? packaged(['executable'])
+      : Promise.resolve(false);
+  const labs = needsLab ? labIsPossible() : Promise.resolve(false);
+  const onCluster = async (): Promise<void> => {
+    if (!(await made) || !(await labs)) return;
+    await wipe(labName);
+    await project('cluster');
+  };
+  const atLeisure = async (): Promise<void> => {
+    await checks();
+    if (await made) await project('package');
+  };
+  await Promise.all([onCluster().then(atLeisure), withoutCluster(made, labs)]);
+  if ((await made) && (await labs)) await project('deadlines');
+}
 
-if (wanted('check')) await checks();
-if (wanted('pure') && !long) await project('pure', ['--maxWorkers=100%']);
-if (wanted('screen') && !long && built) await project('screen');
-// One after another: controllers have deadlines of their own, and beside other tests they took each other's processors and missed them.
-const made = built && (installs || labs.length > 0) && (await packaged(installs ? ['npm', 'deb'] : ['executable']));
-if (installs && made) await project('package');
-if (labs.length > 0 && made && (await labIsPossible())) for (const name of labs) await project(name);
-if ((only.includes('browser') || (long && only.length === 0)) && built) await browserProject();
+async function longRun(): Promise<void> {
+  await checks();
+  if (wanted('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
+}
+
+if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {
+  await (long ? longRun() : inLanes());
+  if (only.includes('browser') || (long && only.length === 0)) await browserProject();
+  await tryAgain();
+}
+if (!long && process.getuid?.() === 0 && labProjects.some(wanted)) await wipe(labName);
+rmSync(states, {recursive: true, force: true});
 
 say(`done; ${cpus().length} processors worked for ${Math.round(busySeconds() - busyBefore)} s together`);
 process.stdout.write('\nThe slowest twenty:\n');

@@ -2,7 +2,9 @@
 
 import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs';
 import {join, relative, resolve} from 'node:path';
+import {parseAst} from 'rolldown/parseAst';
 import {describe, expect, it} from 'vitest';
+import {managedServices} from '../src/core/service.ts';
 
 const src = resolve(import.meta.dirname, '../src');
 const web = resolve(import.meta.dirname, '../web');
@@ -289,6 +291,20 @@ function reachesOnlyPure(path: string, seen = new Set<string>()): boolean {
     .every(({target}) => target.startsWith('.') && reachesOnlyPure(resolve(path, '..', target), seen));
 }
 
+/** Every node of every source file. */
+const parsed = sources(src).map((path) => {
+  const nodes: SyntaxNode[] = [];
+  const visit = (node: unknown): void => {
+    if (typeof node !== 'object' || node === null) return;
+    if ('type' in node) nodes.push(node as SyntaxNode);
+    Object.values(node).forEach(visit);
+  };
+  visit(parseAst(readFileSync(path, 'utf8'), {lang: path.endsWith('x') ? 'tsx' : 'ts'}, path));
+  return {file: relative(src, path), nodes};
+});
+
+type SyntaxNode = {type: string; id?: {name?: string}; value?: string; quasis: {value: {raw: string}}[]};
+
 describe('the layout', () => {
   it('lets the browser take pure parts of core and text and types of the services, nothing else', () => {
     const files = sources(web);
@@ -342,6 +358,15 @@ describe('the layout', () => {
     ['whether a unit runs', /\.active [=!]== 'active'/, ['core/service.ts', 'actions/keepalived/candidates.ts']],
     ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['core/service.ts']],
     ['who holds the address', /\.vipOn !==? null/, ['cluster/keepalived.ts', 'probes/keepalived/']],
+    ['whether a database is Primary', /\['wsrep_cluster_status'\] [=!]==/, ['cluster/mariadb.ts']],
+    ['which role a Redis has', /\['role'\] [=!]==/, ['cluster/', 'probes/redis/', 'views/']],
+    // Two sockets with frames of their own, and ssh's keys (docs/decisions/0030-where-the-layout-stops.md).
+    [
+      'a length before bytes',
+      /readUInt32BE/,
+      ['transport/peer-protocol.ts', 'web/helpers/as/wire.ts', 'transport/host-keys.ts'],
+    ],
+    ['which sentence a string was made from', /\bphrases\b[^'\n]*from '/, ['text/stored.ts']],
     ['who writes the heartbeat of Slurm', /heartbeat\??\.index\]/, ['cluster/slurm.ts', 'probes/slurm/', 'views/']],
   ])('decides %s in one place', (_, pattern, homes) => {
     const elsewhere = sources(src)
@@ -356,10 +381,64 @@ describe('the layout', () => {
     expect(sources(src).length).toBeLessThanOrEqual(600);
   });
 
-  it('names its types with the words of the field', () => {
+  it('declares nothing by a word of its own where the field has one', () => {
     const own =
-      /\b(?:type|class) (Look|\w+Looks?|\w*(?:Vantage|Errand|Parting|Harm|Knock)\w*|(?:Action)?Offer|Standing)\b/g;
-    expect(sources(src).flatMap((path) => readFileSync(path, 'utf8').match(own) ?? [])).toEqual([]);
+      /^(vantages?|errands?|parting|harm|knock|standings?|against|weighed|untold|told|said|heard|deaf|mute)$/i;
+    const named = parsed.flatMap(({file, nodes}) =>
+      nodes
+        .filter(({type}) =>
+          /^(VariableDeclarator|FunctionDeclaration|ClassDeclaration|TSTypeAliasDeclaration)$/.test(type),
+        )
+        .map(({id}) => id?.name ?? '')
+        .filter(
+          (name) =>
+            name.split(/(?=[A-Z])/).some((part) => own.test(part)) || /^(look|Look|(Action)?Offer)s?$/.test(name),
+        )
+        .map((name) => `${file}: ${name}`),
+    );
+    expect(named).toEqual([]);
+  });
+
+  it('keeps programs in shell and Perl as files', () => {
+    const keywords =
+      /\b(if|elif) [^]*[;\n] *then\b|\b(for|while|until) [^]*[;\n] *do\b[^]*\bdone\b|\besac\b|\bmy ?[($]/;
+    const inline = parsed.flatMap(({file, nodes}) =>
+      nodes
+        .filter(({type, value}) => type === 'TemplateLiteral' || (type === 'Literal' && typeof value === 'string'))
+        .filter(({value, quasis}) => keywords.test(value ?? quasis.map((piece) => piece.value.raw).join('_')))
+        .map(() => file),
+    );
+    // Both are printed for the operator's own shell, never sent.
+    expect([...new Set(inline)].sort()).toEqual(['cli/completion.ts', 'cli/old-lines/aliases.ts']);
+  });
+
+  it('has no crumb: a file of under 40 lines of code that only one other needs', () => {
+    const importers = Map.groupBy([...sources(src), ...sources(web)].flatMap(importsOf), ({file, target}) =>
+      resolve(src, file, '..', target),
+    );
+    const crumbs = sources(src).filter((path) => {
+      const [only, ...more] = importers.get(path) ?? [];
+      const code = withoutComments(readFileSync(path, 'utf8')).replaceAll(/^import [^;]*;/gm, '');
+      // What is loaded on demand has to be a file.
+      return (
+        only?.dynamic === false &&
+        more.length === 0 &&
+        code.split('\n').filter((line) => line.trim() !== '').length < 40
+      );
+    });
+    // An action, a room of a service and a page are found by their names, however short.
+    expect(
+      crumbs.map((path) => relative(src, path)).filter((path) => !/^actions\/|^views\/.*-page/.test(path)),
+    ).toEqual([]);
+  });
+
+  it('names four services or more in no more files than it does', () => {
+    const naming = sources(src).filter((path) => {
+      const text = readFileSync(path, 'utf8');
+      return managedServices.filter((id) => new RegExp(`'${id}'|\\b${id}:|\\.${id}\\b`).test(text)).length >= 4;
+    });
+    // A new service has to stand in five of them (test/services); the others know these six.
+    expect(naming.length).toBeLessThanOrEqual(55);
   });
 
   it('has no circle of imports', () => {

@@ -26,7 +26,12 @@ const reportSchema = z.object({
 });
 
 /** Runs a project, or some of its files. A run that ends badly without a failed test counts as one failure. */
-export async function vitest(project: string, files: readonly string[], more: readonly string[] = []): Promise<Report> {
+export async function vitest(
+  project: string,
+  files: readonly string[],
+  more: readonly string[] = [],
+  env: NodeJS.ProcessEnv = {},
+): Promise<Report> {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-test-'));
   const path = join(directory, 'report.json');
   const status = await run(
@@ -34,7 +39,7 @@ export async function vitest(project: string, files: readonly string[], more: re
     'vitest',
     ['run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile=${path}`, ...more, ...files],
     // Ink draws nothing while CI is set; the children that draw must not inherit it.
-    {...process.env, NO_COLOR: '1', HPCHA_TEST_CI: process.env['CI'] === 'true' ? 'true' : 'false'},
+    {...process.env, ...env, NO_COLOR: '1', HPCHA_TEST_CI: process.env['CI'] === 'true' ? 'true' : 'false'},
   );
   const report = readReport(path);
   rmSync(directory, {recursive: true, force: true});

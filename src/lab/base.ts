@@ -1,14 +1,15 @@
-// The base system that all lab machines lie on: its recipe, and how it is built once.
+// What all lab machines share and what is built once: the base system that they lie on, and the repository that they install from.
 
 import {createHash} from 'node:crypto';
 import {chmod, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {archiveKeyring, type Mirrors} from '../bundle/apt-sources.ts';
-import {debianArch} from '../core/distribution.ts';
+import {archiveKeyring, debianSources, type Mirrors} from '../bundle/apt-sources.ts';
+import {collectPackages} from '../bundle/collect.ts';
+import {debianArch, distributionNamed} from '../core/distribution.ts';
 import type {Progress} from './context.ts';
 import {removeTree} from './disk.ts';
 import {CONFINED, run} from './host-process.ts';
-import {BASE_PACKAGES, type Release} from './packages.ts';
+import {BASE_PACKAGES, type Release, STACK_PACKAGES} from './packages.ts';
 import {fileExists, isMissing, type LabRoot} from './paths.ts';
 import {type RecipeFile, recipeOf, type Trait, traitsTitle} from './traits.ts';
 
@@ -212,4 +213,37 @@ async function applyRecipe(recipe: Recipe, target: string): Promise<void> {
   await Promise.all(['data', 'srv/apt'].map((dir) => mkdir(join(target, dir), {recursive: true})));
   for (const user of OPERATORS) await run(['chroot', target, 'useradd', '--create-home', '--shell', '/bin/bash', user]);
   for (const command of recipe.commands) await run(['chroot', target, 'sh', '-c', command]);
+}
+
+// The package repository that machines install from: the closure of the package table against the base, indexed, read-only for them.
+
+const REPO_VERSION = 1;
+
+/** Names the repository by the base it completes and the packages it holds. */
+export function repoName(kind: Kind, base: string): string {
+  return sharedName(kind, JSON.stringify([REPO_VERSION, base, STACK_PACKAGES]));
+}
+
+/** Makes sure that the repository for this base exists; returns its directory name below `repo/`. The caller holds the build lock. */
+export async function ensureRepo(context: BuildContext, base: string): Promise<string> {
+  const {root, kind, progress} = context;
+  const stamp = repoName(kind, base);
+  await mkdir(root.repo, {recursive: true, mode: 0o755});
+  await sweepPartial(root.repo);
+  if (await fileExists(join(root.repo, stamp))) return stamp;
+  progress('packages: fetching the stack and what it depends on (once)');
+  const partial = await mkdtemp(join(root.repo, 'partial-'));
+  const {packages} = await collectPackages({
+    folder: partial,
+    system: distributionNamed(kind.release)?.id ?? kind.release,
+    architecture: debianArch(process.arch),
+    sources: debianSources(context.mirrors, kind.release),
+    groups: STACK_PACKAGES,
+    installed: join(root.base, base, 'var/lib/dpkg/status'),
+    signal: context.signal,
+  });
+  await run(['chmod', '-R', 'a+rX', partial]);
+  await rename(partial, join(root.repo, stamp));
+  progress(`packages: ${Object.keys(packages).length} ready (${stamp})`);
+  return stamp;
 }

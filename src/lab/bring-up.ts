@@ -4,7 +4,7 @@ import {mkdir, readdir} from 'node:fs/promises';
 import {join} from 'node:path';
 import {hostMirrors} from '../bundle/apt-sources.ts';
 import {HpchaError} from '../core/error.ts';
-import {ensureBase, type Kind, sameKind} from './base.ts';
+import {ensureBase, ensureRepo, type Kind, sameKind} from './base.ts';
 import {powerOn} from './boot.ts';
 import {writeConfig} from './cluster-yaml.ts';
 import {DEFAULT_COMPUTE, DEFAULT_CONTROLLERS, isOn, type LabContext, type Progress, type UpOptions} from './context.ts';
@@ -13,7 +13,6 @@ import {assertSpace, prepareHost, raiseLimits, sealClock} from './host-check.ts'
 import {makeLabKeys, writeKnownHosts} from './identity.ts';
 import {assertLabName, chooseIndex, isTaken, MAX_COMPUTE, MAX_CONTROLLERS, machineSpecs} from './naming.ts';
 import {hostNetworks, makeSwitch, removeSwitch} from './network.ts';
-import {ensureRepo} from './packages.ts';
 import {fileExists, HOST_LOCK, type LabPaths, type LabRoot, labPaths, withLock} from './paths.ts';
 import {clearRemains} from './power-off.ts';
 import {kindOf, type LabState, type MachineState, readAllStates, readState, stateStore, writeState} from './state.ts';

@@ -7,7 +7,7 @@
 import {hasKorean, holdsPhrase, withKorean, withPhrases} from '../core/json.ts';
 import {Phrase} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
-import {recognizedMember} from '../text/stored.ts';
+import {withRecognized} from '../text/stored.ts';
 import type {ConsoleSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-state.ts';
 
@@ -87,12 +87,12 @@ export function encodeValue(value: unknown): string {
 /** Throws SyntaxError where the line is no JSON. */
 export function decodeValue(line: string): unknown {
   const isBilingual = hasKorean(line);
-  return JSON.parse(line, (key, one: unknown) => {
-    if (typeof one !== 'object' || one === null || !(numberKey in one))
-      return isBilingual ? withPhrases(one) : recognizedMember(key, one);
+  const value: unknown = JSON.parse(line, (_key, one: unknown) => {
+    if (typeof one !== 'object' || one === null || !(numberKey in one)) return isBilingual ? withPhrases(one) : one;
     const written = String(Reflect.get(one, numberKey));
     return /^-?\d+n$/.test(written) ? BigInt(written.slice(0, -1)) : Number(written);
   });
+  return isBilingual ? value : withRecognized(value);
 }
 
 export const recordingSchema = 1;

@@ -1,27 +1,30 @@
 // Finds the Korean for sentences that arrive finished and in English only: what earlier versions stored, the audit and the lock's
 // line of progress (docs/decisions/0025-plans-in-two-languages.md), and the errors of the option parser.
 
-import {hasKorean, parseStored} from '../core/json.ts';
+import {hasKorean, isRecord, parseStored} from '../core/json.ts';
 import {joinTexts, Phrase, type Text, translate} from '../core/message.ts';
 import {phraseOf, phrases} from './phrases.ts';
 
-/** Members that held our sentences in journals, audits, locks, reports of drills and recordings of format 1. */
-const members = new Set('title mayLose head line saw account what hint why vantageWhy doing error'.split(' '));
+/** Members that held our sentences in journals, locks, reports of drills and recordings. */
+const sentences = new Set('title mayLose line saw account what hint why vantageWhy error'.split(' '));
+/** Tables of evidence, in which single words are ours too. */
+const tables = new Set(['head', 'rows']);
+/** What is carried out or judged again, whatever its members are called. */
+const data = new Set('operation undo before after undoAfter decidedBy value facts'.split(' '));
 
 /** JSON that `storedJson` wrote, or that a version wrote which stored no Korean. Throws a SyntaxError for what is no JSON. */
 export function parseAnyStored(json: string): unknown {
-  return hasKorean(json) ? parseStored(json) : JSON.parse(json, recognizedMember);
+  return hasKorean(json) ? parseStored(json) : withRecognized(JSON.parse(json));
 }
 
-/** A reviver for JSON without Korean. */
-export function recognizedMember(name: string, value: unknown): unknown {
-  if (name === 'rows' && Array.isArray(value)) return value.map(recognizedIn);
-  return members.has(name) ? recognizedIn(value) : value;
-}
-
-function recognizedIn(value: unknown): unknown {
-  const one = (each: unknown): unknown => (typeof each === 'string' ? recognized(each) : each);
-  return Array.isArray(value) ? value.map(one) : one(value);
+/** A copy of parsed JSON with phrases where our sentences stand. `name`: the member that it is. */
+export function withRecognized(value: unknown, name = ''): unknown {
+  if (data.has(name)) return value;
+  if (typeof value === 'string')
+    return tables.has(name) || (sentences.has(name) && value.includes(' ')) ? recognized(value) : value;
+  if (Array.isArray(value)) return value.map((each) => withRecognized(each, name));
+  if (!isRecord(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([inner, member]) => [inner, withRecognized(member, inner)]));
 }
 
 /** What no template fits stays as it was written. Line by line: what a run saw mixes our words with the output of programs. */

@@ -10,13 +10,16 @@ import {planPhases} from '../../src/actions/setup.ts';
 import {buildProgram} from '../../src/cli/program.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {jsonSchema} from '../../src/config/known-keys.ts';
-import type {RunEvent} from '../../src/core/run-event.ts';
+import {languages, translate} from '../../src/core/message.ts';
+import {planHash} from '../../src/core/plan.ts';
+import type {RunEvent, RunEventOf} from '../../src/core/run-event.ts';
 import {Secret} from '../../src/core/secret.ts';
 import {statusJson} from '../../src/monitor/status-json.ts';
 import {mergeAudit, verifyAudit} from '../../src/runner/audit/chain.ts';
 import {systemClock} from '../../src/runner/clock.ts';
 import {followJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory, readMeta} from '../../src/runner/record/run-directory.ts';
+import {parseAnyStored} from '../../src/text/stored.ts';
 import {verifyPassword} from '../../src/web/auth/passwords.ts';
 import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';
 import {fakeIo} from '../cli/fake-io.ts';
@@ -111,6 +114,16 @@ describe('what 7729b70 stored', () => {
     const {events} = await readRecording(sample('recording.hpcha'));
     expect(events.length).toBeGreaterThan(50);
   });
+});
+
+it('a journal with Korean beside its sentences opens in both languages', () => {
+  const [first = ''] = readFileSync(resolve(import.meta.dirname, 'bilingual-journal.jsonl'), 'utf8').split('\n');
+  const {plan} = parseAnyStored(first) as RunEventOf<'run-started'>;
+  expect(languages.map((language) => translate(plan.title, language))).toEqual([
+    JSON.parse(first).plan.title,
+    JSON.parse(first).plan['title#ko'],
+  ]);
+  expect(planHash(plan)).toBe(JSON.parse(first).planHash);
 });
 
 describe('`status --json`', () => {

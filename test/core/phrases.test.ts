@@ -105,6 +105,15 @@ describe('what was stored in English alone', () => {
     });
   });
 
+  it('is not recognized in what is carried out, nor in a word that the program compares', () => {
+    const step = {
+      operation: {kind: 'line', line: 'stop nginx'},
+      undo: {line: 'stop nginx'},
+      reading: {why: 'not-asked'},
+    };
+    expect(spelt(parseAnyStored(JSON.stringify(step)))).toEqual(step);
+  });
+
   it.each(Object.keys(phrases))('%s: is found again when its holes are filled', (id) => {
     const names = [...id.matchAll(/\{(\w+)\}/g)].map(([, hole = ''], index) => [hole, `server${index}`]);
     const phrase = phraseOf(id, Object.fromEntries(names));

@@ -1,8 +1,8 @@
 // What machines stand on: each kind of them has its own base and packages, and one kind's never replace another's.
 
 import {describe, expect, it} from 'vitest';
-import {baseName, baseRecipe, sameKind} from '../../src/lab/base.ts';
-import {RELEASES, repoName} from '../../src/lab/packages.ts';
+import {baseName, baseRecipe, repoName, sameKind} from '../../src/lab/base.ts';
+import {RELEASES} from '../../src/lab/packages.ts';
 import {parseTraits, TRAITS} from '../../src/lab/traits.ts';
 
 const kinds = RELEASES.flatMap((release) => [

@@ -121,7 +121,7 @@ describe('setup on three bare controllers', () => {
   });
 
   it('lets the VIP answer', async () => {
-    const {status} = await statusOf(world.config);
+    const {status} = world;
     const key = `ssh-keyscan -T 3 -t ed25519 ${status.vip.address}`;
     expect(await on('server2', `${key} 2>/dev/null | wc -l`)).not.toBe('0\n');
     await on('server3', `ping -c 1 -W 2 ${status.vip.address}`);

@@ -1,11 +1,11 @@
-// Issue 3, "Acting": an account that may do nothing but the catalogue of looks sees a green cluster, and sudo refuses it the rest.
+// An account that may do nothing but the catalogue of looks sees a green cluster, and sudo refuses it the rest.
 
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {openScreen} from '../../screen/terminal.ts';
-import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
+import {cli, program, statusOf} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 
 const account = 'hpcha-watch';
@@ -15,7 +15,7 @@ let config = '';
 
 beforeAll(async () => {
   world = await deployedLab();
-  await untilGreen(world.config, 120_000);
+
   const {stdout: sudoers} = await cli(['config', 'sudoers', account, '--config', world.config]);
   const encoded = Buffer.from(`${sudoers}\n`).toString('base64');
   for (const host of controllers) {
@@ -47,12 +47,11 @@ describe('an account that may only look', () => {
   });
 
   it('sees everything that root sees: a green cluster, in the same words', async () => {
-    const asRoot = await statusOf(world.config);
     const asAccount = await statusOf(config);
     expect(asAccount.code).toBe(0);
-    const verdicts = (status: typeof asRoot) =>
-      Object.entries(status.status.services).map(([name, service]) => [name, service.verdict]);
-    expect(verdicts(asAccount)).toEqual(verdicts(asRoot));
+    const verdicts = (status: typeof world.status) =>
+      Object.entries(status.services).map(([name, service]) => [name, service.verdict]);
+    expect(verdicts(asAccount.status)).toEqual(verdicts(world.status));
   });
 
   it('watches with the console, and is told of changes as they happen', async () => {

@@ -12,8 +12,7 @@ let lab: Lab;
 let status: Status;
 
 beforeAll(async () => {
-  ({lab} = await deployedLab());
-  status = await untilGreen(lab.config, 90_000);
+  ({lab, status} = await deployedLab());
 });
 
 async function on(host: string, command: string): Promise<string> {

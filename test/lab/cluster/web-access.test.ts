@@ -2,7 +2,7 @@
 
 import {generateKeyPairSync, sign} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
-import {cli, statusOf} from '../support/cli.ts';
+import {cli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 import {administrator, type Person, person} from '../support/web-people.ts';
 import {WebVisitor} from '../support/web-visitor.ts';
@@ -21,7 +21,7 @@ let plain: Person;
 
 beforeAll(async () => {
   world = await deployedLab();
-  vip = (await statusOf(world.config)).status.vip.address;
+  vip = world.status.vip.address;
   admin = await administrator(world.config, vip);
   plain = await person(admin, {name: 'plain', role: 'user', unix: null});
 }, 1_200_000);
@@ -108,7 +108,7 @@ describe('signing in', () => {
   it('holds on every controller, and ends on every controller', async () => {
     const leaver = new WebVisitor(vip);
     await leaver.signIn(plain.name, plain.password);
-    const {status} = await statusOf(world.config);
+    const {status} = world;
     const addresses = controllers.map((host) => status.controllers[host]?.address ?? '');
     const elsewhere = addresses.map((address) => {
       const visitor = new WebVisitor(address);

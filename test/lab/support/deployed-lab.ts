@@ -5,7 +5,7 @@ import {once} from 'node:events';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {resolve} from 'node:path';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
-import {cli, statusOf, untilGreen} from './cli.ts';
+import {cli, type Status, untilGreen} from './cli.ts';
 
 /** Another lab may be named, so that several people can run these tests on one machine. */
 export const labName = process.env['HPCHA_TEST_LAB'] ?? 'hpchatest';
@@ -22,10 +22,16 @@ export type Deployment = {
   readonly samplesPath: string;
 };
 
-export type DeployedLab = {readonly lab: Lab; readonly config: string; readonly deployment: Deployment};
+/** `status`: what was said of it when it was handed over. */
+export type DeployedLab = {
+  readonly lab: Lab;
+  readonly config: string;
+  readonly deployment: Deployment;
+  readonly status: Status;
+};
 
 /**
- * The shared lab, green. Deploys it on first use; where a test before left it unwell, it has 60 s to become well by itself.
+ * The shared lab, green. Deploys it on first use; where a test before left it unwell, it has two minutes to become well by itself.
  */
 export async function deployedLab(): Promise<DeployedLab> {
   mkdirSync(cachePath, {recursive: true});
@@ -38,16 +44,13 @@ export async function deployedLab(): Promise<DeployedLab> {
   const bare = (await lab.ssh('server1', 'test -e /var/lib/hpcha')).exitCode !== 0;
   if (bare || !existsSync(recordPath)) {
     const deployment = await deploy(lab.config);
-    writeFileSync(recordPath, JSON.stringify(deployment));
     if (deployment.exitCode !== 0)
       throw new Error(`setup exited ${deployment.exitCode}\n${deployment.stdout}\n${deployment.stderr}`);
-    return {lab, config: lab.config, deployment};
+    writeFileSync(recordPath, JSON.stringify(deployment));
   }
   const deployment: Deployment = JSON.parse(readFileSync(recordPath, 'utf8'));
   await forgetTransitions(lab);
-  const {code} = await statusOf(lab.config);
-  if (code !== 0) await untilGreen(lab.config, 60_000);
-  return {lab, config: lab.config, deployment};
+  return {lab, config: lab.config, deployment, status: await untilGreen(lab.config, 120_000)};
 }
 
 /** As if ten minutes had passed: the tests before moved the address more often than a healthy cluster does. */

@@ -10,7 +10,7 @@ import {machinesName} from './machines.ts';
 /** A lab that was named is whose it is. HPCHA_KEEP_LAB is set to keep the labs from one run of a test file to the next while working on it. */
 const keeps = process.env['HPCHA_KEEP_LAB'] === '1' || process.env['HPCHA_TEST_LAB'] !== undefined;
 
-async function wipe(name: string): Promise<void> {
+export async function wipe(name: string): Promise<void> {
   if (keeps) return;
   if (name === labName) rmSync(cachePath, {recursive: true, force: true});
   const root = labRoot(process.env);

@@ -14,7 +14,6 @@ const keptStatus = async () => JSON.parse((await cli(keeping())).stdout.split('\
 
 beforeAll(async () => {
   world = await deployedLab();
-  await untilGreen(world.config, 60_000);
   keeper = spawn(program, keeping(), {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   watching = await openScreen({command: [program, '--watch', '--config', world.config]});
   await watching.see(/✔ ok · may lose 1 more controller[\s\S]*q quit/, 60_000);

@@ -1,11 +1,11 @@
-// Issue 4 on real controllers, the quick part: a measured move of the address, its repair, two operators, a changed plan, the audit.
+// Operations on real controllers: a measured move of the address, its repair, two operators, a changed plan, the audit.
 
 import {mkdtempSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {cli, startCli, statusOf, untilCalm, untilGreen} from '../support/cli.ts';
+import {cli, startCli, statusOf, untilCalm} from '../support/cli.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {expectRefused} from '../support/galera-cases.ts';
 
@@ -16,8 +16,9 @@ let vip = '';
 beforeAll(async () => {
   // A console of its own: what an older one remembers of an older cluster of that name is no matter of this test.
   process.env['XDG_STATE_HOME'] = mkdtempSync(join(tmpdir(), 'hpcha-operate-'));
-  ({lab} = await deployedLab());
-  vip = (await untilGreen(lab.config, 90_000)).vip.address;
+  const world = await deployedLab();
+  lab = world.lab;
+  vip = world.status.vip.address;
 });
 
 async function ownerNow(): Promise<string> {
