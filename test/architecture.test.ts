@@ -400,8 +400,7 @@ describe('the layout', () => {
   });
 
   it('keeps programs in shell and Perl as files', () => {
-    const keywords =
-      /\b(if|elif) [^]*[;\n] *then\b|\b(for|while|until) [^]*[;\n] *do\b[^]*\bdone\b|\besac\b|\bmy ?[($]/;
+    const keywords = /\b(if|elif) .*[;\n] *then\b|\b(for|while|until) .*[;\n] *do\b.*\bdone\b|\besac\b|\bmy ?[($]/s;
     const inline = parsed.flatMap(({file, nodes}) =>
       nodes
         .filter(({type, value}) => type === 'TemplateLiteral' || (type === 'Literal' && typeof value === 'string'))

@@ -1,4 +1,4 @@
-// The web services of one controller under load (issue 5, done-when 4): 500 sockets and 200 requests a second, on a deployed lab.
+// The web services of one controller under load: 500 sockets and 200 requests a second, on a deployed lab.
 
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';

@@ -9,7 +9,7 @@ import type {PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type ProbeId, polledProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
-import type {Action, ActionContext} from './action.ts';
+import type {ActionContext} from './action.ts';
 import {aimsOf, drillById, roleNames, rolesOf} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/faults.ts';
 import {step} from './step.ts';
@@ -266,5 +266,3 @@ function lossOf(definition: DrillDefinition): Text {
       );
   }
 }
-
-export const drillAction: Action<DrillInput> = {id: 'drill', needs: drillNeeds, plan: planDrill};

@@ -6,7 +6,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
-import type {Action, ActionContext} from './action.ts';
+import type {ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import {type Scenario, type TestName, testNames} from './test/scenario.ts';
 import {backupScenario} from './test/scenarios.ts';
@@ -82,5 +82,3 @@ function unseenController(host: string, reading: ReturnType<typeof readingOf<'re
   const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params: {why}};
 }
-
-export const testAction: Action<TestInput> = {id: 'test', needs: testNeeds, plan: planTest};

@@ -17,16 +17,6 @@ export type CliIo = {
   readonly signal: AbortSignal;
 };
 
-/** Flags that every command knows; they stand before or after its own words. */
-export type CommonOptions = {
-  readonly config?: readonly string[];
-  readonly json?: boolean;
-  readonly color?: boolean;
-  readonly timeout?: number;
-  readonly verbose?: boolean;
-  readonly lang?: 'en' | 'ko';
-};
-
 // The real world behind CliIo: this process's streams, its terminal, its signals.
 
 /** The io of this process. `signal` aborts on the first SIGINT, SIGTERM or SIGHUP; the second SIGINT ends at once. */

@@ -18,13 +18,6 @@ export type Output = {
 /** A row as text: column name → value, NULL as null. */
 export type SqlRow = Readonly<Record<string, string | null>>;
 
-/** How to reach a SQL server through the host. */
-export type SqlTarget =
-  /** The local server's unix socket as the login user (root: unix_socket authentication, no password). */
-  | {readonly kind: 'socket'}
-  /** 127.0.0.1:3306 on the host, with an account whose password the transport was given by name. */
-  | {readonly kind: 'account'; readonly user: string; readonly secret: string};
-
 /** Nested arrays of text, as RESP has them. */
 export type RedisReply = string | number | null | readonly RedisReply[];
 

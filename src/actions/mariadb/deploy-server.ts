@@ -270,5 +270,5 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
 /** The `unless` of whatever makes a Primary component. */
 export const isPrimaryAlready: ExecOperation['unless'] = {
   argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-  expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\s+Primary$'},
+  expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
 };

@@ -13,8 +13,6 @@ export type Section = {
   readonly lines: readonly Line[];
 };
 
-export type SectionsPage = {readonly rows: readonly Row[]; readonly items: readonly string[]};
-
 type Located = {readonly section: Section; readonly line: Line; readonly first: boolean};
 
 /** From this width on two panes are more than one. */

@@ -226,7 +226,7 @@ function healLines(context: SectionContext): readonly Line[] {
   const line = (id: string, title: string, show: (width: number) => FactText): Line => ({
     key: readingItem('glusterfs', 'cluster', id),
     row: (width, here) => {
-      const {text: text, tone} = show(width - 22);
+      const {text, tone} = show(width - 22);
       return [cell(title, 22, style, here ? 'strong' : 'dim'), span(text, tone)];
     },
   });
