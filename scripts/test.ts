@@ -123,11 +123,10 @@ async function inLanes(): Promise<void> {
     await wipe(labName);
     await project('cluster');
   };
-  const atLeisure = async (): Promise<void> => {
-    await checks();
+  const installations = async (): Promise<void> => {
     if (await made) await project('package');
   };
-  await Promise.all([onCluster().then(atLeisure), withoutCluster(made, labs)]);
+  await Promise.all([checks(), onCluster().then(installations), withoutCluster(made, labs)]);
   if ((await made) && (await labs)) await project('deadlines');
 }
 

@@ -143,3 +143,24 @@ export function hostSlack(set: readonly GlusterBrickFacts[], layout: Layout): nu
   });
   return Math.max(0, fatal);
 }
+
+/** The replica set that is worst off without that machine. `spare`: machines that it could lose then; -1 where it takes no writes. */
+export function volumeWithout(
+  bricks: readonly GlusterBrickFacts[],
+  layout: Layout,
+  host: HostName,
+): {readonly left: number; readonly count: number; readonly quorum: number; readonly spare: number} | undefined {
+  const {disperse} = layout;
+  const after = bricks.map((brick) => ({
+    ...brick,
+    online: brick.online && brick.untold !== true && brick.host !== host,
+  }));
+  const sets = brickSets(after, layout).map((set) => {
+    const quorum = disperse === undefined ? majorityOf(set.length) : disperse.count - disperse.redundancy;
+    // One copy of two takes writes where no quorum is set, and splits its brain at the next fault: nobody is led there.
+    const byMajority = {...layout, options: {'cluster.quorum-type': 'fixed', 'cluster.quorum-count': String(quorum)}};
+    const spare = Math.min(...[layout, byMajority].map((rule) => (hasQuorum(set, rule) ? hostSlack(set, rule) : -1)));
+    return {left: set.filter(({online}) => online).length, count: set.length, quorum, spare};
+  });
+  return sets.toSorted((a, b) => a.spare - b.spare)[0];
+}

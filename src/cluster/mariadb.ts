@@ -4,7 +4,7 @@ import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {GaleraFacts} from '../core/facts/services.ts';
 import type {Reading} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
+import {type HostName, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
 // Who is in a Galera component, as one of its members lists it.
@@ -145,6 +145,14 @@ export function inPrimary(status: Status | null | undefined): boolean {
 /** The server takes reads and writes: of the Primary component, Synced (4) or giving a copy to another (2). Joined (3) still catches up. */
 export function serves(status: Status): boolean {
   return inPrimary(status) && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
+}
+
+/**
+ * Members that may vanish at once from a Primary component of that size (3→1, 2→0), but never the last that serves: an arbitrator
+ * holds no data. Negative where none serves.
+ */
+export function galeraSlack(size: number, serving: number): number {
+  return Math.min(size - majorityOf(size), serving - 1);
 }
 
 /** Members of `gcomm://a,b:4567,c?options`; null where it is no such address. */

@@ -192,11 +192,6 @@ export function clusterTolerance(services: Readonly<Record<ServiceId, ServiceVer
   return least;
 }
 
-/** Galera: members that may vanish at once from the current Primary component of that size (3→1, 2→0, 1→0). */
-export function galeraTolerance(size: number): number {
-  return Math.max(0, size - majorityOf(size));
-}
-
 /** Votes beyond a majority of `all` voters; negative majorities are zero. */
 export function majoritySlack(good: number, all: number): number {
   return Math.max(0, good - majorityOf(all));

@@ -10,6 +10,7 @@ import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
 import type {HostFacts} from '../../src/core/facts/host.ts';
 import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/core/facts/services.ts';
 import {type PlanResult, planHash} from '../../src/core/plan.ts';
+import {seenValue} from '../../src/core/reading.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {findingText} from '../../src/text/findings.ts';
 import {
@@ -392,6 +393,35 @@ describe('taking a controller out', () => {
       'PartVolume@server2',
       'PartHealing@server2',
     ]);
+  });
+
+  it('counts the bricks of each replica set, as the tolerance of status does, and not those of the whole volume', () => {
+    const codes = (offline: readonly number[]): readonly string[] => {
+      const whole = withVolume(healthy());
+      const facts = seenValue(whole.shared.glusterVolume);
+      if (facts?.volume == null) throw new Error('no volume');
+      const bricks = [...facts.volume.bricks, ...facts.volume.bricks].map((brick, index) => ({
+        ...brick,
+        online: !offline.includes(index),
+      }));
+      const glusterVolume = seen({...facts, volume: {...facts.volume, bricks}});
+      return drainEffects({...whole, shared: {...whole.shared, glusterVolume}}, config, 'server2')
+        .filter(({service}) => service === 'glusterfs')
+        .map(({code}) => code);
+    };
+    expect(codes([])).toEqual(['PartNoSpare']);
+    // Three of six would be left, and one of the second set.
+    expect(codes([5])).toEqual(['PartVolume']);
+    expect(codes([4])).toEqual(['PartNoSpare']);
+  });
+
+  it('does not let the last database go that serves, whatever majority stays', () => {
+    const joined = seen(running({wsrep_local_state: '3', wsrep_local_state_comment: 'Joined'}));
+    const snapshot = withReadings(healthy(), 'mariadb', {server1: joined, server3: joined});
+    expect(drainEffects(snapshot, config, 'server2')).toContainEqual(
+      expect.objectContaining({code: 'PartLastServer', level: 'critical'}),
+    );
+    expect(drainEffects(snapshot, config, 'server1').map(({code}) => code)).not.toContain('PartLastServer');
   });
 
   it('takes no silence for "nothing to heal": a long backlog is what takes too long to count', () => {

@@ -1,13 +1,14 @@
 // Leaving Gluster: all of it, when nobody uses it any more, or one controller for a while, with its way back.
 
 import {programText} from '../../assets.ts';
+import {volumeWithout} from '../../cluster/glusterfs.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
@@ -88,14 +89,13 @@ function volumeEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName
   if (holds && reading.kind === 'lost') return [unknown];
   const volume = seenValue(reading)?.volume;
   if (volume == null || !holds) return [];
-  const online = volume.bricks.filter((brick) => brick.online && brick.untold !== true);
-  const left = online.filter((brick) => brick.host !== host).length;
-  const quorum = majorityOf(volume.replicaCount);
-  const count = volume.bricks.length;
+  const after = volumeWithout(volume.bricks, volume, host);
+  if (after === undefined) return [unknown];
+  const {spare, ...set} = after;
   return [
-    ...(left < quorum ? [make('glusterfs', 'PartVolume', 'critical', {left, count, quorum})] : []),
-    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, left >= quorum ? [unknown] : [], make)),
-    ...(left === quorum ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
+    ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : []),
+    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
+    ...(spare === 0 ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
   ];
 }
 

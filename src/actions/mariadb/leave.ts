@@ -1,7 +1,7 @@
 // Leaving Galera: all nodes one at a time, the last one recorded; or one controller for a while, with its way back.
 
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
+import {arbitratorOf, galeraSize, galeraSlack, serves} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -118,7 +118,10 @@ function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostNa
   const left = size - 1;
   const majority = majorityOf(size);
   if (left < majority) return [make('mariadb', 'PartDatabase', 'critical', {left, size})];
-  return left - majorityOf(left) < 1 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
+  const serving = primary.filter((each) => each.host !== host && serves(each.facts.status ?? {})).length;
+  const spare = galeraSlack(left, serving);
+  if (spare < 0) return [make('mariadb', 'PartLastServer', 'critical')];
+  return spare === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
 }
 
 /**

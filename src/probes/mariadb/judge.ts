@@ -1,6 +1,15 @@
 // Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
 
-import {type GaleraView, galeraView, isArbitrator, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
+import {
+  type GaleraView,
+  galeraSlack,
+  galeraView,
+  isArbitrator,
+  isGalera,
+  lists,
+  mainView,
+  serves,
+} from '../../cluster/mariadb.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
@@ -10,7 +19,6 @@ import type {Cell} from '../../core/verdict.ts';
 import {verbatim, word} from '../../text/cells.ts';
 import {
   confirmation,
-  galeraTolerance,
   type JudgeInput,
   type JudgePart,
   levelOn,
@@ -149,12 +157,11 @@ function wordOf(facts: GaleraFacts): Message {
   return facts.unit.active === 'activating' ? word('starting') : word('galera.silent');
 }
 
-/** Members that may vanish at once, but never the last server that can answer: an arbitrator holds no data. */
 function toleranceOf(view: GaleraView): number | null {
   const size = primarySize(view);
   if (size === null) return clusterVerdict(view) === 'unobservable' ? null : 0;
-  const serving = view.primaries.filter(({status}) => ['4', '2'].includes(status['wsrep_local_state'] ?? '')).length;
-  return Math.max(0, Math.min(galeraTolerance(size), serving - 1));
+  const serving = view.primaries.filter(({status}) => serves(status)).length;
+  return Math.max(0, galeraSlack(size, serving));
 }
 
 const spreadWarning = 1_000n;

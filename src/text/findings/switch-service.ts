@@ -143,6 +143,10 @@ export const switchServiceMessages: Messages = {
     en: 'Galera would be left with {left} of {size} members, no majority: the database would stop. Bring the others back first.',
     ko: 'Galera 멤버가 {size}대 중 {left}대만 남아 과반이 되지 않습니다. 이 컨트롤러를 빼면 데이터베이스가 멈추게 됩니다. 다른 노드를 먼저 복구하십시오.',
   },
+  PartLastServer: {
+    en: 'No other database server is Synced: the rest would keep its majority and answer nobody. Wait until another one is.',
+    ko: 'Synced 상태인 다른 데이터베이스 서버가 없습니다. 이 컨트롤러를 빼면 과반은 유지되지만 질의에 응답할 서버가 없게 됩니다. 다른 서버가 Synced가 될 때까지 기다리십시오.',
+  },
   PartVolume: {
     en: 'The volume would be left with {left} of {count} bricks, below its quorum of {quorum}: writes would stop. Bring the others back first.',
     ko: '볼륨의 브릭이 {count}개 중 {left}개만 남아 쿼럼 {quorum}에 못 미칩니다. 이 컨트롤러를 빼면 쓰기가 멈추게 됩니다. 다른 브릭을 먼저 복구하십시오.',
