@@ -24,7 +24,7 @@ const batchMs = 250;
 
 export type LogListener = {
   onLines(lines: readonly LogLine[]): void;
-  onSource(host: HostName, open: boolean, why: Text | null): void;
+  readonly onSource: (host: HostName, open: boolean, why: Text | null) => void;
 };
 
 export function followLogs(

@@ -170,7 +170,7 @@ export type ChangeWatchDeps = {
   /** Without keys: everything. */
   poke(keys: readonly string[] | undefined): void;
   /** Told whenever the streams of a controller begin or cease to be heard. */
-  reported(host: HostName, open: boolean, why: Text | null): void;
+  readonly reported: (host: HostName, open: boolean, why: Text | null) => void;
 };
 
 /** Of those who told of the change: behind the costly questions about everything else their answers would wait. */

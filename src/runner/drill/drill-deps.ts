@@ -53,7 +53,7 @@ export type DrillDeps = {
   readonly secrets: SecretValues;
   connection(host: HostName): HostConnection;
   emit(event: RunEventBody): void;
-  progress(line: Text): void;
+  readonly progress: (line: Text) => void;
   stopRequested(): Text | null;
   /** Carries out a plan's steps under this run's lock; rejects where one fails. */
   carryOut(answer: PlanResult, signal: AbortSignal): Promise<void>;

@@ -36,7 +36,7 @@ export type ClusterLock = {
   readonly hosts: readonly HostName[];
   readonly epoch: number;
   /** Gives a sign on every controller that holds it, and hears whether it is still ours. */
-  heartbeat(doing: Text, timeoutMs: number): Promise<LockAnswer>;
+  readonly heartbeat: (doing: Text, timeoutMs: number) => Promise<LockAnswer>;
   release(signal: AbortSignal): Promise<void>;
 };
 

@@ -24,7 +24,7 @@ export type ApplyContext = InspectContext & {
   /** What is left of the step's time, in milliseconds. */
   readonly timeoutMs: number;
   /** A line for the journal and the screen while it runs. */
-  progress(line: Text): void;
+  readonly progress: (line: Text) => void;
   /** Carries out a drill; absent where the Runner was not given what that takes. */
   readonly drill?: (spec: DrillSpec, signal: AbortSignal) => Promise<Applied>;
 };

@@ -97,7 +97,7 @@ export type Style = {
   /** A text of the console's own catalogue. */
   text<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
   /** A text that came with the data in both languages: a judge's word or line. */
-  read(text: Text | Message): string;
+  readonly read: (text: Text | Message) => string;
   finding(finding: Finding): string;
 };
 

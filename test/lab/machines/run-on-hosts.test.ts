@@ -48,7 +48,7 @@ function request(opId: string) {
 
 function acting(host: string, progress: (line: string) => void = () => undefined): ApplyContext {
   const {inspector, writer} = connection(host);
-  return {inspector, writer, secrets, permit, timeoutMs: 240_000, progress};
+  return {inspector, writer, secrets, permit, timeoutMs: 240_000, progress: (line) => progress(String(line))};
 }
 
 describe('the lock', () => {
