@@ -7,7 +7,7 @@ import {flagOf} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
 import {Phrase, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';

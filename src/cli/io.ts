@@ -2,7 +2,7 @@
 
 import {Writable} from 'node:stream';
 import {HpchaError} from '../core/error.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 
 export type CliIo = {
   readonly stdout: (text: string) => void;

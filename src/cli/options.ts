@@ -4,7 +4,7 @@ import type {Command, Option} from 'commander';
 import type {ThemeName} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 
 /** The flags that every command knows, wherever they stand, and the command's own beside them. commander has checked their values. */

@@ -4,7 +4,7 @@ import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
 import {addCompletionCommand} from './completion.ts';

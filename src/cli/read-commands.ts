@@ -5,7 +5,7 @@ import {findConfig} from '../config/find-config.ts';
 import {nearestWord} from '../config/nearest.ts';
 import {HpchaError} from '../core/error.ts';
 import {joinTexts} from '../core/message.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import type {RunCommand} from './options.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';

@@ -1,8 +1,7 @@
 // How many bricks may still go: quorum of each replica set and of the pool (docs/services.md#gluster-quorum).
 
 import type {ControllerConfig} from '../config/schema.ts';
-import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
-import {entryOf} from '../core/gluster-peer.ts';
+import type {GlusterBrickFacts, GlusterFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
 import type {Text} from '../core/message.ts';
 import {type HostName, isRunning, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
@@ -163,4 +162,21 @@ export function volumeWithout(
     return {left: set.filter(({online}) => online).length, count: set.length, quorum, spare};
   });
   return sets.toSorted((a, b) => a.spare - b.spare)[0];
+}
+
+// Finding a controller among the peers that a glusterd lists.
+
+/** By uuid where the other told its own, else by name: a pool may know its members by address. */
+export function entryOf(
+  peers: readonly GlusterPeerFacts[],
+  target: {readonly hostname: HostName; readonly ip_address: string},
+  uuid: string | null,
+): GlusterPeerFacts | undefined {
+  return (
+    peers.find((peer) => uuid !== null && peer.uuid === uuid) ??
+    peers.find(
+      (peer) =>
+        [target.hostname, target.ip_address].includes(peer.hostname) || peer.hostname.startsWith(`${target.hostname}.`),
+    )
+  );
 }

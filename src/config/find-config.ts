@@ -3,7 +3,7 @@
 import {existsSync, readdirSync} from 'node:fs';
 import {basename, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
-import {t} from '../text/phrases.ts';
+import {t} from '../text/phrases/command-line.ts';
 import type {Variables} from './substitute.ts';
 
 export const configFileName = 'my_multihead_cluster.yaml';

@@ -175,3 +175,15 @@ export function definePhrases<const Table extends Readonly<Record<string, string
 ): Table {
   return table;
 }
+
+/** The functions that make phrases of such a catalogue. */
+export function phraseMaker<Table extends Readonly<Record<string, string>>>(korean: Table) {
+  /** For an id that came back as a string, as from a schema of zod. One that is not in the catalogue is the same in both languages. */
+  const phraseOf = (id: string, params?: Params): Phrase => {
+    const message = {en: id, ko: Object.hasOwn(korean, id) ? (korean[id] ?? id) : id};
+    return new Phrase(params === undefined ? id : fill(message, 'en', params), () => fill(message, 'ko', params));
+  };
+  /** `t('stop {unit}', {unit})`. The compiler refuses a sentence that has no Korean, and a hole without a value. */
+  const t = <Id extends keyof Table & string>(id: Id, ...[params]: ParamsOf<Id>): Phrase => phraseOf(id, params);
+  return {t, phraseOf};
+}

@@ -1,7 +1,7 @@
 // heal-gluster: starts bricks and waits for the heal; settle-gluster-entry: decides what the heal cannot.
 
 import {programText} from '../../assets.ts';
-import {entryOf} from '../../core/gluster-peer.ts';
+import {entryOf} from '../../cluster/glusterfs.ts';
 import type {Check} from '../../core/operation.ts';
 import type {PlanResult, Stage} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';

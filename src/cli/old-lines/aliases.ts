@@ -1,7 +1,7 @@
 // The one table of what people typed before: names of the replaced scripts, their flags, and their names for services and phases.
 
 import type {Text} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../text/phrases/command-line.ts';
 
 /** What an old word means today. */
 export type Meaning =

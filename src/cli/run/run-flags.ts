@@ -2,7 +2,7 @@
 
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../text/phrases/command-line.ts';
 import type {CommandOptions} from '../options.ts';
 
 export type RunFlags = {

@@ -50,7 +50,6 @@ const values = definePhrases({
   '{name} is not a variable name': '{name}은(는) 변수 이름이 아님',
   'known here: {keys}': '여기서 쓸 수 있는 키: {keys}',
   'known: {names}': '있는 이름: {names}',
-  'did you mean {word}?': '혹시 {word}입니까?',
   'this is not JSON': 'JSON이 아닙니다',
 });
 
@@ -186,7 +185,6 @@ const file = definePhrases({
   'correct the file, then: {command}': '파일을 고친 뒤 실행하십시오: {command}',
   // A path may have a space in it, which no name has.
   'warning: {what}': '경고: {what}',
-  'there is no such file': '그런 파일이 없음',
   'hpcha-tui config init writes an example; --config FILE names another':
     'hpcha-tui config init으로 예제를 만들거나 --config FILE로 다른 파일을 지정하십시오',
   'this is not a file': '파일이 아님',

@@ -75,8 +75,6 @@ export const lifecycleTexts = definePhrases({
   'Nothing: what is there stays beside it under another name.': '없음: 지금 있는 것은 다른 이름으로 옆에 남습니다.',
   'Nothing on these bare machines. Jobs that waited at the time of the snapshot will run.':
     '빈 서버이므로 없음. 스냅샷 당시 대기하던 작업은 실행됩니다.',
-  'the command node changes the file and the cluster together': 'node 명령이 파일과 클러스터를 함께 바꿉니다',
-  'Redis is part of every snapshot in backup.repository': 'Redis는 backup.repository의 모든 스냅샷에 포함됩니다',
   'looked at {done} of {total} nodes': '노드 {total}대 중 {done}대 확인',
 
   'nothing was changed, because the file would have this afterwards:':

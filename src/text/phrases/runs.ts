@@ -172,24 +172,11 @@ const inputs = definePhrases({
   '{account} is no name of a Unix account': '{account}은(는) Unix 계정 이름이 아닙니다',
   'there is no drill {drill}': '{drill} 훈련이 없습니다',
   'there is no run {run}': '실행 {run}이(가) 없습니다',
-  'one of: {names}': '다음 중 하나: {names}',
   'all, or one of: {names}': 'all 또는 다음 중 하나: {names}',
   'phases {from} to {to}: expected two numbers from 0 to 7, in order':
     '단계 {from}~{to}: 0부터 7까지의 두 수를 순서대로',
   'no drill was named': '훈련을 지정하지 않았습니다',
   'which controller?': '어느 컨트롤러입니까?',
-  'the word {word} is not understood here': '여기서는 {word}(이)라는 말을 쓰지 않습니다',
-  'hpcha-tui {command} --help lists its flags': 'hpcha-tui {command} --help로 플래그를 볼 수 있습니다',
-  '{flag} was given twice: it takes one value': '{flag}이(가) 두 번 지정되었습니다. 값은 하나만 줄 수 있습니다',
-  'for several values, run the command once for each': '값이 여럿이면 값마다 명령을 한 번씩 실행하십시오',
-  'several files were given ({files}), and only the console takes more than one':
-    '파일이 여럿 지정되었습니다({files}). 둘 이상은 콘솔에서만 쓸 수 있습니다',
-  '--watch can only look, and this changes something': '--watch는 보기만 할 수 있는데 이 명령은 무언가를 바꿉니다',
-  'leave out --watch; an alias or a script may have added it':
-    '--watch를 빼십시오. alias나 스크립트가 덧붙였을 수 있습니다',
-  'no flag may stand before it; nothing was done': '앞에 플래그를 둘 수 없습니다. 아무것도 하지 않았습니다',
-  'name one; an alias or a script may have added the other':
-    '하나만 지정하십시오. alias나 스크립트가 다른 하나를 덧붙였을 수 있습니다',
 });
 
 export const runTexts = {

@@ -65,7 +65,6 @@ export const siteTexts = definePhrases({
   'write the units of the inventory': '프로그램 목록 유닛 작성',
   'list programs and images': '프로그램과 이미지 목록 작성',
   'keep that list current': '목록 자동 갱신 설정',
-  'at most 500 characters': '500자 이하여야 합니다',
   'kept: every controller answered just now; the oldest reading is {age} old':
     '유지 중인 연결: 모든 컨트롤러가 방금 응답했습니다. 가장 오래된 측정값은 {age} 전입니다',
 });

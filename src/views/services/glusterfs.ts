@@ -1,7 +1,7 @@
 // The screen of GlusterFS: who sees whom, the bricks, how healing goes, what quorum asks for, and every mount.
 
+import {entryOf} from '../../cluster/glusterfs.ts';
 import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
-import {entryOf} from '../../core/gluster-peer.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
