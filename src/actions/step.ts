@@ -3,7 +3,7 @@
 import {programText} from '../assets.ts';
 import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
-import type {Text} from '../core/message.ts';
+import {type Text, translate} from '../core/message.ts';
 import type {Check, ExecOperation, Operation} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
 import type {Content} from '../core/secret.ts';
@@ -68,7 +68,7 @@ const lastByTitle = new Map<string, SharedParts>();
 
 /** What ten thousand machines get alike is held in memory once. */
 function sharedParts({title, operation, after = noChecks}: StepSpec): SharedParts {
-  const english = String(title);
+  const english = translate(title, 'en');
   const last = lastByTitle.get(english);
   if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
   if (lastByTitle.size > 1000) lastByTitle.clear();

@@ -89,7 +89,8 @@ export async function runLogs(io: CliIo, options: CommandOptions): Promise<numbe
   const wanted = (line: LogLine): boolean => line.at >= oldest && matcherOf(filter)(line);
   const transport = openTransport(loaded.config, {secrets: loaded.secrets, askPassword: sudoAnswer(io, loaded)});
   try {
-    if (options['follow'] === true) return await follow({io, transport, hosts, span, wanted, print});
+    if (options['follow'] === true)
+      return await follow({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
     return await once({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
   } finally {
     await transport.close();
@@ -134,14 +135,14 @@ async function once({io, transport, hosts, span, wanted, print}: Job, language: 
 }
 
 /** Until Ctrl-C. */
-function follow({io, transport, hosts, span, wanted, print}: Job): Promise<number> {
+function follow({io, transport, hosts, span, wanted, print}: Job, language: Language): Promise<number> {
   return new Promise((resolve) => {
     const stop = followLogs(transport, hosts, span, {
       onLines(lines) {
         for (const line of lines.filter(wanted).sort((a, b) => a.at - b.at)) print(line);
       },
       onSource(host, open, why) {
-        if (!open) io.stderr(`${host} is not heard: ${why ?? ''}\n`);
+        if (!open) io.stderr(`${t('{host} is not heard: {why}', {host, why: why ?? ''})[language]}\n`);
       },
     });
     const done = (): void => {

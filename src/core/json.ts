@@ -7,7 +7,9 @@ const tag = '#ko';
 
 /** `JSON.stringify` that keeps both languages of every phrase. */
 export function storedJson(value: unknown, indent?: number): string {
-  return JSON.stringify(value, (_name, member: unknown) => withKorean(member), indent);
+  // Most lines of a journal are flat, and a replacer would cost more than all the rest.
+  const isFlat = isRecord(value) && Object.values(value).every((member) => typeof member !== 'object');
+  return JSON.stringify(value, isFlat ? undefined : (_name, member: unknown) => withKorean(member), indent);
 }
 
 /** The way back. Throws a SyntaxError for what is no JSON. */
@@ -27,11 +29,11 @@ export function jsonOrUndefined(text: string, parse: (json: string) => unknown =
 
 /** One level of `storedJson`, for a replacer that does more. */
 export function withKorean(value: unknown): unknown {
-  if (!isRecord(value)) return value;
+  if (!isRecord(value) || !Object.values(value).some(holdsPhrase)) return value;
   const tagged = Object.entries(value)
     .filter(([, member]) => holdsPhrase(member))
     .map(([name, member]) => [name + tag, koreanOf(member)]);
-  return tagged.length === 0 ? value : {...value, ...Object.fromEntries(tagged)};
+  return {...value, ...Object.fromEntries(tagged)};
 }
 
 /** One level of `parseStored`, for a reviver that does more. */

@@ -178,12 +178,27 @@ export function definePhrases<const Table extends Readonly<Record<string, string
 
 /** The functions that make phrases of such a catalogue. */
 export function phraseMaker<Table extends Readonly<Record<string, string>>>(korean: Table) {
+  // A plan says the same for each of ten thousand machines.
+  const newest = new Map<string, {readonly params: Params; readonly phrase: Phrase}>();
   /** For an id that came back as a string, as from a schema of zod. One that is not in the catalogue is the same in both languages. */
-  const phraseOf = (id: string, params?: Params): Phrase => {
-    const message = {en: id, ko: Object.hasOwn(korean, id) ? (korean[id] ?? id) : id};
-    return new Phrase(params === undefined ? id : fill(message, 'en', params), () => fill(message, 'ko', params));
+  const phraseOf = (id: string, params: Params = none): Phrase => {
+    const before = newest.get(id);
+    if (before !== undefined && areSame(before.params, params)) return before.phrase;
+    const isKnown = Object.hasOwn(korean, id);
+    const message = {en: id, ko: (isKnown ? korean[id] : undefined) ?? id};
+    const phrase = new Phrase(fill(message, 'en', params), () => fill(message, 'ko', params));
+    if (isKnown) newest.set(id, {params, phrase});
+    return phrase;
   };
   /** `t('stop {unit}', {unit})`. The compiler refuses a sentence that has no Korean, and a hole without a value. */
   const t = <Id extends keyof Table & string>(id: Id, ...[params]: ParamsOf<Id>): Phrase => phraseOf(id, params);
   return {t, phraseOf};
+}
+
+const none: Params = {};
+
+function areSame(one: Params, other: Params): boolean {
+  for (const name in one) if (one[name] !== other[name]) return false;
+  for (const name in other) if (!(name in one)) return false;
+  return true;
 }

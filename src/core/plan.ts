@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto';
 import type {Finding} from './finding.ts';
 import {memoized} from './many.ts';
-import {Phrase, type Text} from './message.ts';
+import {Phrase, type Text, translate} from './message.ts';
 import type {Check, Operation} from './operation.ts';
 import type {HostName} from './service.ts';
 
@@ -141,7 +141,7 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
   const hosts = new Map<HostName, number>();
   const newest = new Map<string, number>();
   const order = plan.steps.map((step) => {
-    const kind = step.stage + step.title;
+    const kind = step.stage + translate(step.title, 'en');
     let index = newest.get(kind) ?? -1;
     const model = models[index];
     if (model === undefined || !isSame(copyFor(model, step.on), step)) index = models.push(step) - 1;

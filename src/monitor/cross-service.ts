@@ -9,11 +9,13 @@ import {slurmView} from '../cluster/slurm.ts';
 import {controllersOf} from '../config/order.ts';
 import type {GlusterFacts} from '../core/facts/services.ts';
 import type {Finding} from '../core/finding.ts';
+import {joinTexts, type Text} from '../core/message.ts';
 import {seenValue} from '../core/reading.ts';
 import {countingServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
 import {clusterTolerance, type JudgeInput} from '../probes/judge-kit.ts';
+import {t} from '../text/phrases.ts';
 
 type Services = Readonly<Record<ServiceId, ServiceVerdict>>;
 
@@ -93,7 +95,7 @@ function vipFindings(input: JudgeInput): readonly Finding[] {
   return vipOwners(input).flatMap((host): readonly Finding[] => {
     const faults = [...galeraFault(input, host), ...mountFaults(input, host), ...proxyFault(input, host)];
     if (faults.length === 0) return [];
-    const params = {vip: input.config.network.vip, faults: faults.join(', ')};
+    const params = {vip: input.config.network.vip, faults: joinTexts(faults, ', ')};
     const evidence = {command: 'ip addr; SHOW GLOBAL STATUS; stat -f', raw: faults.join('\n')};
     return [
       {
@@ -109,16 +111,16 @@ function vipFindings(input: JudgeInput): readonly Finding[] {
   });
 }
 
-function galeraFault(input: JudgeInput, host: HostName): readonly string[] {
+function galeraFault(input: JudgeInput, host: HostName): readonly Text[] {
   const view = galeraView(input.snapshot, input.config);
   const member = view.members.find((each) => each.host === host);
   if (member === undefined || member.reading.kind !== 'seen' || view.primaries.length === 0) return [];
   const primary = view.primaries.find((each) => each.host === host);
-  if (primary === undefined) return ['Galera not Primary'];
+  if (primary === undefined) return [t('Galera not Primary')];
   return serves(primary.status) ? [] : [`Galera ${primary.status['wsrep_local_state_comment'] ?? 'in no known state'}`];
 }
 
-function mountFaults(input: JudgeInput, host: HostName): readonly string[] {
+function mountFaults(input: JudgeInput, host: HostName): readonly Text[] {
   const facts = seenValue(readingOf(input.snapshot, 'glusterfs', host));
   const volume = seenValue(input.snapshot.shared.glusterVolume)?.volume;
   if (facts === undefined || volume === null || volume === undefined) return [];
@@ -127,13 +129,13 @@ function mountFaults(input: JudgeInput, host: HostName): readonly string[] {
     case undefined:
       return [];
     case 'missing':
-      return ['Gluster not mounted'];
+      return [t('Gluster not mounted')];
     case 'foreign':
-      return [`${fault.fstype} mounted in Gluster's place`];
+      return [t("{fstype} mounted in Gluster's place", {fstype: fault.fstype})];
     case 'hangs':
-      return ['Gluster mount hangs'];
+      return [t('Gluster mount hangs')];
     case 'refuses-writes':
-      return ['Gluster write check fails'];
+      return [t('Gluster write check fails')];
   }
 }
 
@@ -141,7 +143,7 @@ function mountFaults(input: JudgeInput, host: HostName): readonly string[] {
  * Whoever comes through the address meets nginx there, or nobody where the web services are not meant to run; where it answers
  * nowhere the address is no worse there than elsewhere.
  */
-function proxyFault(input: JudgeInput, host: HostName): readonly string[] {
+function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
   const answers = (each: HostName): boolean | undefined => {
     const reading = readingOf(input.snapshot, 'web', each);
     if (reading.kind === 'none') return reading.why === 'not-asked' ? undefined : false;
@@ -149,7 +151,7 @@ function proxyFault(input: JudgeInput, host: HostName): readonly string[] {
     return proxy === undefined ? undefined : isRunning(proxy.unit) && proxy.http === 200;
   };
   const elsewhere = controllersOf(input.config, 'web').some(({hostname}) => answers(hostname) === true);
-  return answers(host) === false && elsewhere ? ['nginx does not answer'] : [];
+  return answers(host) === false && elsewhere ? [t('nginx does not answer')] : [];
 }
 
 /** X5: slurmctld in control there cannot write its state: a standby will take over as soon as the heartbeat is old enough. */

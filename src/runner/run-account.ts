@@ -2,7 +2,6 @@
 
 import {createHash} from 'node:crypto';
 import {isHpchaError} from '../core/error.ts';
-import {storedJson} from '../core/json.ts';
 import {concat, joinTexts, mapText, type Text} from '../core/message.ts';
 import {isLarge, type Plan} from '../core/plan.ts';
 import {type RunEvent, stepOf} from '../core/run-event.ts';
@@ -111,7 +110,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
     saw: sawLines(request, events, redact),
     journal: events
       .reduce(
-        (hash, event, index) => hash.update((index === 0 ? '' : ',') + storedJson(event)),
+        (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
         createHash('sha256').update('['),
       )
       .update(']')

@@ -11,7 +11,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {phraseOf, t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
@@ -125,7 +125,7 @@ export function blankBricks(snapshot: Snapshot, config: ClusterConfig): readonly
   return brickOwners(config).flatMap(({hostname}) => {
     const brick = surveyOf(snapshot, hostname)?.brick;
     if (brick !== 'empty' && brick !== 'absent') return [];
-    return [finding('GlusterBrickBlank', hostname, {path, volume, brick}, 'warning')];
+    return [finding('GlusterBrickBlank', hostname, {path, volume, brick: t(brick)}, 'warning')];
   });
 }
 
@@ -161,7 +161,7 @@ function usedBricks(snapshot: Snapshot, config: ClusterConfig): readonly Finding
   return brickOwners(config).flatMap(({hostname}) => {
     const brick = surveyOf(snapshot, hostname)?.brick;
     if (brick !== 'used' && brick !== 'volume') return [];
-    return [finding('GlusterBrickUsed', hostname, {path: config.storage.gluster.brick_path, brick})];
+    return [finding('GlusterBrickUsed', hostname, {path: config.storage.gluster.brick_path, brick: phraseOf(brick)})];
   });
 }
 

@@ -4,6 +4,7 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
 import type {Finding, FindingLevel} from '../../core/finding.ts';
 import {hostsAtOnce} from '../../core/many.ts';
+import type {Text} from '../../core/message.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
@@ -41,10 +42,10 @@ export function minimumFindings(snapshot: Snapshot, config: ClusterConfig): read
 }
 
 function tooSmall(host: HostName, survey: SurveyFacts, level: FindingLevel): readonly Finding[] {
-  const measured: readonly (readonly [string, number, number, string])[] = [
+  const measured: readonly (readonly [Text, number, number, string])[] = [
     ['CPUs', survey.cpus, minimum.cpus, ''],
-    ['memory', Math.round(survey.memoryBytes / gigabyte), minimum.memoryGb, ' GB'],
-    ['disk', Math.round(survey.rootDiskBytes / gigabyte), minimum.diskGb, ' GB'],
+    [t('memory'), Math.round(survey.memoryBytes / gigabyte), minimum.memoryGb, ' GB'],
+    [t('disk'), Math.round(survey.rootDiskBytes / gigabyte), minimum.diskGb, ' GB'],
   ];
   return measured
     .filter(([, has, wants, unit]) => has < (unit === '' ? wants : wants * tolerated))

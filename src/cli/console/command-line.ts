@@ -3,7 +3,7 @@
 import {Command, CommanderError} from 'commander';
 import {nearestWord} from '../../config/nearest.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {concat} from '../../core/message.ts';
+import {concat, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
@@ -102,7 +102,7 @@ function parse(args: readonly string[], summary: ConsoleSummary): Typed {
   program.parse([...args], {from: 'user'});
   // The program without a command is the console itself: the first word was meant to be a command.
   if (typed === undefined || typed.name === '')
-    throw new CommanderError(64, 'unknown', unknownText(args[0] ?? '', program, summary));
+    throw new HpchaError({code: 'usage', where: 'console', what: unknownText(args[0] ?? '', program, summary)});
   return typed;
 }
 
@@ -178,9 +178,10 @@ function planOf(action: string, input: Readonly<Record<string, unknown>>, option
   return {kind: 'plan', request};
 }
 
-function unknownText(word: string, program: Command, summary: ConsoleSummary): string {
+function unknownText(word: string, program: Command, summary: ConsoleSummary): Text {
   const near = nearestWord(word, firstWords(program, summary));
-  return `unknown command ${word}${near === undefined ? '' : `; did you mean ${near}?`}`;
+  const unknown = t('unknown command {name}', {name: word});
+  return near === undefined ? unknown : concat`${unknown}; ${t('did you mean {word}?', {word: near})}`;
 }
 
 /** Everything that may stand first on the line. */

@@ -5,9 +5,9 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
 import {withIncidents} from '../../core/incident.ts';
-import {concat, type Text} from '../../core/message.ts';
+import {concat, joinTexts, type Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {findingPhrase, findingText} from '../../text/findings.ts';
+import {findingPhrase} from '../../text/findings.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillDeps, Judged} from './drill-deps.ts';
 import {lastDrillAge} from './fault.ts';
@@ -248,7 +248,10 @@ export async function waitUntilHealed(
 
 function leftToDo({drill, target}: DrillSpec, left: readonly Finding[]): readonly Finding[] {
   if (left.length === 0) return [];
-  const what = left.map((each) => `${each.code}: ${findingText(each)}`).join('; ');
+  const what = joinTexts(
+    left.map((each) => concat`${each.code}: ${findingPhrase(each)}`),
+    '; ',
+  );
   return [{code: 'DrillLeftToDo', level: 'warning', where: target, params: {drill, what}}];
 }
 

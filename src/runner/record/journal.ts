@@ -5,7 +5,7 @@ import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
-import {jsonOrUndefined, storedJson} from '../../core/json.ts';
+import {hasKorean, jsonOrUndefined, parseStored, storedJson} from '../../core/json.ts';
 import {mapText} from '../../core/message.ts';
 import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
@@ -114,6 +114,7 @@ export async function* followJournal(
     let askedAt = clock.now();
     let gone = false;
     let number = 0;
+    let parse = parseAnyStored;
     let event: RunEvent | undefined;
     const buffer = Buffer.alloc(256 * 1024);
     const decoder = new TextDecoder();
@@ -126,7 +127,9 @@ export async function* followJournal(
       for (const line of lines) {
         number += 1;
         if (line === '') continue;
-        event = eventOf(line, number, event);
+        // One that begins with Korean has it wherever there is any.
+        if (number === 1 && hasKorean(line)) parse = parseStored;
+        event = eventOf(line, number, event, parse);
         yield {kind: 'event', event};
         if (event.type === 'run-finished') return;
       }
@@ -153,8 +156,8 @@ const eventHead = z.looseObject({type: z.string(), seq: z.number(), at: z.number
 const eventSchema = z.custom<RunEvent>((value) => eventHead.safeParse(value).success);
 
 /** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
-export function eventOf(line: string, number: number, before: RunEvent | undefined): RunEvent {
-  const event = eventSchema.safeParse(jsonOrUndefined(line, parseAnyStored));
+export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
+  const event = eventSchema.safeParse(jsonOrUndefined(line, parse));
   if (event.success)
     return event.data.type === 'run-started' ? {...event.data, plan: unpackPlan({...event.data.plan})} : event.data;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;

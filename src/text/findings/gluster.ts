@@ -147,7 +147,7 @@ export const operateStorageMessages: Messages = {
   },
   GlusterNoBrickThere: {
     en: '{host} has no brick of the volume. Those that have are {names}.',
-    ko: '{host}에는 볼륨의 브릭이 없습니다. 대상: {names}.',
+    ko: '{host}에는 볼륨의 브릭이 없습니다. 선택 가능: {names}.',
   },
   GlusterBrickAway: {
     en: 'The brick on {host} is offline: its copy would be left out. Bring it back first (heal-gluster).',

@@ -110,7 +110,7 @@ export const moveVipMessages: Messages = {
   },
   VipTargetUnknown: {
     en: '{host} is no controller with keepalived. Those are {names}.',
-    ko: '{host}은(는) keepalived가 있는 컨트롤러가 아닙니다. 대상: {names}.',
+    ko: '{host}은(는) keepalived가 있는 컨트롤러가 아닙니다. 선택 가능: {names}.',
   },
   VipTargetOwns: {
     en: '{host} holds {vip} already: choose another one.',

@@ -17,7 +17,7 @@ export const switchServiceMessages: Messages = {
   },
   RedisTargetUnknown: {
     en: '{host} has no Redis. Those that have are {names}.',
-    ko: '{host}에는 Redis가 없습니다. 대상: {names}.',
+    ko: '{host}에는 Redis가 없습니다. 선택 가능: {names}.',
   },
   RedisTargetIsMaster: {
     en: '{host} is the master already: choose another one.',
@@ -129,7 +129,7 @@ export const switchServiceMessages: Messages = {
   },
   PartUnknownHost: {
     en: '{host} is no controller of this cluster. Those are {names}.',
-    ko: '{host}은(는) 이 클러스터의 컨트롤러가 아닙니다. 대상: {names}.',
+    ko: '{host}은(는) 이 클러스터의 컨트롤러가 아닙니다. 선택 가능: {names}.',
   },
   PartNotSeen: {
     en: '{host} could not be looked at ({why}), so what would be left is not known. Make it reachable first.',

@@ -147,6 +147,15 @@ export const conditionTexts = definePhrases({
   'its web service realtime cannot be reached: {why}': '웹 서비스 realtime에 접속할 수 없음: {why}',
   'the look helper cannot be asked: {why}': '조회 헬퍼에 질의할 수 없음: {why}',
   'the look helper did not answer within {seconds} s': '조회 헬퍼가 {seconds}초 안에 응답하지 않음',
+  'Galera not Primary': 'Galera가 Primary 아님',
+  memory: '메모리',
+  disk: '디스크',
+  absent: '없음',
+  'Gluster not mounted': 'Gluster가 마운트되지 않음',
+  'Gluster mount hangs': 'Gluster 마운트 응답 없음',
+  'Gluster write check fails': 'Gluster 쓰기 점검 실패',
+  "{fstype} mounted in Gluster's place": 'Gluster 자리에 {fstype}이(가) 마운트됨',
+  'nginx does not answer': 'nginx 응답 없음',
 });
 
 /** Why a place was not seen, in the words of the transport: the commonest of them. */

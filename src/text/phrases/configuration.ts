@@ -77,7 +77,7 @@ const hosts = definePhrases({
   '{name} is the name of two hosts': '{name}은(는) 두 호스트의 이름임',
   'give every host a name of its own': '호스트마다 다른 이름을 쓰십시오',
   '{name} and {other} are one name to the machines: only capitals or the domain differ':
-    '{name}과(와) {other}은(는) 대소문자나 도메인만 달라 서버에는 같은 이름임',
+    '{name}와(과) {other}은(는) 대소문자나 도메인만 달라 서버에는 같은 이름임',
   '{address} is also the address of {host}': '{address}은(는) {host}의 주소이기도 함',
   'give every host an address of its own': '호스트마다 다른 주소를 쓰십시오',
   '{address} is the address of {host}': '{address}은(는) {host}의 주소임',

@@ -192,6 +192,8 @@ export const errorTexts = definePhrases({
   'wait until it has ended': '끝날 때까지 기다리세요',
   '{who} is at work: {title}': '{who}이(가) 작업 중입니다: {title}',
   'run {run} does not run any more': '실행 {run}은(는) 이미 끝났습니다',
+  'unknown command {name}': '알 수 없는 명령입니다: {name}',
+  '{host} is not heard: {why}': '{host}의 로그를 받지 못하고 있습니다: {why}',
 });
 
 // Korean for getting into a machine: why it cannot be reached, why it lets nobody in, what sudo says, and the first login of all.
