@@ -16,9 +16,9 @@ import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';
 import {buildState} from '../state/builders/state.ts';
 
 const config = configOf();
-const look = async ({argv}: ReadCommand) =>
+const read = async ({argv}: ReadCommand) =>
   argv[0] === 'lmstat' ? {stdout: '42'} : Promise.reject(new Error('silent'));
-const transport = {connection: (host: string) => ({reader: {host, look, readAll: async () => []}})} as never;
+const transport = {connection: (host: string) => ({reader: {host, read, readAll: async () => []}})} as never;
 const probes = statusProbes.filter((id) => id !== 'reach');
 const snapshot = await collect(probes, {config, transport, now: Date.now}, new AbortController().signal);
 const judgement = judge({snapshot, config, history: []});
