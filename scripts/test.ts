@@ -102,7 +102,6 @@ const packaged = (kinds: readonly string[]): Promise<boolean> =>
 /** What has no cluster to wait for. `made`: whether the packages are there. */
 async function withoutCluster(made: Promise<boolean>, labs: Promise<boolean>): Promise<void> {
   await project('pure', ['--maxWorkers=100%']);
-  await project('screen');
   if ((await made) && (await labs)) await project('machines');
 }
 
@@ -123,10 +122,11 @@ async function inLanes(): Promise<void> {
     await wipe(labName);
     await project('cluster');
   };
-  const installations = async (): Promise<void> => {
+  const afterCluster = async (): Promise<void> => {
+    await project('screen');
     if (await made) await project('package');
   };
-  await Promise.all([checks(), onCluster().then(installations), withoutCluster(made, labs)]);
+  await Promise.all([checks(), onCluster().then(afterCluster), withoutCluster(made, labs)]);
   if ((await made) && (await labs)) await project('deadlines');
 }
 

@@ -56,8 +56,8 @@ export function textsIn(path: string, root: string, places: Places): readonly Fo
   const found: Found[] = [];
   const visit = (node: Node, around: readonly Node[]): void => {
     if (node.type === 'ImportDeclaration' || (node.type.startsWith('TS') && !node.type.endsWith('Expression'))) return;
-    const at = `${relative(root, path)}:${source.slice(0, node.start).split('\n').length}`;
-    const means = meaning(around, source, places);
+    const means = node.type.endsWith('Literal') ? meaning(around, source, places) : null;
+    const at = means === null ? '' : `${relative(root, path)}:${source.slice(0, node.start).split('\n').length}`;
     const inTable = means === 'cell';
     if (means !== null && node.type === 'Literal' && typeof node['value'] === 'string')
       found.push({at, text: node['value'], holes: 0, inTable});
