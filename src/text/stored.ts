@@ -49,6 +49,8 @@ type Pattern = {
   readonly match: RegExp;
 };
 let patterns: readonly Pattern[] | undefined;
+/** Those that span several sentences, which are tried before a text is taken apart. */
+let ofSentences: readonly Pattern[] | undefined;
 
 /** The one that says the most itself comes first: `stop {unit} and mask it` before `stop {unit}`. */
 function sortedPatterns(): readonly Pattern[] {
@@ -69,7 +71,7 @@ function phraseIn(english: string, depth: number): Text | undefined {
   if (Object.hasOwn(phrases, english)) return phraseOf(english);
   if (depth === 0 || english.length > longest) return undefined;
   const all = sortedPatterns();
-  const ofSentences = all.filter(({id}) => /[.;] /.test(id));
+  ofSentences ??= all.filter(({id}) => /[.;] /.test(id));
   return byPattern(ofSentences, english, depth) ?? severalIn(english, depth) ?? byPattern(all, english, depth);
 }
 
