@@ -1,6 +1,7 @@
 // maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
 
 import {isArbitrator} from '../cluster/mariadb.ts';
+import {servingNodes} from '../cluster/redis-cluster.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
@@ -15,7 +16,7 @@ import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
 import {clearFlag, setFlag} from './keepalived/leave.ts';
 import {spreadStage} from './redis/leave.ts';
 import {masterOf, promotable, redisNodes} from './redis/masters.ts';
-import {apart, awayFrom, locatedNodes, swapStage, swapStep} from './redis/switch-cluster.ts';
+import {apart, awayFrom, onControllers, swapStage, swapStep} from './redis/switch-cluster.ts';
 import {sentinelSwitchStages, sentinelSwitchSteps} from './redis/switch-redis.ts';
 import {operatedServices} from './services.ts';
 import {slurmControl} from './slurm/control.ts';
@@ -162,7 +163,9 @@ function slurmMoves({snapshot, config, input}: ActionContext<MaintenanceInput>):
 
 function redisMoves({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
   if (config.redis.mode === 'cluster')
-    return awayFrom(locatedNodes(snapshot, config) ?? [], input.host).map((swap) => swapStep(swap, swapStage.id));
+    return awayFrom(onControllers(servingNodes({snapshot, config})), input.host).map((swap) =>
+      swapStep(swap, swapStage.id),
+    );
   const nodes = redisNodes(snapshot, config);
   const {master} = masterOf(nodes);
   if (master?.host !== input.host) return [];
@@ -185,7 +188,7 @@ function redisReturns(
   {services}: ControllerConfig,
 ): readonly Step[] {
   if (!services.redis || config.redis.mode !== 'cluster') return [];
-  const located = locatedNodes(snapshot, config) ?? [];
+  const located = onControllers(servingNodes({snapshot, config}));
   return apart(located, ({host}) => host === input.host).map((swap) => swapStep(swap, spreadStage.id));
 }
 

@@ -5,7 +5,7 @@ import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-form.ts';
 import {flagOf} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
-import {Phrase, type Text} from '../core/message.ts';
+import {phraseOf, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
@@ -99,10 +99,7 @@ export function inputOf(form: ActionForm, options: CommandOptions): ActionInput 
 }
 
 function missing(form: ActionForm, field: ActionField): never {
-  throw usage(
-    form,
-    t('{flag} is needed: {title}', {flag: flagOf(field), title: new Phrase(field.title.en, field.title.ko)}),
-  );
+  throw usage(form, t('{flag} is needed: {title}', {flag: flagOf(field), title: phraseOf(field.title)}));
 }
 
 function givenValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {

@@ -2,7 +2,8 @@
 
 import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts/services.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
-import {hostAt, numberIn, type RedisHost} from './redis.ts';
+import {hostAt, numberIn, type RedisHost, redisHosts} from './redis.ts';
+import type {Observed} from './service-hosts.ts';
 
 export type ClusterNode = RedisClusterNodeFacts & {
   /** Controller that it runs on; null where its address is none of ours. */
@@ -24,7 +25,8 @@ export type ClusterView = {
   readonly opinions: readonly ClusterOpinion[];
   /** The opinion of a node that finds the cluster working, with the latest epoch; null when nobody answered. */
   readonly reference: ClusterOpinion | null;
-  /** Masters that own slots, dead ones too: majorities are counted over these. */
+  /** As the reference lists them. */
+  readonly nodes: readonly ClusterNode[];
   readonly masters: readonly ClusterNode[];
   readonly replicas: readonly ClusterNode[];
 };
@@ -35,13 +37,14 @@ export function clusterView(hosts: readonly RedisHost[]): ClusterView {
   );
   const reference = [...opinions].sort((a, b) => Number(b.ok) - Number(a.ok) || epochOf(b) - epochOf(a))[0] ?? null;
   const nodes = reference?.nodes ?? [];
-  return {
-    hosts,
-    opinions,
-    reference,
-    masters: nodes.filter((node) => node.flags.includes('master') && node.slots > 0),
-    replicas: nodes.filter((node) => node.flags.includes('slave')),
-  };
+  const replicas = nodes.filter(({flags}) => flags.includes('slave'));
+  return {hosts, opinions, reference, nodes, masters: mastersOf(nodes), replicas};
+}
+
+/** undefined: no node that was seen finds the cluster whole, so nothing is known about who would serve. */
+export function servingNodes(observed: Observed): readonly ClusterNode[] | undefined {
+  const {reference} = clusterView(redisHosts(observed));
+  return reference?.ok ? reference.nodes : undefined;
 }
 
 function opinionOf(
@@ -70,9 +73,13 @@ function epochOf(opinion: ClusterOpinion): number {
   return numberIn(opinion.info, 'cluster_current_epoch') ?? 0;
 }
 
-/** Replicas that could take over from that master now. */
-export function goodReplicasOf(view: ClusterView, master: ClusterNode): readonly ClusterNode[] {
-  return view.replicas.filter((replica) => replica.masterId === master.id && replica.alive);
+/** Masters that own slots, dead ones too: majorities are counted over these (Redis cluster specification). */
+export function mastersOf<Node extends ClusterNode>(nodes: readonly Node[]): readonly Node[] {
+  return nodes.filter(({flags, slots}) => flags.includes('master') && slots > 0);
+}
+
+export function replicasOf<Node extends ClusterNode>(nodes: readonly Node[], master: ClusterNode): readonly Node[] {
+  return nodes.filter(({masterId, flags}) => masterId === master.id && flags.includes('slave'));
 }
 
 /** Owners of slots as one node sees them, comparable as text. */
@@ -84,27 +91,43 @@ export function slotTable(opinion: ClusterOpinion): string {
     .join('\n');
 }
 
-/**
- * How many controllers may die abruptly at once, whichever they are: the masters that are left must be a majority, and every
- * master that dies (or is dead) needs a living replica elsewhere (docs/services.md#redis-cluster).
- */
-export function clusterTolerance(view: ClusterView): number | null {
-  const {reference} = view;
-  if (reference === null) return view.hosts.some((host) => host.facts !== null) ? 0 : null;
-  const locations = [...new Set(reference.nodes.filter((node) => node.alive).map(locationOf))];
-  if (!reference.ok || !survives(view, [])) return 0;
+export type Loss = {
+  readonly total: number;
+  /** Masters that still live: fewer than `majority` promote nobody. */
+  readonly left: number;
+  readonly majority: number;
+  /** Masters that are dead then, without a living replica: their keys are gone. */
+  readonly alone: readonly ClusterNode[];
+};
+
+/** What is left when these locations go away abruptly, beside those that are dead already (docs/services.md#redis-cluster). */
+export function lossOf(nodes: readonly ClusterNode[], dead: readonly string[]): Loss {
+  const isUp = (node: ClusterNode): boolean => node.alive && !dead.includes(locationOf(node));
+  const masters = mastersOf(nodes);
+  return {
+    total: masters.length,
+    left: masters.filter(isUp).length,
+    majority: majorityOf(masters.length),
+    alone: masters.filter((master) => !isUp(master) && !replicasOf(nodes, master).some(isUp)),
+  };
+}
+
+/** How many locations may die abruptly at once, whichever they are. */
+export function lossesTolerated(nodes: readonly ClusterNode[]): number {
+  const survives = (dead: readonly string[]): boolean => {
+    const {left, majority, alone} = lossOf(nodes, dead);
+    return left >= majority && alone.length === 0;
+  };
+  const locations = [...new Set(nodes.filter((node) => node.alive).map(locationOf))];
   let tolerated = 0;
-  while (tolerated + 1 < locations.length && subsets(locations, tolerated + 1).every((dead) => survives(view, dead))) {
-    tolerated += 1;
-  }
+  while (tolerated + 1 < locations.length && subsets(locations, tolerated + 1).every(survives)) tolerated += 1;
   return tolerated;
 }
 
-function survives(view: ClusterView, dead: readonly string[]): boolean {
-  const isUp = (node: ClusterNode): boolean => node.alive && !dead.includes(locationOf(node));
-  const left = view.masters.filter(isUp);
-  if (view.masters.length === 0 || left.length < majorityOf(view.masters.length)) return false;
-  return view.masters.every((master) => isUp(master) || goodReplicasOf(view, master).some(isUp));
+/** The same of a cluster that may not work; null: nobody was seen. */
+export function redisClusterTolerance({reference, hosts}: ClusterView): number | null {
+  if (reference === null) return hosts.some((host) => host.facts !== null) ? 0 : null;
+  return reference.ok ? lossesTolerated(reference.nodes) : 0;
 }
 
 /** What dies together with that node: its controller, or its address where that is none of ours. */

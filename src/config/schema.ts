@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import {isPackageName} from '../core/distribution.ts';
+import {type ManagedService, managedServices} from '../core/service.ts';
 import {databaseOptions, redisOptions, siteKeys, siteSlurmKeys} from './site-schema.ts';
 import {isSlurmOption} from './slurm-options.ts';
 import {slurmGres, slurmTime, timeServers, timeZone} from './spellings.ts';
@@ -43,14 +44,14 @@ const sshSchema = z.strictObject({
   mesh: z.boolean().default(false).describe('Also give controllers keys for each other. Nothing needs it.'),
 });
 
-export const servicesSchema = z.strictObject({
-  glusterfs: z.boolean().default(true),
-  mariadb: z.boolean().default(true),
-  redis: z.boolean().default(true),
-  slurm: z.boolean().default(true),
-  web: z.boolean().default(true),
-  keepalived: z.boolean().default(true),
-});
+/** One switch a service; keepalived last, as the files of 7729b70 have them. */
+const switches = [...managedServices.filter((id) => id !== 'keepalived'), 'keepalived'].map((id) => [
+  id,
+  z.boolean().default(true),
+]);
+export const servicesSchema = z.strictObject(
+  Object.fromEntries(switches) as Record<ManagedService, z.ZodDefault<z.ZodBoolean>>,
+);
 
 const controllerSchema = z.strictObject({
   hostname,

@@ -18,7 +18,7 @@ export function parseStored(json: string): unknown {
 }
 
 /** undefined where the text is no JSON, which no schema takes: the caller says what that means. */
-export function jsonOrUndefined(text: string, parse: (json: string) => unknown = parseStored): unknown {
+export function jsonOrUndefined(text: string, parse: (json: string) => unknown = JSON.parse): unknown {
   try {
     return parse(text);
   } catch (thrown) {

@@ -45,6 +45,10 @@ export function translate(text: string | Message, language: Language): string {
   return typeof text === 'string' ? text : text[language];
 }
 
+export function phraseOf({en, ko}: Message): Phrase {
+  return new Phrase(en, ko);
+}
+
 export function isText(value: unknown): value is Text {
   return typeof value === 'string' || value instanceof Phrase;
 }

@@ -38,7 +38,7 @@ export async function makeGroups(mounted: readonly Hierarchy[], groups: readonly
     const chain = [dirname(dirname(group)), dirname(group), group];
     if (hierarchy?.cpuset === true) for (const one of chain) await inheritCpuset(one);
     if (hierarchy?.version === 2) for (const one of [hierarchy.path, ...chain.slice(0, 2)]) await delegate(one);
-    for (const one of chain.slice(0, 2)) await applyOverrides(one);
+    for (const one of chain.slice(0, 2)) await setWeight(one);
   }
 }
 
@@ -49,7 +49,7 @@ const MACHINE_SHARES = 335;
  * A group is scheduled like one process, however many machines are in it: on a busy host all labs together would get what a single
  * compiler gets, and nothing in them would answer in time. So a group weighs as much as one process of low priority for each machine.
  */
-async function applyOverrides(group: string): Promise<void> {
+async function setWeight(group: string): Promise<void> {
   const machines = (await groupsBelow(group, 2)).filter((path) => path.split('/').at(-3) === PARENT).length;
   const shares = MACHINE_SHARES * Math.max(1, machines);
   await writeIfThere(join(group, 'cpu.shares'), shares);

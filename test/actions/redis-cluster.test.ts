@@ -2,16 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
-import {
-  afterSwaps,
-  apart,
-  type Located,
-  locatedNodes,
-  lossOf,
-  mastersOf,
-} from '../../src/actions/redis/switch-cluster.ts';
+import {afterSwaps, apart, type Located} from '../../src/actions/redis/switch-cluster.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
+import {lossOf, mastersOf, servingNodes} from '../../src/cluster/redis-cluster.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
+import type {RedisClusterNodeFacts} from '../../src/core/facts/services.ts';
 import {type RecordedCluster, recordedCluster} from '../support/recorded-cluster.ts';
 import {codesOf, lost, planOf, withReadings} from './support/cluster.ts';
 
@@ -37,6 +32,7 @@ function node(id: string, host: string, master: string | null = null, over: Part
     flags: [master === null ? 'master' : 'slave'],
     masterId: master,
     linkState: 'connected',
+    alive: true,
     epoch: 1,
     slots,
     slotRanges: slots > 0 ? id : '',
@@ -123,9 +119,27 @@ describe('the loss of a controller of a Redis cluster', () => {
   });
 
   it('counts only living masters, and only replicas on other machines', () => {
-    const placed = [node('m1', 'a'), node('m2', 'b', null, {flags: ['master', 'fail']}), node('m3', 'c')];
-    expect(lossOf(placed, 'a')).toMatchObject({left: 1, majority: 2, total: 3});
-    expect(lossOf([...placed, node('r1', 'a', 'm1')], 'a').alone.map(({id}) => id)).toEqual(['m1']);
+    const placed = [node('m1', 'a'), node('m2', 'b', null, {alive: false}), node('m3', 'c')];
+    expect(lossOf(placed, ['a'])).toMatchObject({left: 1, majority: 2, total: 3});
+    expect(lossOf([...placed, node('r1', 'a', 'm1')], ['a']).alone.map(({id}) => id)).toEqual(['m1', 'm2']);
+  });
+
+  it('stops Redis where it has the only replica of a master that has just died elsewhere', async () => {
+    const healthy = await scene('cluster-healthy');
+    const nodes = servingNodes(healthy) ?? [];
+    const replica = nodes.find(({masterId}) => masterId !== null);
+    const dying = withNodes(healthy, (each) => [
+      each.id === replica?.masterId ? {...each, flags: ['master', 'fail?']} : each,
+    ]);
+    expect(effects(dying, replica?.host ?? '')).toContain('critical PartRedisAlone');
+  });
+
+  it('counts masters on machines that the configuration does not name, as Redis does', async () => {
+    const dead = (id: string) => node(id, '192.0.2.7', null, {flags: ['master', 'fail'], slots: 1});
+    const wider = withNodes(await scene('cluster-healthy'), (each) =>
+      each.flags.includes('myself') ? [each, dead('x1'), dead('x2')] : [each],
+    );
+    expect(effects(wider, 'server1')).toEqual(['critical PartRedisVotes']);
   });
 });
 
@@ -145,7 +159,7 @@ describe('maintenance of a controller of a Redis cluster', () => {
 
   it('may take out the controller with most masters, because they are moved while all of them still vote', async () => {
     const colocated = await scene('cluster-colocated');
-    const placed = locatedNodes(colocated.snapshot, colocated.config) ?? [];
+    const placed = servingNodes(colocated) ?? [];
     const crowded = mastersOf(placed).find((each, _, all) => all.filter(({host}) => host === each.host).length > 1);
     const plan = planOf(maintain(colocated, crowded?.host ?? '', 'on'));
     expect(plan.steps.filter(({stage}) => stage === 'redis-swap')).toHaveLength(2);
@@ -153,7 +167,7 @@ describe('maintenance of a controller of a Redis cluster', () => {
 
   it('gives it a master again when it comes back, so that no other machine holds the majority', async () => {
     const colocated = await scene('cluster-colocated');
-    const placed = locatedNodes(colocated.snapshot, colocated.config) ?? [];
+    const placed = servingNodes(colocated) ?? [];
     const masters = new Set(mastersOf(placed).map(({host}) => host));
     const free = ['server1', 'server2', 'server3'].find((host) => !masters.has(host)) ?? '';
     const plan = planOf(maintain(colocated, free, 'off'));
@@ -173,26 +187,31 @@ function redisAlone(config: ClusterConfig): ClusterConfig {
   return {...config, nodes: {...config.nodes, controllers}};
 }
 
-/** The same cluster, with its replicas as given on every node's list. */
-function withReplicas(cluster: RecordedCluster, over: Partial<Located> | null): RecordedCluster {
+/** The same cluster, with every node's list changed alike. */
+function withNodes(
+  cluster: RecordedCluster,
+  change: (node: RedisClusterNodeFacts) => RedisClusterNodeFacts[],
+): RecordedCluster {
   const redis = Object.fromEntries(
     Object.entries(cluster.snapshot.hosts.redis).map(([host, reading]) => {
       if (reading.kind !== 'seen') return [host, reading] as const;
       const instances = reading.value.instances.map((instance) => ({
         ...instance,
-        clusterNodes:
-          instance.clusterNodes?.flatMap((each) =>
-            !each.flags.includes('slave')
-              ? [each]
-              : over === null
-                ? []
-                : [{...each, ...over, flags: over.flags ?? each.flags.filter((flag) => flag !== 'myself')}],
-          ) ?? null,
+        clusterNodes: instance.clusterNodes?.flatMap(change) ?? null,
       }));
       return [host, {...reading, value: {...reading.value, instances}}] as const;
     }),
   );
   return {...cluster, snapshot: {...cluster.snapshot, hosts: {...cluster.snapshot.hosts, redis}}};
+}
+
+function withReplicas(cluster: RecordedCluster, over: Partial<Located> | null): RecordedCluster {
+  return withNodes(cluster, (each) => {
+    if (!each.flags.includes('slave')) return [each];
+    return over === null
+      ? []
+      : [{...each, ...over, flags: over.flags ?? each.flags.filter((flag) => flag !== 'myself')}];
+  });
 }
 
 function withoutReplicas(cluster: RecordedCluster): RecordedCluster {

@@ -12,12 +12,11 @@ const root = resolve(import.meta.dirname, '../..');
 const lines = [
   ['core/service.ts', '  host: {', "licences: {units: ['lmgrd'], countsForTolerance: false},"],
   ['core/snapshot.ts', '  readonly web:', 'readonly licences: {readonly free: number};'],
-  ['config/schema.ts', '  web: z.boolean()', 'licences: z.boolean().default(true),'],
   ['probes/services.ts', '  web: {', "licences: (await import('../licences.ts')).watched,"],
   ['actions/services.ts', '  web: {', "licences: (await import('../licences.ts')).operated,"],
 ] as const;
 
-it('takes five lines beside its own file', {timeout: 300_000}, async () => {
+it('takes four lines beside its own file', {timeout: 300_000}, async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'hpcha-service-'));
   onTestFinished(() => rmSync(cwd, {recursive: true}));
   for (const name of ['src', 'package.json', 'test/services', 'test/actions/support', 'test/state/builders'])

@@ -135,10 +135,10 @@ export function replicate(port: number, master: RedisWord) {
 // Joins a controller that came back empty (reinstalled) to the Redis cluster that went on without it.
 
 /** The cluster as one instance sees it whose slots are all assigned. */
-export type ClusterView = {readonly from: ControllerConfig; readonly nodes: readonly RedisClusterNodeFacts[]};
+export type Membership = {readonly from: ControllerConfig; readonly nodes: readonly RedisClusterNodeFacts[]};
 
 /** undefined: no instance that was seen knows a complete cluster. */
-export function clusterView(snapshot: Snapshot, config: ClusterConfig): ClusterView | undefined {
+export function membership(snapshot: Snapshot, config: ClusterConfig): Membership | undefined {
   for (const from of controllersOf(config, 'redis')) {
     const instances = seenValue(readingOf(snapshot, 'redis', from.hostname))?.instances ?? [];
     const first = instances.find(({port}) => port === 6379);
@@ -152,7 +152,7 @@ export function clusterView(snapshot: Snapshot, config: ClusterConfig): ClusterV
 type Newcomer = {readonly controller: ControllerConfig; readonly port: number};
 
 /** Nothing where every configured instance is a live member. Ids of masters are known from the view: no guessing. */
-export function repairSteps(view: ClusterView, controllers: readonly ControllerConfig[]): readonly Step[] {
+export function repairSteps(view: Membership, controllers: readonly ControllerConfig[]): readonly Step[] {
   const instances = controllers.flatMap((controller) => [6379, 6380].map((port): Newcomer => ({controller, port})));
   const newcomers = instances.filter(({controller, port}) => !isMember(view, controller, port));
   // A member without slots that follows nobody is a newcomer whose run ended before it was given a master.
@@ -172,12 +172,12 @@ export function repairSteps(view: ClusterView, controllers: readonly ControllerC
   ];
 }
 
-function isMember(view: ClusterView, controller: ControllerConfig, port: number): boolean {
+function isMember(view: Membership, controller: ControllerConfig, port: number): boolean {
   return memberOf(view, controller, port) !== undefined;
 }
 
-function memberOf(view: ClusterView, controller: ControllerConfig, port: number): RedisClusterNodeFacts | undefined {
-  return view.nodes.find((node) => node.ip === controller.ip_address && node.port === port && isAlive(node));
+function memberOf(view: Membership, controller: ControllerConfig, port: number): RedisClusterNodeFacts | undefined {
+  return view.nodes.find((node) => node.ip === controller.ip_address && node.port === port && isKept(node));
 }
 
 function isIdle(node: RedisClusterNodeFacts | undefined): boolean {
@@ -185,13 +185,13 @@ function isIdle(node: RedisClusterNodeFacts | undefined): boolean {
 }
 
 /** `fail?` is one node's suspicion only; what is merely suspected is not replaced. */
-function isAlive(node: RedisClusterNodeFacts): boolean {
+function isKept(node: RedisClusterNodeFacts): boolean {
   return !node.flags.some((flag) => flag === 'fail' || flag === 'noaddr' || flag === 'handshake');
 }
 
 /** A master elsewhere with the fewest live replicas, those counted that this plan gives it already. */
 function masterFor(
-  view: ClusterView,
+  view: Membership,
   {controller}: Newcomer,
   chosen: readonly RedisClusterNodeFacts[],
   controllers: readonly ControllerConfig[],
@@ -203,10 +203,10 @@ function masterFor(
       controllers.length) %
     controllers.length;
   const replicas = (master: RedisClusterNodeFacts) =>
-    view.nodes.filter((node) => node.masterId === master.id && isAlive(node)).length +
+    view.nodes.filter((node) => node.masterId === master.id && isKept(node)).length +
     chosen.filter(({id}) => id === master.id).length;
   return view.nodes
-    .filter((node) => node.slots > 0 && isAlive(node) && node.ip !== controller.ip_address)
+    .filter((node) => node.slots > 0 && isKept(node) && node.ip !== controller.ip_address)
     .sort((a, b) => replicas(a) - replicas(b) || behind(a) - behind(b) || a.id.localeCompare(b.id))[0];
 }
 
@@ -234,13 +234,13 @@ function followStep({controller, port}: Newcomer, master: RedisClusterNodeFacts)
 
 /** The dead identities of machines that were made anew: they would count as failed members for ever (docs/services.md#replaced-controller). */
 function forgetSteps(
-  view: ClusterView,
+  view: Membership,
   newcomers: readonly Newcomer[],
   controllers: readonly ControllerConfig[],
 ): readonly Step[] {
   const dead = view.nodes.filter(
     (node) =>
-      !isAlive(node) && newcomers.some(({controller, port}) => controller.ip_address === node.ip && port === node.port),
+      !isKept(node) && newcomers.some(({controller, port}) => controller.ip_address === node.ip && port === node.port),
   );
   return controllers.flatMap((controller) =>
     [6379, 6380]
@@ -296,7 +296,7 @@ export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packa
       ],
     };
   }
-  const view = clusterView(snapshot, config);
+  const view = membership(snapshot, config);
   const stopped = presences(snapshot, config).some(({presence}) => presence.kind === 'stopped');
   const create = view === undefined && !stopped;
   return {

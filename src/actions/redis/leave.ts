@@ -1,6 +1,7 @@
 // Leaving Redis: all of it, sentinels first; or one controller for a while, with what that costs and its way back.
 
 import {isLinked, redisHosts, sentinelView} from '../../cluster/redis.ts';
+import {type ClusterNode, lossesTolerated, lossOf, servingNodes} from '../../cluster/redis-cluster.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -13,7 +14,7 @@ import {check, checkOn, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {minimumReplicas} from './deploy-files.ts';
 import {infoOf, masterBlockers, masterOf, promotable, type RedisNode, redisNodes} from './masters.ts';
-import {afterSwaps, type Located, locatedNodes, lossOf, survives} from './switch-cluster.ts';
+import {afterSwaps, awayFrom, onControllers} from './switch-cluster.ts';
 import {priorityStep, usualPriority} from './switch-redis.ts';
 
 const sentinels: Stage = {id: 'stop-sentinels', title: t('stop the sentinels'), mode: 'parallel'};
@@ -56,7 +57,7 @@ export function redisEffects(
   drain: DrainKind,
 ): readonly Finding[] {
   return config.redis.mode === 'cluster'
-    ? clusterEffects(locatedNodes(snapshot, config), host, make, drain)
+    ? clusterEffects(servingNodes({snapshot, config}), host, make, drain)
     : sentinelEffects(snapshot, config, host, make, drain);
 }
 
@@ -114,14 +115,16 @@ function replicasToWrite(node: RedisNode | undefined, config: ClusterConfig, con
 
 /** Masters vote: fewer than a majority promote nobody, however many replicas there are. */
 function clusterEffects(
-  located: readonly Located[] | undefined,
+  nodes: readonly ClusterNode[] | undefined,
   host: HostName,
   make: Make,
   drain: DrainKind,
 ): readonly Finding[] {
-  if (located === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
-  const loss = lossOf(located, host);
-  const {left, total, majority, alone, moves} = loss;
+  if (nodes === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
+  const {left, total, majority, alone: unserved} = lossOf(nodes, [host]);
+  // Slots that are gone already, and elsewhere, are not this controller's to answer for.
+  const goneBefore = lossOf(nodes, []).alone;
+  const alone = unserved.filter((master) => master.host === host || !goneBefore.includes(master));
   const slots = alone.map(({slotRanges}) => slotRanges).join(', ');
   const votes = drain === 'abrupt' && left < majority;
   const stops = [
@@ -129,9 +132,8 @@ function clusterEffects(
     ...(alone.length > 0 ? [make('redis', 'PartRedisAlone', 'critical', {slots})] : []),
   ];
   if (stops.length > 0) return stops;
-  const after = afterSwaps(located, moves).filter((node) => node.host !== host);
-  const others = [...new Set(after.map((node) => node.host))];
-  const spare = others.every((other) => survives(lossOf(after, other)));
+  const moves = awayFrom(onControllers(nodes), host);
+  const spare = lossesTolerated(afterSwaps(nodes, moves).filter((node) => node.host !== host)) > 0;
   const to = moves.map(({replica}) => replica.host).join(', ');
   return [
     ...(moves.length > 0 ? [make('redis', 'PartMovesRedisSlots', 'info', {to})] : []),

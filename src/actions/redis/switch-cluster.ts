@@ -1,86 +1,26 @@
 // A switchover in cluster mode: a plain CLUSTER FAILOVER on a replica, which loses nothing; or masters apart that share a machine.
 
+import {type ClusterNode, mastersOf, replicasOf, servingNodes} from '../../cluster/redis-cluster.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import {joinTexts} from '../../core/message.ts';
 import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 
-// Where the masters and replicas of a Redis cluster stand, what a loss of a controller would leave, and which promotions spread them.
+// Which promotions spread the masters of a Redis cluster, or take them off a controller.
 
-export type Located = RedisClusterNodeFacts & {readonly host: HostName};
+/** A node on one of our controllers: only there can a step run. */
+export type Located = ClusterNode & {readonly host: HostName};
 
 /** A replica that is to take the place of its master. */
 export type Swap = {readonly master: Located; readonly replica: Located};
 
-/**
- * The cluster as the node with the latest epoch among those that find it whole describes it, with our names for its
- * addresses; undefined: no node that was seen finds it whole, so nothing is known about who would serve.
- */
-export function locatedNodes(snapshot: Snapshot, config: ClusterConfig): readonly Located[] | undefined {
-  const controllers = controllersOf(config, 'redis');
-  const views = controllers.flatMap(({hostname, ip_address}) => {
-    const reading = readingOf(snapshot, 'redis', hostname);
-    const instances = reading.kind === 'seen' ? reading.value.instances : [];
-    return instances.flatMap(({clusterInfo, clusterNodes}) =>
-      clusterInfo?.['cluster_state'] === 'ok' && clusterNodes !== null
-        ? [{epoch: Number(clusterInfo['cluster_current_epoch'] ?? '0'), nodes: clusterNodes, own: ip_address}]
-        : [],
-    );
-  });
-  const newest = views.toSorted((a, b) => b.epoch - a.epoch)[0];
-  return newest?.nodes.flatMap((node): readonly Located[] => {
-    // A node does not always know its own address before it has met another.
-    const ip = node.flags.includes('myself') ? newest.own : node.ip;
-    const host = controllers.find((each) => each.ip_address === ip)?.hostname;
-    return host === undefined ? [] : [{...node, host}];
-  });
-}
-
-/** Masters that own slots, dead ones too: majorities are counted over these (Redis cluster specification). */
-export function mastersOf(located: readonly Located[]): readonly Located[] {
-  return located.filter(({flags, slots}) => flags.includes('master') && slots > 0);
-}
-
-/** Nobody marks it as failed or possibly failed, and it is connected. */
-export function isFit({flags, linkState}: Located): boolean {
-  if (flags.some((flag) => ['fail', 'fail?', 'noaddr', 'handshake'].includes(flag))) return false;
-  return linkState === 'connected' || flags.includes('myself');
-}
-
-export type Loss = {
-  readonly total: number;
-  /** Masters that live and are not on it: fewer than `majority` promote nobody. */
-  readonly left: number;
-  readonly majority: number;
-  /** Its masters without a living replica elsewhere: their keys go with it. */
-  readonly alone: readonly Located[];
-  /** Its masters that have one. */
-  readonly moves: readonly Swap[];
-};
-
-/** What is left when that controller goes away abruptly. */
-export function lossOf(located: readonly Located[], host: HostName): Loss {
-  const masters = mastersOf(located);
-  const held = masters.filter((each) => each.host === host);
-  const moves = awayFrom(located, host);
-  return {
-    total: masters.length,
-    left: masters.filter((each) => each.host !== host && isFit(each)).length,
-    majority: majorityOf(masters.length),
-    alone: held.filter(({id}) => !moves.some(({master}) => master.id === id)),
-    moves,
-  };
-}
-
-export function survives({left, majority, alone}: Loss): boolean {
-  return left >= majority && alone.length === 0;
+export function onControllers(nodes: readonly ClusterNode[] = []): readonly Located[] {
+  return nodes.filter((node): node is Located => node.host !== null);
 }
 
 /** Its masters onto their replicas elsewhere, each to the controller with the fewest masters by then. */
@@ -90,7 +30,7 @@ export function awayFrom(located: readonly Located[], host: HostName): readonly 
     .filter((each) => each.host === host)
     .flatMap((master) => {
       const [replica] = replicasOf(located, master)
-        .filter((each) => each.host !== host && isFit(each))
+        .filter((each) => each.host !== host && each.alive)
         .toSorted((a, b) => (counts.get(a.host) ?? 0) - (counts.get(b.host) ?? 0));
       if (replica === undefined) return [];
       counts.set(replica.host, (counts.get(replica.host) ?? 0) + 1);
@@ -133,8 +73,8 @@ export function crowdedHosts(located: readonly Located[]): readonly HostName[] {
 }
 
 /** The same cluster after those promotions. */
-export function afterSwaps(located: readonly Located[], swaps: readonly Swap[]): readonly Located[] {
-  return located.map((node): Located => {
+export function afterSwaps(nodes: readonly ClusterNode[], swaps: readonly Swap[]): readonly ClusterNode[] {
+  return nodes.map((node): ClusterNode => {
     const up = swaps.find(({replica}) => replica.id === node.id);
     if (up !== undefined) {
       const {slots, slotRanges} = up.master;
@@ -149,10 +89,6 @@ export function afterSwaps(located: readonly Located[], swaps: readonly Swap[]):
 
 function replaced(flags: readonly string[], from: string, to: string): readonly string[] {
   return flags.map((flag) => (flag === from ? to : flag));
-}
-
-function replicasOf(located: readonly Located[], master: Located): readonly Located[] {
-  return located.filter(({masterId, flags}) => masterId === master.id && flags.includes('slave'));
 }
 
 function countsOf(located: readonly Located[]): Map<HostName, number> {
@@ -177,9 +113,10 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
       kind: 'refusal',
       findings: [...unseen, blocker('RedisTargetUnknown', input.to, {names: names.join(', ')})],
     };
-  const located = locatedNodes(snapshot, config);
-  if (located === undefined)
+  const nodes = servingNodes({snapshot, config});
+  if (nodes === undefined)
     return {kind: 'refusal', findings: [...unseen, blocker('RedisClusterNotWhole', 'cluster', {})]};
+  const located = onControllers(nodes);
   const swaps = input.to === undefined ? apart(located) : toward(located, input.to);
   const findings = [
     ...unseen,
@@ -233,7 +170,7 @@ function blocker(code: string, where: HostName | 'cluster', params: Finding['par
 }
 
 function unfit({replica}: Swap): readonly Finding[] {
-  return isFit(replica) ? [] : [blocker('RedisTargetLink', replica.host, {state: replica.flags.join(',')})];
+  return replica.alive ? [] : [blocker('RedisTargetLink', replica.host, {state: replica.flags.join(',')})];
 }
 
 /** Masters that share a machine and cannot be spread are no reason to say that all is well. */
@@ -256,7 +193,7 @@ function tableOf(located: readonly Located[], swaps: readonly Swap[]): EvidenceT
         String(node.port),
         node.flags.includes('master') ? 'master' : 'replica',
         node.slotRanges || '-',
-        isFit(node) ? t('connected') : node.flags.join(','),
+        node.alive ? t('connected') : node.flags.join(','),
       ]),
   };
 }

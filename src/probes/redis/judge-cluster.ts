@@ -7,8 +7,8 @@ import {
   type ClusterOpinion,
   type ClusterView,
   clusterView,
-  goodReplicasOf,
   locationOf,
+  lossOf,
   slotTable,
 } from '../../cluster/redis-cluster.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -167,10 +167,7 @@ function judgePlacement(view: ClusterView): readonly Finding[] {
   const raw = [...view.masters, ...view.replicas].map(nodeLine).join('\n');
   const evidence = {command: 'CLUSTER NODES', raw};
   const alone = view.masters
-    .filter(
-      (master) =>
-        master.alive && !goodReplicasOf(view, master).some((replica) => locationOf(replica) !== locationOf(master)),
-    )
+    .filter((master) => master.alive && lossOf(view.nodes, [locationOf(master)]).alone.includes(master))
     .map((master): Finding => {
       const params = {node: `${master.ip}:${master.port}`};
       const where = master.host ?? 'cluster';

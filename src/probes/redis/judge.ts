@@ -16,7 +16,7 @@ import {
   usableSentinels,
   versionIn,
 } from '../../cluster/redis.ts';
-import {type ClusterView, clusterTolerance, clusterView} from '../../cluster/redis-cluster.ts';
+import {type ClusterView, clusterView, redisClusterTolerance} from '../../cluster/redis-cluster.ts';
 import type {RedisFacts, RedisInstanceFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
@@ -178,7 +178,7 @@ export function judgeClusterMode(input: JudgeInput): JudgePart {
     gone: nodeLost,
   });
   const facts = clusterModeFacts(view);
-  const tolerance = clusterTolerance(view);
+  const tolerance = redisClusterTolerance(view);
   return partOf({
     cells,
     findings: [...seen, ...lost],
