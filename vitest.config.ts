@@ -1,12 +1,25 @@
 // Test projects: pure and component tests, screens in a pty, pages in a browser, and real controllers in labs.
 
-import {defineConfig} from 'vitest/config';
+import {defineConfig, type Plugin} from 'vitest/config';
+import {standIns} from './scripts/build/quick-drawing.ts';
+
+/** Ink puts frames together as it does in the program that ships, which also takes a third of the time. */
+const inkAsShipped: Plugin = {
+  name: 'ink-as-shipped',
+  enforce: 'pre',
+  resolveId: (path, importer) =>
+    path === './output.js' && importer?.endsWith('/ink/build/renderer.js')
+      ? importer.replace('renderer', 'rows')
+      : null,
+  load: (path) => (path.endsWith('/ink/build/rows.js') ? standIns['./output.js'] : null),
+};
 
 const onLab = {
   globalSetup: ['test/lab/support/take-down.ts'],
   testTimeout: 600_000,
   hookTimeout: 1_800_000,
   fileParallelism: false,
+  isolate: false,
 };
 
 export default defineConfig({
@@ -15,8 +28,10 @@ export default defineConfig({
     projects: [
       {
         extends: true,
+        plugins: [inkAsShipped],
         test: {
           name: 'pure',
+          server: {deps: {inline: ['ink', 'ink-testing-library']}},
           include: ['test/**/*.test.{ts,tsx}'],
           exclude: [
             'test/lab/**',
@@ -38,6 +53,7 @@ export default defineConfig({
           include: ['test/screen/**/*.test.{ts,tsx}'],
           testTimeout: 90_000,
           hookTimeout: 90_000,
+          isolate: false,
           fileParallelism: false,
         },
       },

@@ -1,4 +1,5 @@
 // Makes the packages in dist/package/: `node scripts/package.ts [parts] [executable] [npm] [deb] [branch]`; without a word the executable.
+// With --as-built the parts and the executable are taken as they are.
 
 import {mkdirSync, statSync} from 'node:fs';
 import path from 'node:path';
@@ -11,7 +12,8 @@ const executable = path.join(place, 'hpcha-tui');
 const branch = 'release';
 
 const kinds = ['parts', 'executable', 'npm', 'deb', 'branch'];
-const given = process.argv.slice(2);
+const asBuilt = process.argv.includes('--as-built');
+const given = process.argv.slice(2).filter((word) => word !== '--as-built');
 const unknown = given.filter((word) => !kinds.includes(word));
 if (unknown.length > 0) throw new Error(`no such package: ${unknown.join(' ')} (there are ${kinds.join(', ')})`);
 const wanted = new Set(given.length === 0 ? ['executable'] : given);
@@ -22,8 +24,8 @@ function report(file: string, more = ''): void {
 }
 
 mkdirSync(place, {recursive: true});
-await buildParts();
-if (wanted.has('executable') || wanted.has('deb')) {
+if (!asBuilt) await buildParts();
+if (!asBuilt && (wanted.has('executable') || wanted.has('deb'))) {
   const version = makeExecutable(dist, executable);
   report(executable, `, version ${version}`);
 }

@@ -88,51 +88,47 @@ async function browserProject(): Promise<void> {
   process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: Chromium is missing, and only root can install it. !!!\n');
 }
 
+/** Several threads of tsc each work out the same types again: twice the processor time. */
 async function checks(): Promise<void> {
   if (!wanted('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
-  await check(tally, 'types', 'types', 'tsc', ['--noEmit']);
-  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '-p', 'web']);
+  await check(tally, 'types', 'types', 'tsc', ['--noEmit', '--singleThreaded']);
+  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'web']);
 }
 
 /** Deployments bring the single executable to the controllers: made once here, not by each of them; the packages hold it too. */
-const packaged = (kinds: readonly string[]): Promise<boolean> =>
-  check(tally, 'package', 'packages', 'node', ['scripts/package.ts', ...kinds]);
-
-/** What has no cluster to wait for. `made`: whether the packages are there. */
-async function withoutCluster(made: Promise<boolean>, labs: Promise<boolean>): Promise<void> {
-  await project('pure', ['--maxWorkers=100%']);
-  if ((await made) && (await labs)) await project('machines');
-}
+const packaged = (...words: readonly string[]): Promise<boolean> =>
+  check(tally, 'package', `packages: ${words.join(' ')}`, 'node', ['scripts/package.ts', ...words]);
 
 /**
- * The processors are the limit, so both are kept busy: while the cluster's tests wait, the others work. What has to happen within a
- * moment comes last, when it has the machine to itself.
+ * The cluster's lane is the longest and often waits; the others fill its pauses. What has to happen within a moment comes last,
+ * when it has the machine to itself.
  */
 async function inLanes(): Promise<void> {
   const needsLab = labProjects.some(wanted);
-  const made = wanted('package')
-    ? packaged(['npm', 'deb'])
-    : needsLab
-      ? packaged(['executable'])
-      : Promise.resolve(false);
-  const labs = needsLab ? labIsPossible() : Promise.resolve(false);
+  const made = needsLab || wanted('package') ? packaged('executable') : Promise.resolve(false);
+  const labs = Promise.all([made, needsLab && labIsPossible()]).then((both) => both.every(Boolean));
   const onCluster = async (): Promise<void> => {
-    if (!(await made) || !(await labs)) return;
+    if (!(await labs)) return;
     await wipe(labName);
     await project('cluster');
   };
-  const afterCluster = async (): Promise<void> => {
+  const onMachines = async (): Promise<void> => {
+    if (await labs) await project('machines');
     await project('screen');
-    if (await made) await project('package');
   };
-  await Promise.all([checks(), onCluster().then(afterCluster), withoutCluster(made, labs)]);
-  if ((await made) && (await labs)) await project('deadlines');
+  const here = async (): Promise<void> => {
+    await project('pure', ['--maxWorkers=100%']);
+    await checks();
+    if (wanted('package') && (await made) && (await packaged('npm', 'deb', '--as-built'))) await project('package');
+  };
+  await Promise.all([onCluster(), onMachines(), here()]);
+  if (await labs) await project('deadlines');
 }
 
 async function longRun(): Promise<void> {
   await checks();
-  if (wanted('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
+  if (wanted('long') && (await packaged('executable')) && (await labIsPossible())) await project('long');
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {

@@ -1,7 +1,8 @@
 # Perl, because perl-base is essential on Debian and Ubuntu and is there before any package is installed. One program a
 # connection, because sshd, a login shell and an interpreter started for every look cost a host more than most of the answers.
 #
-# A program's `--version` is asked once and repeated while its file is the same one.
+# A program's `--version` is asked once and repeated while its file is the same one. `gluster` starts Python before each command, only to
+# learn whether there is geo-replication (cli_check_gsync_present), which takes nine tenths of its time: it is given none.
 #
 # Request: `ID SECONDS LENGTH…\n` and the words, one after another; `ID k\n` ends a look. Frames back: `ID o|e LENGTH\n` and the
 # bytes; `ID x EXITCODE\n`; `ID t 0\n` when the deadline has passed. Every command has a process group of its own with an empty
@@ -22,6 +23,7 @@ sub spawn { my ($i, $t, $work, @v) = @_;
   if (defined $p && $p == 0) { setpgrp(0, 0); $SIG{$_} = 'DEFAULT' for qw(PIPE CHLD TERM HUP INT);
     open(STDIN, '<', '/dev/null'); open(STDOUT, '>&', $ow); open(STDERR, '>&', $ew); close $ow; close $ew;
     if ($work) { my $s = eval { $work->(@v) }; if (defined $s) { while (length $s) { my $n = syswrite(STDOUT, $s); last if !$n; substr($s, 0, $n) = '' } POSIX::_exit(0) } }
+    $ENV{PYTHON} = 'false' if $v[0] eq 'gluster';
     no warnings; exec {$v[0]} @v; my $c = $!{ENOENT} ? 127 : 126; syswrite(STDERR, "$v[0]: $!\n"); POSIX::_exit($c) }
   close $ow; close $ew;
   if (!defined $p) { out("$i x 126\n"); return }

@@ -1,7 +1,7 @@
 # Waits about $3 seconds; prints the exit code, `running`, or `gone` when the unit vanished without leaving one. A systemd that is being upgraded says nothing.
 end=$(($(date +%s) + $3))
 while [ ! -e "$1/$2.rc" ] && [ "$(date +%s)" -lt "$end" ]; do
-  for i in 1 2 3 4 5 6 7 8; do [ -e "$1/$2.rc" ] || sleep 0.1; done
+  for pause in 0.1 0.3 0.6; do [ -e "$1/$2.rc" ] || sleep $pause; done
   if [ ! -e "$1/$2.rc" ] && systemctl is-active "hpcha-job-$2" 2>/dev/null | grep -qxE 'inactive|failed|unknown'; then
     sleep 0.2; [ -e "$1/$2.rc" ] || { echo gone; tail -n 3 "$1/$2.out" 2>/dev/null; exit 0; }
   fi

@@ -21,7 +21,7 @@ export default class extends Output {
 /** `require` has the bundler put off a module's work until it is called. */
 const late = (name: string): string => `export default (...all) => require('${name}').default(...all);`;
 
-const standIns: Readonly<Record<string, string>> = {
+export const standIns: Readonly<Record<string, string>> = {
   './output.js': rows,
   'wrap-ansi': late('wrap-ansi'),
   'cli-truncate': late('cli-truncate'),

@@ -36,8 +36,21 @@ export async function vitest(
   const path = join(directory, 'report.json');
   const status = await run(
     project,
-    'vitest',
-    ['run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile=${path}`, ...more, ...files],
+    'nice',
+    // What asserts no time leaves the processors to the labs.
+    [
+      '-n',
+      ['pure', 'package'].includes(project) ? '10' : '0',
+      'vitest',
+      'run',
+      '--project',
+      project,
+      '--reporter=default',
+      '--reporter=json',
+      `--outputFile=${path}`,
+      ...more,
+      ...files,
+    ],
     // Ink draws nothing while CI is set; the children that draw must not inherit it.
     {...process.env, ...env, NO_COLOR: '1', HPCHA_TEST_CI: process.env['CI'] === 'true' ? 'true' : 'false'},
   );

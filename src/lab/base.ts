@@ -41,6 +41,12 @@ const MASKED_UNITS: readonly string[] = [
   ],
 ];
 
+/** For disks, consoles and kernel options that a container has not; each would be started at every `daemon-reload`. */
+const MASKED_GENERATORS: readonly string[] = [
+  ...['cryptsetup', 'veritysetup', 'integritysetup', 'gpt-auto', 'hibernate-resume', 'bless-boot'],
+  ...['debug', 'run', 'getty', 'system-update', 'rc-local'],
+];
+
 /** `operator1` may become root without a password, `operator2` only with one: the two cases of `become: sudo`. */
 export const OPERATORS: readonly string[] = ['operator1', 'operator2'];
 
@@ -49,6 +55,18 @@ export const BASE_HOSTS = '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-
 
 const RECIPE_FILES: readonly RecipeFile[] = [
   {path: '/etc/apt/sources.list', mode: 0o644, content: 'deb [trusted=yes] file:/srv/apt ./\n'},
+  {
+    // As in Ubuntu's minimal images. A lab's power cut loses nothing that was written, so dpkg need not wait for the disk.
+    path: '/etc/dpkg/dpkg.cfg.d/10-lab',
+    mode: 0o644,
+    content: `force-unsafe-io\n${['doc', 'man', 'locale'].map((dir) => `path-exclude=/usr/share/${dir}/*/*\n`).join('')}`,
+  },
+  // systemd takes an empty file for a mask (systemd.generator(7)).
+  ...MASKED_GENERATORS.map((name) => ({
+    path: `/etc/systemd/system-generators/systemd-${name}-generator`,
+    mode: 0o644,
+    content: '',
+  })),
   {path: '/etc/hosts', mode: 0o644, content: BASE_HOSTS},
   {path: '/etc/resolv.conf', mode: 0o644, content: '# The lab has no route outside and no name server.\n'},
   {path: '/etc/machine-id', mode: 0o444, content: ''},

@@ -40,6 +40,8 @@ export async function makeIdentity(
   if (traits.includes('networkd')) await addressByNetplan(partial, spec);
   if (traits.includes('no-sources')) await addFile(partial, 'etc/apt/sources.list', '');
   if (traits.includes('ufw-on')) await addFile(partial, 'etc/systemd/system/ssh.service.d/lab-ufw.conf', enableUfw);
+  // The 3,072 bits that -A would choose take a processor second a machine.
+  await run(['ssh-keygen', '-q', '-t', 'rsa', '-b', '2048', '-N', '', '-f', join(partial, 'etc/ssh/ssh_host_rsa_key')]);
   await run(['ssh-keygen', '-A', '-f', partial]);
   const publicKey = await readFile(`${paths.key}.pub`, 'utf8');
   await authorize(join(partial, 'root'), 0o700, publicKey);

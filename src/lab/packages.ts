@@ -20,6 +20,7 @@ export const BASE_PACKAGES: readonly string[] = [
     'ca-certificates',
     'procps',
     'netbase',
+    'python3',
   ],
 ];
 

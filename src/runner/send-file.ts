@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {gzip} from 'node:zlib';
 import {programText} from '../assets.ts';
-import {script} from '../core/argv.ts';
+import {type Argv, script} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import type {Permit, UploadOperation} from '../core/operation.ts';
@@ -49,6 +49,11 @@ export function digestOf(path: string): Promise<string> {
     for await (const chunk of createReadStream(path)) hash.update(chunk);
     return hash.digest('hex');
   });
+}
+
+/** Prints the sha256 of a large file first. openssl uses the processor's instructions for it and takes a fifth of the time. */
+export function digestCommand(path: string): Argv {
+  return script('hpcha-digest', 'openssl dgst -sha256 -r "$1" 2>/dev/null || sha256sum "$1"', path);
 }
 
 /** Copies the file to `to`, 0755 root. It is in place whole and proven by its digest, or not at all. Rejects with HpchaError. */

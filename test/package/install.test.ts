@@ -100,7 +100,7 @@ describe('the npm package', () => {
 describe('a git URL', () => {
   it('of the branch on which it is built works with scripts off, and with a Node of the machine', () => {
     const repository = path.join(folder, 'clone.git');
-    run('git', ['clone', '--quiet', '--bare', projectRoot, repository], folder);
+    run('git', ['clone', '--quiet', '--bare', '--depth=1', `file://${projectRoot}`, repository], folder);
     const commit = commitNpmPackage('release', repository);
     expect(commitNpmPackage('release', repository)).toBe(commit);
     const into = emptyFolder('from-git');

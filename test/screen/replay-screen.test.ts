@@ -2,18 +2,14 @@
 
 import {statSync} from 'node:fs';
 import path from 'node:path';
-import {afterEach, beforeAll, describe, expect, it} from 'vitest';
-import {bundle, projectRoot} from '../../scripts/build/bundle.ts';
+import {afterEach, describe, expect, it} from 'vitest';
+import {projectRoot} from '../../scripts/build/bundle.ts';
 import type {ScreenTest} from './terminal.ts';
 import {openScreen} from './terminal.ts';
 
 const example = path.join(projectRoot, 'examples/failover.hpcha');
 const program = path.join(projectRoot, 'bin/hpcha-tui');
 let screen: ScreenTest | undefined;
-
-beforeAll(async () => {
-  await bundle({entry: 'src/main.ts', name: 'hpcha-tui', outdir: 'dist', split: true});
-});
 
 afterEach(() => {
   screen?.close();

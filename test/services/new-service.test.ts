@@ -28,7 +28,7 @@ it('takes four lines beside its own file', {timeout: 300_000}, async () => {
     JSON.stringify({
       extends: join(root, 'tsconfig.json'),
       include: ['src'],
-      compilerOptions: {tsBuildInfoFile: 'built.json'},
+      compilerOptions: {incremental: false, tsBuildInfoFile: null},
     }),
   );
   for (const [name, before, line] of lines) {
@@ -36,7 +36,10 @@ it('takes four lines beside its own file', {timeout: 300_000}, async () => {
     writeFileSync(path, readFileSync(path, 'utf8').replace(before, `${line}\n${before}`));
   }
 
-  expect(await execa('tsc', {cwd, preferLocal: true, reject: false})).toMatchObject({exitCode: 0, stdout: ''});
+  expect(await execa('tsc', ['--singleThreaded'], {cwd, preferLocal: true, reject: false})).toMatchObject({
+    exitCode: 0,
+    stdout: '',
+  });
   const shown = JSON.parse((await execa(process.execPath, ['test/services/faces.ts'], {cwd})).stdout);
   expect(shown.status).toMatch(/licences(.*42 seats){3}/);
   expect(shown.console).toMatch(/licences(.*42 seats){3}/);

@@ -1,6 +1,5 @@
 // The screens over what real controllers said, on an emulated terminal: whole rows, believable cells, at every size and style.
 
-import stringWidth from 'string-width';
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
 import type {ConsoleEvent, ConsoleState} from '../../src/state/console-state.ts';
@@ -14,7 +13,7 @@ import {
   withoutAnswer,
 } from '../support/recorded-cluster.ts';
 import {emulate} from './emulated.ts';
-import {drawFrame} from './frame.tsx';
+import {drawFrame, widerThan} from './frame.tsx';
 import {command} from './screens.ts';
 
 type Shown = Pick<RecordedCluster, 'judgement' | 'snapshot'>;
@@ -119,7 +118,7 @@ describe.each(allScenes)('%s', (name) => {
         const {raw, lines} = drawFrame(stateOf(sceneNamed(name), screen, size, speech), options);
         const grid = await emulate(raw, columns, rows);
         expect(lines, screen).toHaveLength(rows);
-        expect(lines.filter((line) => stringWidth(line) > columns)).toEqual([]);
+        expect(widerThan(columns, lines)).toEqual([]);
         expect(
           grid.map((line) => line.trimEnd()),
           screen,

@@ -1,11 +1,10 @@
 // Every screen at every size: exactly as many lines as the terminal has, none wider, and every row whole or absent.
 
-import stringWidth from 'string-width';
 import {describe, expect, it} from 'vitest';
 import {services} from '../../src/core/service.ts';
 import type {ConsoleState} from '../../src/state/console-state.ts';
 import {after, buildState} from '../state/builders/state.ts';
-import {drawFrame} from './frame.tsx';
+import {drawFrame, widerThan} from './frame.tsx';
 import {everyScreen} from './screens.ts';
 
 const sizes = [
@@ -56,7 +55,7 @@ describe.each(combinations)('at $columns x $rows in $language with the controlle
   it.each(Object.keys(everyScreen(hosts)))('fits: %s', (screen) => {
     const {lines} = drawFrame(stateOf(columns, rows, hosts, screen, language));
     expect(lines).toHaveLength(rows);
-    expect(lines.filter((line) => stringWidth(line) > columns)).toEqual([]);
+    expect(widerThan(columns, lines)).toEqual([]);
   });
 });
 
@@ -131,7 +130,7 @@ describe('the first lines answer', () => {
       expect(lines).toHaveLength(rows);
       expect(lines[0]?.startsWith('hpcha-tui needs 60x15, has')).toBe(columns >= 26);
       expect(lines.slice(1).every((line) => line.trim() === '')).toBe(true);
-      expect(lines.every((line) => stringWidth(line) <= columns)).toBe(true);
+      expect(widerThan(columns, lines)).toEqual([]);
     }
   });
 });

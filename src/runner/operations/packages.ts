@@ -14,7 +14,7 @@ import type {PackageOperation, ProgramOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {copyProgress, digestOf, sendFile, sendProgram} from '../send-file.ts';
+import {copyProgress, digestCommand, digestOf, sendFile, sendProgram} from '../send-file.ts';
 import {
   type ApplyContext,
   commandFailed,
@@ -243,7 +243,7 @@ function refuseOddName(name: string, host: string): void {
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
     const wanted = await digestOf(await localProgram(context));
-    const there = await context.inspector.inspect(['sha256sum', path], {timeoutMs: inspectTimeoutMs}, signal);
+    const there = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
     const found = there.exitCode === 0 ? (there.stdout.trim().split(/\s+/)[0] ?? '') : '';
     if (found === wanted) return {needed: false};
     return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};

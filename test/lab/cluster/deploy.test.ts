@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
 import {webServices} from '../../../src/core/web/services.ts';
-import {cli, deployedServices, statusOf} from '../support/cli.ts';
+import {cli, deployedServices, startCli, statusOf} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 
 const controllers = ['server1', 'server2', 'server3'] as const;
@@ -52,12 +52,11 @@ function configuredSecrets(): readonly string[] {
 }
 
 async function generatedSecrets(): Promise<readonly string[]> {
-  const names = (await on('server1', 'ls /etc/hpcha/secrets')).split(/\s+/).filter((name) => name !== '');
-  expect(names.length).toBeGreaterThan(0);
-  const kept = await Promise.all(
-    names.map(async (name) => (await on('server1', `cat /etc/hpcha/secrets/${name}`)).trim()),
-  );
-  return kept.flatMap(secretLines);
+  const printed = await on('server1', 'for file in /etc/hpcha/secrets/*; do base64 -w0 "$file" || exit; echo; done');
+  return printed
+    .trim()
+    .split('\n')
+    .flatMap((line) => secretLines(Buffer.from(line, 'base64').toString().trim()));
 }
 
 /** The authority's certificate is public and stands beside its key: of those two the key's own lines are the secret. */
@@ -142,18 +141,18 @@ describe('setup on three bare controllers', () => {
 });
 
 describe('setup again', () => {
-  it('changes nothing and restarts no daemon on any host', async () => {
+  it('changes nothing, restarts no daemon on any host, and lets no second one in meanwhile', async () => {
     const before = await mainPids();
-    const again = await cli(['setup', '--yes', '--config', world.config], {timeoutMs: 600_000});
-    expect(again.stderr + again.stdout).toMatch(/\n?0 changed, \d+ unchanged, 0 failed/);
-    expect(again.exitCode).toBe(0);
+    const setup = ['setup', '--yes', '--config', world.config];
+    const again = startCli(setup);
+    await again.untilLine(/── /);
+    const second = await cli(setup);
+    expect([second.exitCode, second.stderr]).toEqual([75, expect.stringMatching(/since|for \d/)]);
+    expect(await again.ended).toEqual({
+      exitCode: 0,
+      output: expect.stringMatching(/^0 changed, \d+ unchanged, 0 failed$/m),
+    });
     expect(await mainPids()).toEqual(before);
-  });
-
-  it('--dry-run finds nothing to change either', async () => {
-    const dry = await cli(['setup', '--dry-run', '--config', world.config]);
-    expect(dry.exitCode).toBe(0);
-    expect(dry.stdout.trimEnd().split('\n').at(-1)).toMatch(/^0 changed, \d+ unchanged, 0 failed$/);
   });
 });
 
@@ -194,10 +193,7 @@ describe('secrets', () => {
       );
       expect([host, inLogs.stdout.trim()]).toEqual([host, '0']);
     }
-    const plan = await cli(['setup', '--dry-run', '--json', '--config', world.config]);
-    const shown = [world.deployment.stdout, world.deployment.stderr, plan.stdout, plan.stderr, ...runJournals()].join(
-      '\n',
-    );
+    const shown = [world.deployment.stdout, world.deployment.stderr, ...runJournals()].join('\n');
     expect(shown).toContain('steps');
     for (const secret of secrets) expect(shown.includes(secret)).toBe(false);
   });

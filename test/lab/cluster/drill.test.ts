@@ -45,9 +45,10 @@ describe('a drill whose console and Runner are killed in the middle', () => {
     const {runId, pid} = await runnerPid('drill', world.lab.name);
     process.kill(pid, 'SIGKILL');
     run.kill('SIGKILL');
-    const active = async () => (await world.lab.ssh(target, 'systemctl is-active glusterd')).stdout.trim() === 'active';
-    expect(await active()).toBe(false);
-    await untilHolds('glusterd to be started by the dead-man', active, 90_000);
+    const isActive = 'systemctl is-active --quiet glusterd';
+    expect((await world.lab.ssh(target, isActive)).exitCode).toBe(3);
+    const restored = `until ${isActive} && grep -qs restored: /var/lib/hpcha/drill/${runId}/restore.log; do sleep 1; done`;
+    expect((await world.lab.ssh(target, restored, {timeoutMs: 90_000})).exitCode).toBe(0);
     const left = await world.lab.ssh(
       target,
       `ls /run/hpcha | grep drill-; cat /var/lib/hpcha/drill/${runId}/restore.log`,

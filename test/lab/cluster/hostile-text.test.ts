@@ -10,7 +10,7 @@ beforeAll(async () => {
   world = await deployedLab();
 }, 1_200_000);
 
-it('hostile job names, database names and unit output stay text', async () => {
+it('hostile job names, database names and unit output stay text, and are nothing that a dry run would change', async () => {
   const hostile = '\u001b]52;c;aGk=\u0007\u001b[2J\u001b[31mpwned\u009b31m';
   await world.lab.ssh(
     'server1',
@@ -27,6 +27,11 @@ it('hostile job names, database names and unit output stay text', async () => {
       const result = await cli([...argv, '--config', world.config]);
       const shown = result.stdout + result.stderr;
       expect(shown).toContain('server1');
+      if (argv[0] === 'setup')
+        expect([result.exitCode, result.stdout.trimEnd().split('\n').at(-1)]).toEqual([
+          0,
+          expect.stringMatching(/^0 changed, \d+ unchanged, 0 failed$/),
+        ]);
       expect(shown).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/);
     }
   } finally {

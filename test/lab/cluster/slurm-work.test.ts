@@ -2,17 +2,21 @@
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
+import {directActs} from '../support/acts.ts';
 import {type CliResult, cli} from '../support/cli.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {untilHolds} from '../support/drills.ts';
 
 let lab: Lab;
+let direct: Awaited<ReturnType<typeof directActs>>;
 
 beforeAll(async () => {
   ({lab} = await deployedLab());
+  direct = await directActs(lab.config);
 });
 
 afterAll(async () => {
+  await direct.close();
   await lab.ssh('server1', 'scancel --name=hpcha-work; scontrol update NodeName=node001 State=RESUME; true');
 });
 
@@ -49,7 +53,7 @@ describe('jobs', () => {
     const released = await act('slurm-job', '--job', job, '--mode', 'release');
     expect(released.stdout).toMatch(changed);
     expect(await state(job)).not.toMatch(/ 0$/);
-    expect((await act('slurm-job', '--job', job, '--mode', 'release')).stdout).toMatch(unchanged);
+    expect(await direct.run('slurm-job', {job, mode: 'release'})).toMatch(unchanged);
     await undo(released);
     expect(await state(job)).toMatch(/ 0$/);
     await undo(await act('slurm-job', '--job', await submit(), '--mode', 'hold'));
@@ -58,11 +62,10 @@ describe('jobs', () => {
   it('are cancelled, not only said to be: running, held and of an array', async () => {
     for (const more of ['', '--hold', '--array=1-3 --hold']) {
       const job = await submit(more);
-      const cancel = ['slurm-job', '--job', job, '--mode', 'cancel', '--confirm', job] as const;
-      const result = await act(...cancel);
-      expect(result.stdout, result.stderr).toMatch(changed);
+      const cancel = () => direct.run('slurm-job', {job, mode: 'cancel'});
+      expect(await cancel()).toMatch(changed);
       for (const line of (await state(job)).split('\n')) expect(line).toMatch(/^(CANCELLED|COMPLETING)/);
-      expect((await act(...cancel)).stdout).toMatch(unchanged);
+      expect(await cancel()).toMatch(unchanged);
     }
   });
 
@@ -71,8 +74,8 @@ describe('jobs', () => {
       const job = await submit(`--hold --array=${tasks}`);
       const printed = (await lab.ssh('server1', `squeue --noheader --jobs=${job} --format=%i`)).stdout.trim();
       expect(printed).toMatch(/_\[/);
-      expect((await act('slurm-job', '--job', printed, '--mode', 'release')).stdout).toMatch(changed);
-      expect((await act('slurm-job', '--job', printed, '--mode', 'hold')).stdout).toMatch(changed);
+      for (const mode of ['release', 'hold'])
+        expect(await direct.run('slurm-job', {job: printed, mode})).toMatch(changed);
       const cancel = ['slurm-job', '--job', printed, '--mode', 'cancel', '--confirm', printed] as const;
       expect((await act(...cancel)).stdout).toMatch(changed);
       expect(await state(job)).not.toMatch(/PENDING/);
@@ -89,11 +92,11 @@ describe('jobs', () => {
 describe('nodes', () => {
   it('are drained with a reason, resumed, and the same twice changes nothing', async () => {
     const drain = ['slurm-node', '--nodes', 'node001', '--mode', 'drain', '--why', 'a disk smells'] as const;
-    expect((await act(...drain)).stdout).toMatch(changed);
+    const set = (mode: string) => direct.run('slurm-node', {nodes: 'node001', mode, why: 'a disk smells'});
+    expect(await set('drain')).toMatch(changed);
     expect(await nodeState()).toMatch(/^drain(ed|ing) a disk smells$/);
-    const again = await act(...drain);
-    expect(again.stdout).toMatch(unchanged);
-    expect((await act('slurm-node', '--nodes', 'node001', '--mode', 'resume')).stdout).toMatch(changed);
+    expect(await set('drain')).toMatch(unchanged);
+    expect(await set('resume')).toMatch(changed);
     await untilHolds('the node to take jobs', async () => /^(idle|mixed|allocated)/.test(await nodeState()), 30_000);
     await undo(await act(...drain));
     await untilHolds('the node to take jobs', async () => /^(idle|mixed|allocated)/.test(await nodeState()), 30_000);

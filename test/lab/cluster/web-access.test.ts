@@ -2,7 +2,7 @@
 
 import {generateKeyPairSync, sign} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
-import {cli} from '../support/cli.ts';
+import {cli, startCli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 import {administrator, type Person, person} from '../support/web-people.ts';
 import {WebVisitor} from '../support/web-visitor.ts';
@@ -62,10 +62,17 @@ describe('the eight services', () => {
     }
   });
 
-  it('keep their helpers when a unit that was lost is written again, and however often the sockets open anew', async () => {
+  it('keep their helpers when a lost unit is written again, by a run whose console is killed, and however often the sockets open anew', async () => {
     await on('server1', 'rm /etc/systemd/system/hpcha-peer.socket');
-    const again = await cli(['start', '--phase', '6', '--yes', '--config', world.config]);
+    const start = startCli(['start', '--phase', '6', '--yes', '--config', world.config]);
+    const runId = /^run ([0-9a-f]+):/.exec(await start.untilLine(/^run [0-9a-f]+:/))?.[1] ?? '';
+    start.kill('SIGKILL');
+    await start.ended;
+    const {runs} = JSON.parse((await cli(['runs', 'list', '--json', '--config', world.config])).stdout);
+    expect(runs).toContainEqual(expect.objectContaining({runId, state: 'running'}));
+    const again = await cli(['runs', 'attach', runId, '--config', world.config]);
     expect(again.stdout).toContain('listen anew for the helpers if their sockets have changed');
+    expect(again.stdout + again.stderr).toMatch(/[1-9]\d* changed, \d+ unchanged, 0 failed/);
     expect(again.exitCode).toBe(0);
     // Four in ten failed with "address in use", as systemd's own children still held the old socket.
     const restart = 'systemctl try-restart hpcha-helpers.target; systemctl is-active hpcha-peer.socket';

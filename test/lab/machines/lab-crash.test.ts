@@ -2,19 +2,19 @@
 
 import {spawn} from 'node:child_process';
 import {existsSync, readFileSync} from 'node:fs';
-import {resolve} from 'node:path';
 import {afterEach, beforeAll, describe, expect, it} from 'vitest';
 import {bringUp} from '../../../src/lab/bring-up.ts';
 import {openLab} from '../../../src/lab/handle.ts';
 import {labPaths, labRoot} from '../../../src/lab/paths.ts';
 import {takeDown} from '../../../src/lab/power-off.ts';
 import {parseState} from '../../../src/lab/state.ts';
+import {program} from '../support/cli.ts';
 import {remainsOf} from '../support/host-remains.ts';
 
 const name = 'labcrash';
 const root = labRoot(process.env);
 const paths = labPaths(root, name);
-const entry = resolve(import.meta.dirname, '../support/lab-process.ts');
+
 const quiet = (): void => undefined;
 
 /** The kernel's number of the lab; undefined when it was killed before it had one. */
@@ -24,7 +24,7 @@ function indexNow(): number | undefined {
 
 /** Starts `lab up` and ends it with `signal` as soon as `when` holds or the delay is over. */
 function killedUp(signal: NodeJS.Signals, delayMs: number, when: (said: string) => boolean): Promise<number | null> {
-  const child = spawn(process.execPath, [entry, 'up', '--name', name, '--controllers', '2', '--compute', '0'], {
+  const child = spawn(program, ['lab', 'up', '--name', name, '--controllers', '2', '--compute', '0'], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   let said = '';

@@ -1,4 +1,4 @@
-// The Runner's own machinery on real controllers: the lock, jobs that survive a cut cable, packages that start nothing.
+// The Runner's own machinery on real controllers: the lock, and jobs that survive a cut cable.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
@@ -9,7 +9,6 @@ import {acquireLock, releaseOrphan} from '../../../src/runner/lock/cluster-lock.
 import {holders, seeLocks} from '../../../src/runner/lock/see-locks.ts';
 import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
 import {runJob} from '../../../src/runner/operations/packages.ts';
-import {applyOperation, inspectOperation} from '../../../src/runner/operations/registry.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
@@ -137,61 +136,5 @@ describe('a long command', () => {
     await lab.mend('server1');
     expect(await job).toMatchObject({exitCode: 7, tail: expect.stringContaining('turn 9')});
     expect((await lab.ssh('server1', 'ls -A /run/hpcha/jobs')).stdout.trim()).toBe('');
-  });
-});
-
-describe('packages', () => {
-  const wanted = {
-    kind: 'package',
-    names: [
-      'mariadb-server',
-      'redis-server',
-      'slurmctld',
-      'munge',
-      'keepalived',
-      'glusterfs-server',
-      'chrony',
-      'nginx',
-      'logrotate',
-    ],
-  } as const;
-  const units = 'mariadb redis-server slurmctld munge keepalived glusterd chrony nginx';
-
-  it('that ship services start none of them, and nothing is left that would keep them from starting', async () => {
-    await applyOperation(wanted, acting('server2'), AbortSignal.timeout(300_000));
-    const states = await lab.ssh('server2', `systemctl is-active ${units}`);
-    expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
-    const started = await lab.ssh(
-      'server2',
-      "journalctl -b -o cat _PID=1 | grep -E '^(Started|Starting) (mariadb|redis|slurm|munge|keepalived|gluster|chrony|nginx)' || true",
-    );
-    expect(started.stdout.trim()).toBe('');
-    expect((await lab.ssh('server2', 'ls /usr/sbin/policy-rc.d')).exitCode).not.toBe(0);
-    // Not at the next boot either: a controller that loses its power before it is configured must not come back with defaults.
-    const enabled = await lab.ssh('server2', `systemctl is-enabled ${units}`);
-    expect(enabled.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'disabled'));
-    expect((await lab.ssh('server2', 'systemctl is-enabled logrotate.timer')).stdout.trim()).toBe('enabled');
-    expect(await inspectOperation(wanted, acting('server2'), soon())).toEqual({needed: false});
-  });
-
-  it('whose installation was killed half-way are finished by the next run, still without a start', async () => {
-    const lines: string[] = [];
-    const first = applyOperation(
-      wanted,
-      acting('server3', (line) => lines.push(line)),
-      AbortSignal.timeout(300_000),
-    );
-    first.catch(() => undefined);
-    const unpacking = async () =>
-      (await lab.ssh('server3', 'dpkg-query -W -f "\\${db:Status-Status}\\n" | grep -c unpacked')).stdout.trim();
-    await expect.poll(unpacking, {timeout: 120_000, interval: 300}).not.toBe('0');
-    await lab.ssh('server3', "systemctl kill -s KILL 'hpcha-job-*'");
-    await expect(first).rejects.toMatchObject({isHpchaError: true});
-    expect(await inspectOperation(wanted, acting('server3'), soon())).toMatchObject({needed: true});
-    await applyOperation(wanted, acting('server3'), AbortSignal.timeout(300_000));
-    expect(await inspectOperation(wanted, acting('server3'), soon())).toEqual({needed: false});
-    const states = await lab.ssh('server3', `systemctl is-active ${units}`);
-    expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
-    expect((await lab.ssh('server3', 'dpkg --audit')).stdout.trim()).toBe('');
   });
 });

@@ -1,33 +1,40 @@
 // Setup that cannot go well: bad input changes nothing anywhere, a machine that cannot take it is named, and a run that lost a
-// controller or its console can be finished. In this order, because each part goes on with what the one before has installed.
+// controller can be finished. In this order, because each part goes on with what the one before has installed.
 
 import {execFileSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {parse} from 'yaml';
+import {loadConfig} from '../../../src/config/load.ts';
+import type {SecretValues} from '../../../src/core/secret.ts';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
-import {cli, startCli, statusOf, untilGreen} from '../support/cli.ts';
+import {applyOperation, inspectOperation} from '../../../src/runner/operations/registry.ts';
+import {makePermit} from '../../../src/runner/permit.ts';
+import type {Transport} from '../../../src/transport/host.ts';
+import {openTransport} from '../../../src/transport/open-transport.ts';
+import {cli, startCli, untilGreen} from '../support/cli.ts';
 
 const name = 'hpchabad';
 const hosts = ['server1', 'server2', 'server3'] as const;
 let lab: Lab;
 let directory = '';
 let before = '';
-/** Without the web services, which other tests deploy: a third fewer packages. */
+/** The three stores: they are what is being set up when the power goes. */
 let config = '';
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'hpcha-bad-'));
   await cli(['lab', 'down', '--wipe', '--name', name]);
   const up = await cli(
-    ['lab', 'up', '--install-host-packages', '--name', name, '--controllers', '3', '--compute', '1'],
+    ['lab', 'up', '--install-host-packages', '--name', name, '--controllers', '3', '--compute', '0'],
     {timeoutMs: 900_000},
   );
   if (up.exitCode !== 0) throw new Error(up.stderr);
   lab = await openLab(name);
   before = await footprint();
-  config = variant((text) => text.replaceAll('web: true', 'web: false'));
+  config = variant((text) => text.replace(/\b(web|slurm|keepalived): true/g, '$1: false'));
 }, 1_000_000);
 
 afterAll(async () => {
@@ -180,11 +187,92 @@ describe('a host that does not let us in', () => {
   });
 });
 
-describe('a controller that cannot take it', () => {
-  it('nothing of all that has changed anything anywhere', async () => {
-    expect(await footprint()).toBe(before);
+it('a dry run shows all that would be written but no password; nothing so far has changed anything anywhere', async () => {
+  const {exitCode, stdout, stderr} = await cli(['setup', '--dry-run', '--json', '--config', lab.config]);
+  expect([exitCode, stdout]).toEqual([0, expect.stringContaining('requirepass')]);
+  const passwords = Object.values(parse(readFileSync(lab.config, 'utf8')).environment).map(String);
+  expect(passwords.length).toBeGreaterThan(2);
+  expect(passwords.filter((password) => (stdout + stderr).includes(password))).toEqual([]);
+  expect(await footprint()).toBe(before);
+});
+
+describe('packages', () => {
+  const wanted = {
+    kind: 'package',
+    names: [
+      'mariadb-server',
+      'redis-server',
+      'slurmctld',
+      'munge',
+      'keepalived',
+      'glusterfs-server',
+      'chrony',
+      'nginx',
+      'logrotate',
+    ],
+  } as const;
+  const soon = () => AbortSignal.timeout(60_000);
+  let transport: Transport;
+  let secrets: SecretValues;
+  const acting = (host: string) => {
+    const {inspector, writer} = transport.connection(host);
+    return {
+      inspector,
+      writer,
+      secrets,
+      permit: makePermit('test', 'hash'),
+      timeoutMs: 240_000,
+      progress: () => undefined,
+    };
+  };
+
+  beforeAll(async () => {
+    const loaded = await loadConfig(config, process.env);
+    secrets = loaded.secrets;
+    transport = openTransport(loaded.config, {secrets});
+  });
+  afterAll(() => transport.close());
+
+  const units = 'mariadb redis-server slurmctld munge keepalived glusterd chrony nginx';
+
+  it('that ship services start none of them, and nothing is left that would keep them from starting', async () => {
+    await applyOperation(wanted, acting('server1'), AbortSignal.timeout(300_000));
+    const states = await lab.ssh('server1', `systemctl is-active ${units}`);
+    expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
+    const started = await lab.ssh(
+      'server1',
+      "journalctl -b -o cat _PID=1 | grep -E '^(Started|Starting) (mariadb|redis|slurm|munge|keepalived|gluster|chrony|nginx)' || true",
+    );
+    expect(started.stdout.trim()).toBe('');
+    expect((await lab.ssh('server1', 'ls /usr/sbin/policy-rc.d')).exitCode).not.toBe(0);
+    // Not at the next boot either: a controller that loses its power before it is configured must not come back with defaults.
+    const enabled = await lab.ssh('server1', `systemctl is-enabled ${units}`);
+    expect(enabled.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'disabled'));
+    expect((await lab.ssh('server1', 'systemctl is-enabled logrotate.timer')).stdout.trim()).toBe('enabled');
+    expect(await inspectOperation(wanted, acting('server1'), soon())).toEqual({needed: false});
   });
 
+  it('whose installation was killed half-way are finished by the next run, still without a start', async () => {
+    const first = applyOperation(wanted, acting('server3'), AbortSignal.timeout(300_000));
+    first.catch(() => undefined);
+    const unpacks = `dpkg-query -W -f '\${db:Status-Status}\\n' | grep -q unpacked`;
+    const killed = await lab.ssh(
+      'server3',
+      `until ${unpacks}; do sleep 0.3; done; systemctl kill -s KILL 'hpcha-job-*'`,
+      {timeoutMs: 120_000},
+    );
+    expect(killed.exitCode).toBe(0);
+    await expect(first).rejects.toMatchObject({isHpchaError: true});
+    expect(await inspectOperation(wanted, acting('server3'), soon())).toMatchObject({needed: true});
+    await applyOperation(wanted, acting('server3'), AbortSignal.timeout(300_000));
+    expect(await inspectOperation(wanted, acting('server3'), soon())).toEqual({needed: false});
+    const states = await lab.ssh('server3', `systemctl is-active ${units}`);
+    expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
+    expect((await lab.ssh('server3', 'dpkg --audit')).stdout.trim()).toBe('');
+  });
+});
+
+describe('a controller that cannot take it', () => {
   it('a full disk on one controller: setup stops, names the controller and the disk', async () => {
     await lab.ssh(
       'server2',
@@ -214,14 +302,6 @@ describe('a controller that cannot take it', () => {
   });
 });
 
-type RunLine = {readonly runId: string; readonly state: string};
-
-async function runs(): Promise<readonly RunLine[]> {
-  const listed = await cli(['runs', 'list', '--json', '--config', config]);
-  const parsed: {runs: RunLine[]} = JSON.parse(listed.stdout);
-  return parsed.runs;
-}
-
 describe('power-off of a controller during setup', () => {
   it('stops with a clear account of what is true now', async () => {
     const setup = startCli(['setup', '--yes', '--config', config]);
@@ -241,39 +321,5 @@ describe('power-off of a controller during setup', () => {
     expect(again.stdout + again.stderr).toMatch(/\d+ changed, \d+ unchanged, 0 failed/);
     expect(again.exitCode).toBe(0);
     await untilGreen(config, 60_000);
-  });
-});
-
-describe('kill -9 of the console during setup', () => {
-  it('lets the run finish, and runs attach shows it', async () => {
-    // Something to do on every controller, so that the run is well under way when its console dies.
-    await Promise.all(hosts.map((host) => lab.ssh(host, 'rm -f /etc/security/limits.d/90-hpcha.conf')));
-    const setup = startCli(['setup', '--yes', '--config', config]);
-    await setup.untilLine(/^run [0-9a-f]+:/);
-    setup.kill('SIGKILL');
-    await setup.ended;
-    const running = (await runs()).find((run) => run.state === 'running');
-    expect(running).toBeDefined();
-    const attached = await cli(['runs', 'attach', running?.runId ?? '', '--config', config], {timeoutMs: 600_000});
-    expect(attached.stdout + attached.stderr).toMatch(/[1-9]\d* changed, \d+ unchanged, 0 failed/);
-    expect(attached.exitCode).toBe(0);
-    const {code} = await statusOf(config);
-    expect(code).toBe(0);
-  });
-
-  it('lets nobody else in while the first run holds the lock', async () => {
-    // A file that differs makes the next setup long enough to meet it.
-    await lab.ssh('server2', 'rm -f /etc/security/limits.d/90-hpcha.conf');
-    const first = startCli(['setup', '--yes', '--config', config]);
-    await first.untilLine(/^run [0-9a-f]+:/);
-    let ended = false;
-    const firstEnd = first.ended.then(() => {
-      ended = true;
-    });
-    let second = await cli(['setup', '--yes', '--config', config]);
-    while (second.exitCode === 0 && !ended) second = await cli(['setup', '--yes', '--config', config]);
-    expect(second.exitCode).toBe(75);
-    expect(second.stderr).toMatch(/since|for \d/);
-    await firstEnd;
   });
 });

@@ -1,6 +1,15 @@
 // Carries out an action as an operator does who means it: by its flags, again while only a cooldown or a busy look stands against it.
 
 import {expect} from 'vitest';
+import {loadConfig} from '../../../src/config/load.ts';
+import type {ActionInput} from '../../../src/core/action-form.ts';
+import {askAction} from '../../../src/operate/plan-action.ts';
+import {checks} from '../../../src/probes/checks.ts';
+import {systemClock} from '../../../src/runner/clock.ts';
+import {executePlan} from '../../../src/runner/execute-plan.ts';
+import {makePermit} from '../../../src/runner/permit.ts';
+import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
+import {openTransport} from '../../../src/transport/open-transport.ts';
 import {type CliResult, cli} from './cli.ts';
 import {untilHolds} from './drills.ts';
 
@@ -40,4 +49,39 @@ export async function refusedFor(
   // Not in the evidence above it, whose head has words like these too.
   const said = stderr.slice(stderr.indexOf('refused, nothing was changed'));
   for (const each of why) expect(said, stdout).toMatch(each);
+}
+
+/**
+ * Plans and carries out in this process, without lock and journal: for the many cases of an action of which one goes the whole way.
+ * A tenth of the processor time. `run` gives the counts as the command's last line does.
+ */
+export async function directActs(path: string) {
+  const {config, secrets} = await loadConfig(path, process.env);
+  const transport = openTransport(config, {secrets});
+  const connection = (host: string) => transport.connection(host);
+  const deps = {
+    ...{checks, clock: systemClock, secrets, permit: makePermit('test', 'hash'), connection},
+    reader: (host: string) => connection(host).reader,
+    inspector: (host: string) => connection(host).inspector,
+    emit: () => undefined,
+    stopRequested: () => null,
+    lock: {untilConfirmed: async () => undefined, isTaken: async () => false},
+  };
+  return {
+    close: () => transport.close(),
+    async run(action: string, input: ActionInput): Promise<string> {
+      const signal = AbortSignal.timeout(120_000);
+      const answer = await askAction(
+        {action, input, overrides: []},
+        {config, transport, state: stateDirectory(process.env)},
+        signal,
+      );
+      if (answer.kind !== 'plan') throw new Error(JSON.stringify(answer));
+      const {counts, bad} = await executePlan(answer.plan, deps, signal);
+      return [
+        `${counts.changed} changed, ${counts.unchanged} unchanged, ${counts.failed} failed`,
+        ...bad.map(({saw}) => saw),
+      ].join('\n');
+    },
+  };
 }

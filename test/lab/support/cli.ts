@@ -3,7 +3,7 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {resolve} from 'node:path';
-import {setTimeout as pause} from 'node:timers/promises';
+import {createInterface} from 'node:readline';
 import {execa, type Options} from 'execa';
 
 export const program = resolve(import.meta.dirname, '../../../bin/hpcha-tui');
@@ -32,8 +32,8 @@ export async function cli(
 }
 
 export type StartedCli = {
-  /** Resolves when a line of its output, from now or before, matches; rejects when it ends without one. */
-  readonly untilLine: (pattern: RegExp) => Promise<void>;
+  /** The first line of its output, from now or before, that matches; rejects when it ends without one. */
+  readonly untilLine: (pattern: RegExp) => Promise<string>;
   readonly kill: (signal: NodeJS.Signals) => void;
   readonly ended: Promise<{readonly exitCode: number; readonly output: string}>;
 };
@@ -53,19 +53,16 @@ export function startCli(argv: readonly string[]): StartedCli {
   child.stdout.on('data', take);
   child.stderr.on('data', take);
   const ended = once(child, 'close').then(([code]) => ({exitCode: typeof code === 'number' ? code : 255, output}));
-  const untilLine = async (pattern: RegExp): Promise<void> => {
-    const seen = new Promise<void>((resolve) => {
+  const untilLine = (pattern: RegExp): Promise<string> =>
+    new Promise((resolve, reject) => {
       const look = (): void => {
-        if (output.split('\n').some((line) => pattern.test(line))) resolve();
+        const line = output.split('\n').find((each) => pattern.test(each));
+        if (line !== undefined) resolve(line);
       };
       listeners.add(look);
       look();
+      void ended.then(() => reject(new Error(`it ended without a line like ${pattern}:\n${output}`)));
     });
-    const over = ended.then(() => {
-      if (!pattern.test(output)) throw new Error(`it ended without a line like ${pattern}:\n${output}`);
-    });
-    await Promise.race([seen, over]);
-  };
   return {untilLine, kill: (signal) => void child.kill(signal), ended};
 }
 
@@ -138,22 +135,29 @@ export type Status = {
 /** What `setup` deploys, and the machines themselves. */
 export const deployedServices = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'host'] as const;
 
-/** A `status` costs more than a processor second: asked without a pause it takes the time from what it waits for. */
-const statusPauseMs = 1500;
-
-/** Polls `status` until `complaints` has none; fails with the last ones. */
-export async function untilStatus(
+/** Watches `status` until `complaints` has none; fails with the last ones. One process: each start would cost a processor second. */
+async function untilStatus(
   config: string,
   deadlineMs: number,
   complaints: (status: Status) => readonly string[],
 ): Promise<Status> {
   const end = performance.now() + deadlineMs;
-  for (;;) {
-    const {status} = await statusOf(config);
-    const left = complaints(status);
-    if (left.length === 0) return status;
-    if (performance.now() > end) throw new Error(`after ${deadlineMs} ms:\n${left.join('\n')}`);
-    await pause(statusPauseMs);
+  const watch = execa(
+    program,
+    ['status', '--json', '--watch', '--config', config],
+    cliOptions({timeoutMs: deadlineMs + 60_000}),
+  );
+  try {
+    for await (const line of createInterface({input: watch.stdout})) {
+      const status: Status = JSON.parse(line);
+      const left = complaints(status);
+      if (left.length === 0) return status;
+      if (performance.now() > end) throw new Error(`after ${deadlineMs} ms:\n${left.join('\n')}`);
+    }
+    throw new Error(`status --watch ended: ${(await watch).stderr}`);
+  } finally {
+    watch.kill();
+    await watch;
   }
 }
 

@@ -4,6 +4,7 @@ import {type ChildProcess, spawn} from 'node:child_process';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {createServer, type Server, type Socket} from 'node:net';
 import path from 'node:path';
+import {bundle, projectRoot} from '../../../scripts/build/bundle.ts';
 import type {UnixAccount} from '../../../src/web/helpers/as/unix-account.ts';
 import type {WebSettings} from '../../../src/web/settings.ts';
 
@@ -15,6 +16,17 @@ export type AsSocket = {
   readonly close: () => Promise<void>;
 };
 
+let built: Promise<string> | undefined;
+
+/** Bundled once a worker: from its sources each of a hundred helpers would take half a second to start. */
+function helperProgram(): Promise<string> {
+  const name = `as-process-${process.env['VITEST_POOL_ID'] ?? process.pid}`;
+  built ??= bundle({entry: 'test/web/support/as-process.ts', name, outdir: 'dist/test', split: false}).then(() =>
+    path.join(projectRoot, `dist/test/${name}.mjs`),
+  );
+  return built;
+}
+
 export async function openAsSocket(
   settings: WebSettings,
   accounts: Readonly<Record<string, UnixAccount>>,
@@ -25,7 +37,7 @@ export async function openAsSocket(
   const children = new Set<ChildProcess>();
   const written: string[] = [];
   let started = 0;
-  const program = path.join(import.meta.dirname, 'as-process.ts');
+  const program = await helperProgram();
   const server: Server = createServer({pauseOnConnect: true}, (socket: Socket) => {
     started += 1;
     const child = spawn(process.execPath, [program, given], {stdio: [socket, socket, 'pipe']});
