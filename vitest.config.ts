@@ -1,17 +1,24 @@
 // Test projects: pure and component tests, screens in a pty, pages in a browser, and real controllers in labs.
 
+import {readFileSync} from 'node:fs';
 import {defineConfig, type Plugin} from 'vitest/config';
-import {standIns} from './scripts/build/quick-drawing.ts';
+import {BaseSequencer, type TestSpecification} from 'vitest/node';
+import {quickRows} from './scripts/build/quick-drawing.ts';
 
 /** Ink puts frames together as it does in the program that ships, which also takes a third of the time. */
 const inkAsShipped: Plugin = {
   name: 'ink-as-shipped',
   enforce: 'pre',
-  resolveId: (path, importer) =>
-    path === './output.js' && importer?.endsWith('/ink/build/renderer.js')
-      ? importer.replace('renderer', 'rows')
-      : null,
-  load: (path) => (path.endsWith('/ink/build/rows.js') ? standIns['./output.js'] : null),
+  load(path) {
+    if (!path.includes('/node_modules/ink/build/')) return null;
+    // Its source maps name files that are not published.
+    const code = readFileSync(path, 'utf8').replace(/^\/\/# sourceMappingURL=.*/m, '');
+    if (!path.endsWith('/renderer.js')) return code;
+    const rows = quickRows
+      .replace('import Output', 'import Plain')
+      .replace('export default class extends Output', 'class Output extends Plain');
+    return code.replace("import Output from './output.js';", () => rows);
+  },
 };
 
 const onLab = {
@@ -22,8 +29,18 @@ const onLab = {
   isolate: false,
 };
 
+/** Files that mostly wait come first, while `npm test` has other work for the processors. */
+class WaitingFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const waits = ({moduleId}: TestSpecification): number =>
+      Number(/lab\/cluster\/(drill|stop-start)\./.test(moduleId));
+    return (await super.sort(files)).toSorted((a, b) => waits(b) - waits(a));
+  }
+}
+
 export default defineConfig({
   test: {
+    sequence: {sequencer: WaitingFirst},
     setupFiles: ['test/support/phrases-as-english.ts'],
     projects: [
       {
@@ -42,6 +59,8 @@ export default defineConfig({
             'node_modules/**',
           ],
           testTimeout: 60_000,
+          // A tenth less processor time.
+          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
           // Modules are read once a worker instead of once a file: two thirds of the time. No test may leave a change in one.
           isolate: false,
         },
@@ -62,8 +81,9 @@ export default defineConfig({
         test: {
           name: 'package',
           include: ['test/package/**/*.test.ts'],
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
+          // It gets the processors only while nobody else wants them.
+          testTimeout: 900_000,
+          hookTimeout: 900_000,
           fileParallelism: false,
         },
       },

@@ -97,16 +97,22 @@ async function checks(): Promise<void> {
 }
 
 /** Deployments bring the single executable to the controllers: made once here, not by each of them; the packages hold it too. */
-const packaged = (...words: readonly string[]): Promise<boolean> =>
-  check(tally, 'package', `packages: ${words.join(' ')}`, 'node', ['scripts/package.ts', ...words]);
+const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
+  check(tally, 'package', `packages: ${words.join(' ')}`, 'nice', [
+    '-n',
+    String(niceness),
+    'node',
+    'scripts/package.ts',
+    ...words,
+  ]);
 
 /**
  * The cluster's lane is the longest and often waits; the others fill its pauses. What has to happen within a moment comes last,
- * when it has the machine to itself.
+ * with nothing beside it but the packages, which take the processors only while nobody else wants them.
  */
 async function inLanes(): Promise<void> {
   const needsLab = labProjects.some(wanted);
-  const made = needsLab || wanted('package') ? packaged('executable') : Promise.resolve(false);
+  const made = needsLab || wanted('package') ? packaged(['executable']) : Promise.resolve(false);
   const labs = Promise.all([made, needsLab && labIsPossible()]).then((both) => both.every(Boolean));
   const onCluster = async (): Promise<void> => {
     if (!(await labs)) return;
@@ -117,18 +123,22 @@ async function inLanes(): Promise<void> {
     if (await labs) await project('machines');
     await project('screen');
   };
-  const here = async (): Promise<void> => {
-    await project('pure', ['--maxWorkers=100%']);
-    await checks();
-    if (wanted('package') && (await made) && (await packaged('npm', 'deb', '--as-built'))) await project('package');
+  const here = project('pure', ['--maxWorkers=100%']).then(checks);
+  const inPauses = async (): Promise<void> => {
+    await here;
+    if (wanted('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))
+      await project('package');
   };
-  await Promise.all([onCluster(), onMachines(), here()]);
-  if (await labs) await project('deadlines');
+  const timed = async (): Promise<void> => {
+    await Promise.all([onCluster(), onMachines(), here]);
+    if (await labs) await project('deadlines');
+  };
+  await Promise.all([timed(), inPauses()]);
 }
 
 async function longRun(): Promise<void> {
   await checks();
-  if (wanted('long') && (await packaged('executable')) && (await labIsPossible())) await project('long');
+  if (wanted('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {

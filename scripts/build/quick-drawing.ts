@@ -5,7 +5,7 @@ import {basename, join} from 'node:path';
 import type {Plugin} from 'esbuild';
 
 /** Ink takes every line apart into styled cells and puts it together again, for each frame. Any other frame still goes that way. */
-const rows = String.raw`
+export const quickRows = String.raw`
 import Output from './output.js';
 export default class extends Output {
   get() {
@@ -21,8 +21,8 @@ export default class extends Output {
 /** `require` has the bundler put off a module's work until it is called. */
 const late = (name: string): string => `export default (...all) => require('${name}').default(...all);`;
 
-export const standIns: Readonly<Record<string, string>> = {
-  './output.js': rows,
+const standIns: Readonly<Record<string, string>> = {
+  './output.js': quickRows,
   'wrap-ansi': late('wrap-ansi'),
   'cli-truncate': late('cli-truncate'),
   'string-width': `

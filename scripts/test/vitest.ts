@@ -25,6 +25,9 @@ const reportSchema = z.object({
   ),
 });
 
+/** What asserts no time leaves the processors to the labs. */
+const niceness: Readonly<Record<string, number>> = {pure: 10, package: 19};
+
 /** Runs a project, or some of its files. A run that ends badly without a failed test counts as one failure. */
 export async function vitest(
   project: string,
@@ -37,10 +40,9 @@ export async function vitest(
   const status = await run(
     project,
     'nice',
-    // What asserts no time leaves the processors to the labs.
     [
       '-n',
-      ['pure', 'package'].includes(project) ? '10' : '0',
+      String(niceness[project] ?? 0),
       'vitest',
       'run',
       '--project',

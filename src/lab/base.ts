@@ -3,6 +3,7 @@
 import {createHash} from 'node:crypto';
 import {chmod, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
+import {programText} from '../assets.ts';
 import {archiveKeyring, debianSources, type Mirrors} from '../bundle/apt-sources.ts';
 import {collectPackages} from '../bundle/collect.ts';
 import {debianArch, distributionNamed} from '../core/distribution.ts';
@@ -41,12 +42,6 @@ const MASKED_UNITS: readonly string[] = [
   ],
 ];
 
-/** For disks, consoles and kernel options that a container has not; each would be started at every `daemon-reload`. */
-const MASKED_GENERATORS: readonly string[] = [
-  ...['cryptsetup', 'veritysetup', 'integritysetup', 'gpt-auto', 'hibernate-resume', 'bless-boot'],
-  ...['debug', 'run', 'getty', 'system-update', 'rc-local'],
-];
-
 /** `operator1` may become root without a password, `operator2` only with one: the two cases of `become: sudo`. */
 export const OPERATORS: readonly string[] = ['operator1', 'operator2'];
 
@@ -55,18 +50,6 @@ export const BASE_HOSTS = '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-
 
 const RECIPE_FILES: readonly RecipeFile[] = [
   {path: '/etc/apt/sources.list', mode: 0o644, content: 'deb [trusted=yes] file:/srv/apt ./\n'},
-  {
-    // As in Ubuntu's minimal images. A lab's power cut loses nothing that was written, so dpkg need not wait for the disk.
-    path: '/etc/dpkg/dpkg.cfg.d/10-lab',
-    mode: 0o644,
-    content: `force-unsafe-io\n${['doc', 'man', 'locale'].map((dir) => `path-exclude=/usr/share/${dir}/*/*\n`).join('')}`,
-  },
-  // systemd takes an empty file for a mask (systemd.generator(7)).
-  ...MASKED_GENERATORS.map((name) => ({
-    path: `/etc/systemd/system-generators/systemd-${name}-generator`,
-    mode: 0o644,
-    content: '',
-  })),
   {path: '/etc/hosts', mode: 0o644, content: BASE_HOSTS},
   {path: '/etc/resolv.conf', mode: 0o644, content: '# The lab has no route outside and no name server.\n'},
   {path: '/etc/machine-id', mode: 0o444, content: ''},
@@ -260,6 +243,11 @@ export async function ensureRepo(context: BuildContext, base: string): Promise<s
     installed: join(root.base, base, 'var/lib/dpkg/status'),
     signal: context.signal,
   });
+  if (kind.traits.includes('quick'))
+    await run(['sh', '-c', programText('lab/uncompress.sh'), 'sh', partial], {
+      timeoutMs: DEBOOTSTRAP_MS,
+      signal: context.signal,
+    });
   await run(['chmod', '-R', 'a+rX', partial]);
   await rename(partial, join(root.repo, stamp));
   progress(`packages: ${Object.keys(packages).length} ready (${stamp})`);

@@ -20,7 +20,6 @@ export const BASE_PACKAGES: readonly string[] = [
     'ca-certificates',
     'procps',
     'netbase',
-    'python3',
   ],
 ];
 

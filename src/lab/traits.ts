@@ -1,4 +1,4 @@
-// What makes a lab's Debian machine behave like an Ubuntu server: each trait a switch of its own, all of them together "ubuntu".
+// In which ways a lab's Debian machine differs from a plain one: each trait a switch of its own, most of them together "ubuntu".
 
 import {HpchaError} from '../core/error.ts';
 
@@ -51,6 +51,19 @@ users: []
 apt: {preserve_sources_list: true}
 `;
 
+/** As in Ubuntu's minimal images. A lab's power cut loses nothing that was written, so dpkg need not wait for the disk. */
+const sparingDpkg = `force-unsafe-io
+path-exclude=/usr/share/doc/*/*
+path-exclude=/usr/share/man/*/*
+path-exclude=/usr/share/locale/*/*
+`;
+
+/** For disks, consoles and kernel options that a container has not; each is started at every `daemon-reload`. */
+const idleGenerators = [
+  ...['cryptsetup', 'veritysetup', 'integritysetup', 'gpt-auto', 'hibernate-resume', 'bless-boot'],
+  ...['debug', 'run', 'getty', 'system-update', 'rc-local'],
+];
+
 export const TRAITS = {
   'os-release': {
     ...nothing,
@@ -83,14 +96,28 @@ export const TRAITS = {
   user: nothing,
   'ufw-on': nothing,
   'no-sources': nothing,
+  // For tests, which install the stack six times. Its repository is uncompressed too (base.ts).
+  quick: {
+    ...nothing,
+    packages: ['python3'],
+    files: [
+      {path: '/etc/dpkg/dpkg.cfg.d/10-lab', mode: 0o644, content: sparingDpkg},
+      // systemd takes an empty file for a mask (systemd.generator(7)).
+      ...idleGenerators.map((name) => ({
+        path: `/etc/systemd/system-generators/systemd-${name}-generator`,
+        mode: 0o644,
+        content: '',
+      })),
+    ],
+  },
 } as const satisfies Readonly<Record<string, TraitRecipe>>;
 
 export type Trait = keyof typeof TRAITS;
 
 const names = Object.keys(TRAITS).filter((name): name is Trait => name in TRAITS);
 
-/** As it is installed. The others are a site's doing: files of each machine (identity.ts), not of the base. */
-const ubuntu: readonly Trait[] = names.filter((name) => name !== 'ufw-on' && name !== 'no-sources');
+/** As it is installed. `ufw-on` and `no-sources` are a site's doing: files of each machine (identity.ts), not of the base. */
+const ubuntu: readonly Trait[] = names.filter((name) => !['ufw-on', 'no-sources', 'quick'].includes(name));
 
 export function isTrait(name: string): name is Trait {
   return names.some((one) => one === name);
@@ -131,5 +158,8 @@ export function loginOf(traits: readonly Trait[]): string {
 /** How the base of machines with these traits is called: nothing, `ubuntu`, or the traits themselves. */
 export function traitsTitle(traits: readonly Trait[]): string {
   const inBase = traits.filter((trait) => ubuntu.includes(trait));
-  return inBase.length === ubuntu.length ? 'ubuntu' : inBase.join('+');
+  return [
+    ...(inBase.length === ubuntu.length ? ['ubuntu'] : inBase),
+    ...traits.filter((trait) => trait === 'quick'),
+  ].join('+');
 }

@@ -274,4 +274,8 @@ lab이 하나도 없으면(lab list) 이 디렉터리를 지워도 됩니다.
     en: 'apt has no package source (not part of ubuntu)',
     ko: 'apt 패키지 소스 없음(ubuntu에 포함되지 않음)',
   },
+  'trait.quick': {
+    en: 'packages install in half the time (not part of ubuntu)',
+    ko: '패키지 설치 시간이 절반(ubuntu에 포함되지 않음)',
+  },
 });

@@ -8,6 +8,8 @@ import {parseTraits, TRAITS} from '../../src/lab/traits.ts';
 const kinds = RELEASES.flatMap((release) => [
   {release, traits: []},
   {release, traits: parseTraits('ufw')},
+  {release, traits: parseTraits('quick')},
+  {release, traits: parseTraits('ubuntu,quick')},
   {release, traits: parseTraits('ubuntu')},
 ]);
 
@@ -28,7 +30,7 @@ describe('the base of a lab', () => {
   });
 
   it('has all that its traits ask for, and masks no unit that one of them needs', () => {
-    const {packages, masked, files} = baseRecipe({release: 'bullseye', traits: parseTraits('ubuntu')});
+    const {packages, masked, files} = baseRecipe({release: 'bullseye', traits: parseTraits('ubuntu,quick')});
     for (const trait of Object.values(TRAITS)) {
       for (const name of trait.packages) expect(packages).toContain(name);
       for (const unit of trait.unmasks) expect(masked).not.toContain(unit);
@@ -38,7 +40,7 @@ describe('the base of a lab', () => {
 
   it('knows "ubuntu" as all traits, and lists them in one order however they were typed', () => {
     expect(parseTraits('ubuntu')).toEqual(
-      Object.keys(TRAITS).filter((name) => !['ufw-on', 'no-sources'].includes(name)),
+      Object.keys(TRAITS).filter((name) => !['ufw-on', 'no-sources', 'quick'].includes(name)),
     );
     expect(parseTraits('ufw, os-release')).toEqual(parseTraits('os-release,ufw'));
   });

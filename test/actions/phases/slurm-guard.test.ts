@@ -17,11 +17,14 @@ const gate = renderPlain('slurm/slurmctld-gate', {});
 const standby = '127.66.17.1';
 const other = '127.66.17.2';
 let state: string;
+/** The second of the test's last heartbeat, or of its start: the watch's made-up clock counts from it, however long a shell takes to start. */
+let began = 0;
 let servers: Server[] = [];
 let running: ChildProcess[] = [];
 
 beforeEach(() => {
   state = mkdtempSync(join(tmpdir(), 'hpcha-gate-'));
+  began = Math.floor(Date.now() / 1000);
 });
 
 afterEach(() => {
@@ -34,8 +37,9 @@ afterEach(() => {
 
 /** As Slurm writes it: seconds and index, each eight bytes, big-endian. */
 function beat(index: number, ageSeconds: number): void {
+  began = Math.floor(Date.now() / 1000);
   const bytes = Buffer.alloc(16);
-  bytes.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 1000) - ageSeconds), 0);
+  bytes.writeBigUInt64BE(BigInt(began - ageSeconds), 0);
   bytes.writeBigUInt64BE(BigInt(index), 8);
   writeFileSync(join(state, 'heartbeat'), bytes);
 }
@@ -143,7 +147,7 @@ describe('the watch beside a slurmctld', () => {
       .replace(/^reaches\(\).*$/m, 'reaches() { [ -z "$cut" ]; }')
       .replace(/^clock\(\).*$/m, '');
     const fakes = [
-      `state=${state} own=1 now=1000 turn=0 began=$(date +%s)`,
+      `state=${state} own=1 now=1000 turn=0 began=${began}`,
       'date() { echo $((began + 2 * turn)); }',
       `sleep() { turn=$((turn + 1)); ${eachTurn}; [ $turn -le ${turns} ]; }`,
       'clock() { now=$((now + 2)); }',

@@ -47,7 +47,7 @@ it('status --keep answers from what is watched, with its age, and never over a f
 }, 180_000);
 
 describe('after lab poweroff server3', () => {
-  it('console and status show it in 6 s, and judge each service’s loss', async () => {
+  it('console and status show it in 6 s, judge each service’s loss, and find the VIP on exactly one of the others', async () => {
     await world.lab.poweroff('server3');
     const [screen, first] = await Promise.all([lossOnScreen(), statusOf(world.config)]);
     expect(screen.tookMs).toBeLessThan(6000);
@@ -72,12 +72,7 @@ describe('after lab poweroff server3', () => {
     }
     expect(seen.status.controllers['server3']?.reach).toBe('lost');
     expect(seen.status.tolerance['cluster']).toBe(0);
-  });
-
-  it('still holds the VIP on exactly one of the others', async () => {
-    const {status} = await statusOf(world.config);
-    expect(status.vip.owners).toHaveLength(1);
-    expect(['server1', 'server2']).toContain(status.vip.owners[0]);
+    expect(seen.status.vip.owners).toEqual([expect.stringMatching(/^server[12]$/)]);
   });
 
   it('the console lives on and opens what is left of a service', async () => {

@@ -21,7 +21,7 @@ const alone = 'env -i PATH=/nonexistent /root/hpcha-tui';
 let lab: Lab;
 
 beforeAll(async () => {
-  await bringUp({root, name, controllers: 1, compute: 0, progress: quiet});
+  await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress: quiet});
   lab = await openLab(name);
   const address = (await lab.status()).find((machine) => machine.name === 'server1')?.address ?? '';
   const [program = 'ssh', ...argv] = sshArgv(lab.paths, 'root', address);

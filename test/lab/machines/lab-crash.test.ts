@@ -24,9 +24,13 @@ function indexNow(): number | undefined {
 
 /** Starts `lab up` and ends it with `signal` as soon as `when` holds or the delay is over. */
 function killedUp(signal: NodeJS.Signals, delayMs: number, when: (said: string) => boolean): Promise<number | null> {
-  const child = spawn(program, ['lab', 'up', '--name', name, '--controllers', '2', '--compute', '0'], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
+  const child = spawn(
+    program,
+    ['lab', 'up', '--name', name, '--controllers', '2', '--compute', '0', '--traits', 'quick'],
+    {
+      stdio: ['ignore', 'ignore', 'pipe'],
+    },
+  );
   let said = '';
   const timer = setTimeout(() => child.kill(signal), delayMs);
   child.stderr.on('data', (data: Buffer) => {
@@ -46,7 +50,7 @@ beforeAll(async () => {
   // What a run that failed may have left.
   if (existsSync(paths.state)) await takeDown(root, name, true, quiet);
   // Base and packages are made here, so that the kills below meet the machines and not the downloads.
-  await bringUp({root, name, controllers: 1, compute: 0, progress: quiet});
+  await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress: quiet});
   await takeDown(root, name, true, quiet);
 }, 900_000);
 
@@ -74,7 +78,7 @@ describe('a lab whose `up` was killed with SIGKILL', () => {
 
   it('is brought up by the next `up`, which clears the remains first', async () => {
     await killedUp('SIGKILL', 60_000, (said) => said.includes('network:'));
-    const state = await bringUp({root, name, controllers: 2, compute: 0, progress: quiet});
+    const state = await bringUp({root, name, controllers: 2, compute: 0, traits: ['quick'], progress: quiet});
     const lab = await openLab(name);
     expect((await lab.status()).every((machine) => machine.ssh)).toBe(true);
     await takeDown(root, name, true, quiet);
@@ -84,7 +88,7 @@ describe('a lab whose `up` was killed with SIGKILL', () => {
 
 describe('a lab whose processes are gone', () => {
   it('is seen as lost, and `up` boots it again', async () => {
-    const state = await bringUp({root, name, controllers: 2, compute: 0, progress: quiet});
+    const state = await bringUp({root, name, controllers: 2, compute: 0, traits: ['quick'], progress: quiet});
     for (const machine of state.machines) process.kill(machine.leader?.pid ?? 0, 'SIGKILL');
     const lab = await openLab(name);
     await expect
@@ -97,7 +101,7 @@ describe('a lab whose processes are gone', () => {
 
 describe('a machine that somebody entered', () => {
   it('goes down although the one who entered was stopped together with what it ran', async () => {
-    const state = await bringUp({root, name, controllers: 1, compute: 0, progress: quiet});
+    const state = await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress: quiet});
     const leader = state.machines[0]?.leader?.pid ?? -1;
     const entrant = spawn(
       'nsenter',

@@ -20,7 +20,7 @@ let lab: Lab;
 let index: number;
 
 beforeAll(async () => {
-  const state = await bringUp({root, name, controllers: 2, compute: 1, progress});
+  const state = await bringUp({root, name, controllers: 2, compute: 1, traits: ['quick'], progress});
   index = state.index;
   lab = await openLab(name);
 }, 900_000);
@@ -239,6 +239,6 @@ describe('up and down', () => {
     expect(await remainsOf(index, name, lab.paths.dir)).toEqual([]);
     expect(() => statSync(lab.paths.dir)).toThrow(/ENOENT/);
     await expect(openLab(name)).rejects.toMatchObject({code: 'usage'});
-    await bringUp({root, name, controllers: 1, compute: 0, progress});
+    await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress});
   });
 });

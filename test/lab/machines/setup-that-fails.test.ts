@@ -6,7 +6,7 @@ import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {parse} from 'yaml';
+import {parse, parseDocument} from 'yaml';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {SecretValues} from '../../../src/core/secret.ts';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
@@ -28,13 +28,29 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'hpcha-bad-'));
   await cli(['lab', 'down', '--wipe', '--name', name]);
   const up = await cli(
-    ['lab', 'up', '--install-host-packages', '--name', name, '--controllers', '3', '--compute', '0'],
+    [
+      'lab',
+      'up',
+      '--install-host-packages',
+      '--name',
+      name,
+      '--controllers',
+      '3',
+      '--compute',
+      '1',
+      '--traits',
+      'quick',
+    ],
     {timeoutMs: 900_000},
   );
   if (up.exitCode !== 0) throw new Error(up.stderr);
   lab = await openLab(name);
   before = await footprint();
-  config = variant((text) => text.replace(/\b(web|slurm|keepalived): true/g, '$1: false'));
+  config = variant((text) => {
+    const document = parseDocument(text.replace(/\b(web|slurm|keepalived|vip_owner): true/g, '$1: false'));
+    document.setIn(['nodes', 'compute_nodes'], []);
+    return String(document);
+  });
 }, 1_000_000);
 
 afterAll(async () => {

@@ -35,8 +35,10 @@ export type DeployedLab = {
  */
 export async function deployedLab(): Promise<DeployedLab> {
   mkdirSync(cachePath, {recursive: true});
+  // A lab that was named is of whichever kind it is.
+  const traits = process.env['HPCHA_TEST_LAB'] === undefined ? ['--traits', 'quick'] : [];
   const up = await cli(
-    ['lab', 'up', '--install-host-packages', '--name', labName, '--controllers', '3', '--compute', '1'],
+    ['lab', 'up', '--install-host-packages', '--name', labName, '--controllers', '3', '--compute', '1', ...traits],
     {timeoutMs: 900_000},
   );
   if (up.exitCode !== 0) throw new Error(`lab up: ${up.stderr}`);

@@ -13,6 +13,7 @@ export async function bareMachines(): Promise<Lab> {
     name: machinesName,
     controllers: 3,
     compute: 0,
+    traits: ['quick'],
     progress: () => undefined,
   });
   return openLab(machinesName);
