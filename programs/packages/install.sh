@@ -8,10 +8,13 @@ keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
 install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
 update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
 if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
+  # One whose unpacking was cut off cannot be configured (dpkg's flag reinstreq), and apt does not unpack it again by itself.
+  torn=$(dpkg-query -W -f '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
   n=0
   until dpkg --configure -a --force-confdef --force-confold; do
-    n=$((n+1)); [ $n -lt 5 ] || break; sleep 2
+    n=$((n+1)); [ $n -lt 5 ] && [ -z "$torn" ] || break; sleep 2
   done
+  [ -z "$torn" ] || apt-get $wait $keep install -y -q -f --no-install-recommends --reinstall $torn
   [ -z "$(dpkg --audit 2>&1)" ] || apt-get $wait $keep install -y -q -f
 fi
 fresh=$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -7 2>/dev/null | head -n 1)

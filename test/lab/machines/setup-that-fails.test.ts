@@ -225,6 +225,11 @@ describe('packages', () => {
       'chrony',
       'nginx',
       'logrotate',
+      // With what setup would add to them later.
+      'mariadb-backup',
+      'redis-sentinel',
+      'glusterfs-cli',
+      'nftables',
     ],
   } as const;
   const soon = () => AbortSignal.timeout(60_000);
@@ -284,6 +289,17 @@ describe('packages', () => {
     expect(await inspectOperation(wanted, acting('server3'), soon())).toEqual({needed: false});
     const states = await lab.ssh('server3', `systemctl is-active ${units}`);
     expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
+    expect((await lab.ssh('server3', 'dpkg --audit')).stdout.trim()).toBe('');
+  });
+
+  it('that were killed in the midst of their own unpacking are unpacked again', async () => {
+    const torn = {logrotate: 'half-installed', 'perl-base': 'unpacked'};
+    const edits = Object.entries(torn).map(
+      ([name, state]) => `-e '/^Package: ${name}$/,/^$/s/^Status: .*/Status: install reinstreq ${state}/'`,
+    );
+    const audit = await lab.ssh('server3', `sed -i ${edits.join(' ')} /var/lib/dpkg/status; dpkg --audit`);
+    expect(audit.stdout).toMatch(/logrotate[\s\S]*perl-base/);
+    await applyOperation(wanted, acting('server3'), AbortSignal.timeout(300_000));
     expect((await lab.ssh('server3', 'dpkg --audit')).stdout.trim()).toBe('');
   });
 });
