@@ -123,7 +123,8 @@ async function inLanes(): Promise<void> {
     if (await labs) await project('machines');
     await project('screen');
   };
-  const here = project('pure', ['--maxWorkers=100%']).then(checks);
+  // Beside the labs with one worker: it then lasts as long as they have pauses to fill.
+  const here = checks().then(() => project('pure', [`--maxWorkers=${needsLab ? 1 : '100%'}`]));
   const inPauses = async (): Promise<void> => {
     await here;
     if (wanted('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))

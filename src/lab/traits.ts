@@ -99,7 +99,8 @@ export const TRAITS = {
   // For tests, which install the stack six times. Its repository is uncompressed too (base.ts).
   quick: {
     ...nothing,
-    packages: ['python3'],
+    // What GlusterFS depends on and nothing of ours uses. Not perl: the agent has to do with perl-base.
+    packages: ['libxml2', 'python3', 'python3-cffi-backend', 'python3-jwt', 'python3-prettytable', 'python3-requests'],
     files: [
       {path: '/etc/dpkg/dpkg.cfg.d/10-lab', mode: 0o644, content: sparingDpkg},
       // systemd takes an empty file for a mask (systemd.generator(7)).
