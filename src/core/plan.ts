@@ -144,7 +144,7 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
     const kind = step.stage + translate(step.title, 'en');
     let index = newest.get(kind) ?? -1;
     const model = models[index];
-    if (model === undefined || !isSame(copyFor(model, step.on), step)) index = models.push(step) - 1;
+    if (model === undefined || !isCopyOf(model, step)) index = models.push(step) - 1;
     newest.set(kind, index);
     const host = hosts.get(step.on) ?? hosts.size;
     hosts.set(step.on, host);
@@ -175,12 +175,25 @@ function copyFor(model: Step, on: HostName): Step {
   return {...model, on, id: model.id.replace(`/${model.on}/`, `/${on}/`)};
 }
 
-export function isSame(one: unknown, other: unknown): boolean {
+function isCopyOf(model: Step, step: Step): boolean {
+  return isSame(model, step, placement) && step.id === model.id.replace(`/${model.on}/`, `/${step.on}/`);
+}
+
+const placement = ['id', 'on'];
+
+/** Equal in depth, but for the own members named in `except`. Called a million times for a large plan: it allocates nothing. */
+export function isSame(one: unknown, other: unknown, except?: readonly string[]): boolean {
   if (one === other) return true;
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
-  const keys = Object.keys(one);
-  return (
-    keys.length === Object.keys(other).length &&
-    keys.every((key) => isSame(Reflect.get(one, key), Reflect.get(other, key)))
-  );
+  if (!isObject(one) || !isObject(other)) return false;
+  let members = 0;
+  for (const key in one) {
+    if (one[key] !== other[key] && !except?.includes(key) && !isSame(one[key], other[key])) return false;
+    members += 1;
+  }
+  for (const _ in other) members -= 1;
+  return members === 0;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
 }

@@ -51,9 +51,11 @@ class PlanRun {
   private readonly failAlone: ReadonlySet<HostName>;
   private readonly givenUp = new Set<HostName>();
   private readonly fatal: Step[] = [];
+  private readonly byStage: ReadonlyMap<string, readonly Step[]>;
 
   constructor(plan: Plan, deps: ExecuteDeps, signal: AbortSignal) {
     this.plan = plan;
+    this.byStage = Map.groupBy(plan.steps, (step) => step.stage);
     this.failAlone = new Set(plan.failAlone);
     this.deps = deps;
     this.signal = signal;
@@ -64,7 +66,7 @@ class PlanRun {
   }
 
   async stage(stage: Stage): Promise<void> {
-    const steps = this.plan.steps.filter((step) => step.stage === stage.id);
+    const steps = this.byStage.get(stage.id) ?? [];
     const stopping = this.stopping(stage);
     if (stage.when === 'after-failure' && this.bad.length === 0) {
       for (const step of steps) this.deps.emit({type: 'step-finished', step: step.id, result: 'skipped', tookMs: 0});

@@ -3,9 +3,9 @@
 import {closeSync, fdatasyncSync, openSync, writeFileSync} from 'node:fs';
 import {open} from 'node:fs/promises';
 import {join} from 'node:path';
-import * as z from 'zod';
+
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
-import {hasKorean, jsonOrUndefined, parseStored, storedJson} from '../../core/json.ts';
+import {hasKorean, isRecord, jsonOrUndefined, parseStored, storedJson} from '../../core/json.ts';
 import {mapText} from '../../core/message.ts';
 import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
@@ -152,14 +152,19 @@ export async function* followJournal(
   }
 }
 
-const eventHead = z.looseObject({type: z.string(), seq: z.number(), at: z.number()});
-const eventSchema = z.custom<RunEvent>((value) => eventHead.safeParse(value).success);
+function isEvent(value: unknown): value is RunEvent {
+  return (
+    isRecord(value) &&
+    typeof value['type'] === 'string' &&
+    Number.isFinite(value['seq']) &&
+    Number.isFinite(value['at'])
+  );
+}
 
 /** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
 export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
-  const event = eventSchema.safeParse(jsonOrUndefined(line, parse));
-  if (event.success)
-    return event.data.type === 'run-started' ? {...event.data, plan: unpackPlan({...event.data.plan})} : event.data;
+  const event = jsonOrUndefined(line, parse);
+  if (isEvent(event)) return event.type === 'run-started' ? {...event, plan: unpackPlan({...event.plan})} : event;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
   return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
 }
