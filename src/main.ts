@@ -10,10 +10,10 @@ async function run(): Promise<number> {
     return 0;
   }
   const io = (await import('./cli/io.ts')).processIo();
-  const retained = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
+  const keptExit = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
   // systemd starts a helper for each connection.
   return (
-    retained ??
+    keptExit ??
     (argv[0] === 'helper' ? await import('./cli/serve-helper.ts') : await import('./cli/program.ts')).runProgram(
       argv,
       io,

@@ -151,8 +151,8 @@ function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
   const {config, target} = context;
   const observer = observerFor(config, target);
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
-  const reported = definition.predict(context);
-  const predicted = webUnwatched === null ? withWeb(reported) : reported;
+  const prediction = definition.predict(context);
+  const predicted = webUnwatched === null ? withWeb(prediction) : prediction;
   const slowest = Math.max(0, ...Object.values(predicted).map((value) => value ?? 0));
   const observeMs = Math.max(slowest + 6_000, (definition.lasts ?? 8) * 1000);
   const mostMs = Math.max(2 * slowest + 15_000, observeMs + 15_000);

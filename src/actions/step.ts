@@ -124,11 +124,11 @@ export function mergePackageSteps(steps: readonly Step[]): readonly Step[] {
   for (const {on, operation} of steps) {
     if (operation.kind === 'package') namesByHost.set(on, [...(namesByHost.get(on) ?? []), ...operation.names]);
   }
-  const located = new Set<HostName>();
+  const served = new Set<HostName>();
   return steps.flatMap((given) => {
     if (given.operation.kind !== 'package') return [given];
-    if (located.has(given.on)) return [];
-    located.add(given.on);
+    if (served.has(given.on)) return [];
+    served.add(given.on);
     return [packageStep(given.stage, given.on, namesByHost.get(given.on) ?? [])];
   });
 }

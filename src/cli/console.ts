@@ -82,12 +82,14 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   const paths = options.config.length > 1 ? options.config : [options.config[0]];
   const language = languageOf(options, io.env);
   const opened: OpenCluster[] = [];
-  const reported = new ShownOnce();
+  const shownOnce = new ShownOnce();
   try {
     for (const path of paths) opened.push(await openCluster(path, io, language));
     refuseSameName(opened);
     for (const cluster of opened) await cluster.askForPasswords(options.watch);
-    const [first, ...others] = await Promise.all(opened.map((cluster) => siteOf(cluster, io, options.watch, reported)));
+    const [first, ...others] = await Promise.all(
+      opened.map((cluster) => siteOf(cluster, io, options.watch, shownOnce)),
+    );
     if (first === undefined) return 0;
     const mode = options.watch ? 'watch-only' : options.operate ? 'operate' : 'watch';
     const choice = chooseScreen(io.env, screenFlags(options));
@@ -101,7 +103,7 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   } finally {
     await Promise.all(opened.map(({recorder}) => recorder.close()));
     await Promise.all(opened.map(({transport}) => transport.close()));
-    await reported.tell(io, language);
+    await shownOnce.tell(io, language);
   }
 }
 

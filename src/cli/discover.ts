@@ -38,7 +38,7 @@ type Visit = <T>(location: Location, use: (reader: HostReader) => Promise<T>, da
 export async function runDiscover(io: CliIo, target: string, options: DiscoverOptions): Promise<number> {
   const {language} = options;
   const {host, ssh} = loginOf(target, io, options);
-  const visit = visitor(io, ssh, options.acceptNew);
+  const visit = visitor(io, ssh, options);
   const read = (location: Location): Promise<Machine> => {
     io.stderr(`${discoverText(language, 'reading', {host: location.hostname})}\n`);
     return visit(location, (reader) => readMachine(reader, io.signal));
@@ -116,10 +116,10 @@ function loginOf(
   };
 }
 
-function visitor(io: CliIo, ssh: Partial<SshConfig>, acceptNew: boolean): Visit {
+function visitor(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: DiscoverOptions): Visit {
   let sudo: Secret | null = null;
-  const askPassword = async (prompt: string): Promise<Secret> => {
-    sudo = await sudoAnswer(io, {}, sudo)(prompt);
+  const askPassword = async (prompt: Text): Promise<Secret> => {
+    sudo = await sudoAnswer(io, language, {}, sudo)(prompt);
     return sudo;
   };
   return async ({hostname, address}, use, password) => {

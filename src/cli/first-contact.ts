@@ -52,7 +52,7 @@ export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<
 export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
   const errors = await fewAtATime(hosts, async (host) => {
     let error = await loginError(host, ping);
-    for (let inspection = 1; inspection < reads && error !== null && !isRefusal(error); inspection += 1)
+    for (let round = 1; round < reads && error !== null && !isRefusal(error); round += 1)
       error = await loginError(host, ping);
     return error;
   });

@@ -3,7 +3,7 @@
 import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
-import {type Language, translate} from '../core/message.ts';
+import {type Language, type Text, translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
@@ -21,11 +21,12 @@ export function printWarnings(io: CliIo, warnings: readonly ConfigMessage[], lan
  */
 export function sudoAnswer(
   io: Pick<CliIo, 'ask'>,
+  language: Language,
   loaded: Pick<LoadedConfig, 'sshPassword'>,
   known: Secret | null = sshPasswordOf(loaded),
-): (prompt: string) => Promise<Secret> {
+): (prompt: Text) => Promise<Secret> {
   return async (prompt) => {
-    if (known !== null && prompt.startsWith('sudo password of ')) return known;
-    return new Secret(await io.ask(prompt, {hidden: true}));
+    if (known !== null && translate(prompt, 'en').startsWith('sudo password of ')) return known;
+    return new Secret(await io.ask(translate(prompt, language), {hidden: true}));
   };
 }

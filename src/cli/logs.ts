@@ -87,7 +87,10 @@ export async function runLogs(io: CliIo, options: CommandOptions): Promise<numbe
   const oldest = sinceMs === null ? 0 : Date.now() - sinceMs;
   const print = printer(io, options.json, Math.max(...hosts.map((host) => host.length)));
   const wanted = (line: LogLine): boolean => line.at >= oldest && matcherOf(filter)(line);
-  const transport = openTransport(loaded.config, {secrets: loaded.secrets, askPassword: sudoAnswer(io, loaded)});
+  const transport = openTransport(loaded.config, {
+    secrets: loaded.secrets,
+    askPassword: sudoAnswer(io, languageOf(options, io.env), loaded),
+  });
   try {
     if (options['follow'] === true)
       return await follow({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));

@@ -88,7 +88,7 @@ async function withStatusDeps(
   const transport = openTransport(loaded.config, {
     secrets: loaded.secrets,
     signal: io.signal,
-    askPassword: sudoAnswer(io, loaded),
+    askPassword: sudoAnswer(io, languageOf(options, io.env), loaded),
   });
   try {
     return await read({...io, config: loaded.config, transport, now: () => Date.now()});

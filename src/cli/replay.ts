@@ -253,11 +253,11 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
     judged.map(({snapshot}) => snapshot),
     config,
   );
-  const reported = today.map(({incidents = []}) => incidents);
+  const byMoment = today.map(({incidents = []}) => incidents);
   return {
     moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
-    incidents: reported.reduce(withIncidents, []).toReversed(),
-    alarms: reported.flatMap((incidents, index) => alarmsBetween(reported[index - 1] ?? incidents, incidents)).length,
+    incidents: byMoment.reduce(withIncidents, []).toReversed(),
+    alarms: byMoment.flatMap((incidents, index) => alarmsBetween(byMoment[index - 1] ?? incidents, incidents)).length,
   };
 }
 

@@ -111,7 +111,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const {config, secrets} = loaded;
   const language = languageOf(options, io.env);
-  const askPassword = sudoAnswer(io, loaded);
+  const askPassword = sudoAnswer(io, language, loaded);
   const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
   try {
     const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));

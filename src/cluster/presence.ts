@@ -125,10 +125,10 @@ function splitPair(pair: string): readonly [string, string] {
 function masterOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   const info = instance.info;
   if (info === null || info['role'] !== 'slave' || !isSubject(info['master_host'], subject)) return [];
-  const received = Number(info['master_last_io_seconds_ago']);
+  const idleSeconds = Number(info['master_last_io_seconds_ago']);
   const up = info['master_link_status'] === 'up';
   // A master pings its replicas every 10 s by default, so only a broken link is a sure sign of absence.
-  if (up && !(received >= 0 && received < unresponsiveSeconds)) return [];
+  if (up && !(idleSeconds >= 0 && idleSeconds < unresponsiveSeconds)) return [];
   return [{says: up ? 'there' : 'gone', quick: true, saw: `master_link_status:${info['master_link_status'] ?? ''}`}];
 }
 

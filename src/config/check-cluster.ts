@@ -182,12 +182,12 @@ function locationsOf(source: YamlSource): Locations {
     return Array.isArray(nodes) ? nodes.map((node: unknown) => (isRecord(node) ? node['hostname'] : undefined)) : [];
   };
   const finder = (section: 'controllers' | 'compute_nodes') => {
-    const locations = new Map(
+    const indexOfName = new Map(
       names(section)
         .flatMap((written, index) => expandHosts(String(written)).map((name) => [name, index] as const))
         .reverse(),
     );
-    return (name: string): KeyPath => ['nodes', section, locations.get(name) ?? 0];
+    return (name: string): KeyPath => ['nodes', section, indexOfName.get(name) ?? 0];
   };
   return {controller: finder('controllers'), compute: finder('compute_nodes')};
 }

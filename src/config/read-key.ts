@@ -41,13 +41,13 @@ export function readKey(review: GoodReview, key: string, env: Variables): FoundK
   ];
   const value = candidates.find((each) => each !== undefined && each !== null && each !== '');
   if (value !== undefined) return {kind: 'value', value, isSecret: value instanceof Secret || holdsSecret(path)};
-  const locations = path.map((part) => (part === '*' ? 0 : part));
+  const firstPath = path.map((part) => (part === '*' ? 0 : part));
   // Also for a section that only old files have.
   const isOld = rules.some(
-    ({keys}) => (matchPath(keys, locations) ?? matchPath(keys.slice(0, locations.length), locations)) !== undefined,
+    ({keys}) => (matchPath(keys, firstPath) ?? matchPath(keys.slice(0, firstPath.length), firstPath)) !== undefined,
   );
-  if (schemaAt(locations) !== undefined || isOld) return {kind: 'unset'};
-  return {kind: 'unknown', near: nearestKey(locations)};
+  if (schemaAt(firstPath) !== undefined || isOld) return {kind: 'unset'};
+  return {kind: 'unknown', near: nearestKey(firstPath)};
 }
 
 /** Today's names of an old key whose value is the same. */

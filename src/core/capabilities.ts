@@ -104,8 +104,8 @@ export function tooOld(
 const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
 
 export function mayReplicate(one: string, other: string): boolean {
-  const location = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
-  return Math.abs(location(one) - location(other)) <= 1;
+  const rank = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
+  return Math.abs(rank(one) - rank(other)) <= 1;
 }
 
 /** Words of slurm.conf and cgroup.conf that end the daemons from that version on (Slurm's release notes). */

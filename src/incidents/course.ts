@@ -102,12 +102,12 @@ export function outagesAfter(
 /** A lull between two stages is no stage, and an end counts only where the cause itself came again. */
 export function courseWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
   if (course.at(-1)?.stage === stage) return course;
-  const retained = course.filter((each) =>
+  const stages = course.filter((each) =>
     each.stage === 'over' ? stage === 'holds' : each.stage !== 'settles' || stage === 'over',
   );
-  return retained.at(-1)?.stage === stage
-    ? retained
-    : [...retained.slice(-49), {at: course.length === 0 ? since : at, stage}];
+  return stages.at(-1)?.stage === stage
+    ? stages
+    : [...stages.slice(-49), {at: course.length === 0 ? since : at, stage}];
 }
 
 // Levels over time: a failover within its time is a warning, and `unknown` is left for what nobody can tell.

@@ -98,7 +98,7 @@ async function hostKeyLines(spec: MachineSpec, paths: MachinePaths): Promise<str
 
 /** Writes the lab's known_hosts from the machines' own keys: nothing is ever learnt from the network. */
 export async function writeKnownHosts(paths: LabPaths, state: LabState): Promise<void> {
-  const locations = (machine: MachineSpec): MachinePaths => machinePaths(paths, state.index, machine.name);
-  const known = await Promise.all(state.machines.map((machine) => hostKeyLines(machine, locations(machine))));
+  const pathsOf = (machine: MachineSpec): MachinePaths => machinePaths(paths, state.index, machine.name);
+  const known = await Promise.all(state.machines.map((machine) => hostKeyLines(machine, pathsOf(machine))));
   await writeFile(paths.knownHosts, known.join(''), {mode: 0o600});
 }

@@ -76,15 +76,15 @@ export class ExchangeLog {
 function writingReader(reader: HostReader, written: Exchange[], now: () => Instant, prefix = ''): HostReader {
   const write = (command: string, kind: Exchange['kind'], answer: string, at: Instant, tookMs?: number): void => {
     if (written.length >= exchangeLimit * 2) return;
-    const retained = answer.slice(0, answerLimit);
+    const head = answer.slice(0, answerLimit);
     const took = tookMs ?? now() - at;
     written.push({
       command: prefix + command,
       kind,
-      answer: retained,
+      answer: head,
       at,
       tookMs: took,
-      cut: answer.length - retained.length,
+      cut: answer.length - head.length,
     });
   };
   const asked = async <T>(command: string, ask: () => Promise<T>, text: (answer: T) => string): Promise<T> => {

@@ -200,10 +200,10 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
         if (state.kind === 'open') ear.open.add(command.name);
         else ear.open.delete(command.name);
-        const received = ear.open.size === readsOf.length;
-        if (received === ear.heard) return;
-        ear.heard = received;
-        deps.reported(host, received, state.error?.message ?? null);
+        const allOpen = ear.open.size === readsOf.length;
+        if (allOpen === ear.heard) return;
+        ear.heard = allOpen;
+        deps.reported(host, allOpen, state.error?.message ?? null);
         // What happened before the first line, or while nothing was heard, is found by asking.
         deps.poke(undefined);
       },

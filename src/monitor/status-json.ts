@@ -78,6 +78,6 @@ function serviceJson(verdict: ServiceVerdict): object {
 /** For pages, in both languages; without a time of day, because nobody here knows the reader's zone. */
 function storyOf(head: Finding, judgement: Judgement): Message {
   const timeless = {...judgement, incidents: (judgement.incidents ?? []).map((each) => ({...each, witnessed: false}))};
-  const reported = (language: Language): string => storyLine(head, timeless, {language, zoneOffsetMinutes: 0});
-  return {en: reported('en'), ko: reported('ko')};
+  const line = (language: Language): string => storyLine(head, timeless, {language, zoneOffsetMinutes: 0});
+  return {en: line('en'), ko: line('ko')};
 }

@@ -54,12 +54,12 @@ const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
  */
 export function patienceFor(snapshot: Snapshot): number {
   const reach = Object.entries(snapshot.hosts.reach);
-  const received = (host: HostName): readonly boolean[] =>
+  const pingsOf = (host: HostName): readonly boolean[] =>
     reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
   const each = reach.map(([host, reading]): keyof typeof patienceMs => {
     if (reading.kind !== 'lost') return 'there';
     if (reading.error.code !== 'timeout') return 'gone';
-    const pings = received(host);
+    const pings = pingsOf(host);
     if (pings.includes(true)) return 'there';
     return pings.includes(false) ? 'gone' : 'unheard';
   });

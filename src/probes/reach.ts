@@ -216,12 +216,12 @@ export function withPings(
   readings: Readonly<Record<HostName, Reading<ReachFacts>>>,
   received: ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>,
 ): Readonly<Record<HostName, Reading<ReachFacts>>> {
-  const reported = Object.entries(readings).map(([host, reading]): readonly [HostName, Reading<ReachFacts>] => {
+  const entries = Object.entries(readings).map(([host, reading]): readonly [HostName, Reading<ReachFacts>] => {
     const receives = received.get(host);
     if (reading.kind !== 'seen' || receives === undefined) return [host, reading];
     return [host, {...reading, value: {...reading.value, hears: Object.fromEntries(receives)}}];
   });
-  return Object.fromEntries(reported);
+  return Object.fromEntries(entries);
 }
 
 // Asks whether a host can be reached at all, and who we are there.

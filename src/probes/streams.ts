@@ -140,8 +140,8 @@ const lineSchema = z.looseObject({
 
 /** A line of `unit-changes`. What cannot be read calls for a look at everything: it is a change that nobody understands. */
 export function wakeOfJournal(line: string): Wake {
-  const reported = jsonOrUndefined(line);
-  const read = lineSchema.safeParse(reported);
+  const json = jsonOrUndefined(line);
+  const read = lineSchema.safeParse(json);
   if (!read.success) return everything;
   const {MESSAGE, UNIT, _SYSTEMD_UNIT: own} = read.data;
   const message = typeof MESSAGE === 'string' ? MESSAGE : '';
@@ -191,19 +191,19 @@ export type ReadLogLine = {readonly line: LogLine; readonly micros: number; read
 export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
   const read = schema.safeParse(jsonOrUndefined(text));
   if (!read.success) return null;
-  const reported = read.data;
-  const micros = Number(reported.__REALTIME_TIMESTAMP);
+  const entry = read.data;
+  const micros = Number(entry.__REALTIME_TIMESTAMP);
   if (!Number.isFinite(micros)) return null;
-  const priority = Number(reported.PRIORITY ?? '6');
-  const unit = reported.UNIT ?? (reported._SYSTEMD_UNIT === 'init.scope' ? undefined : reported._SYSTEMD_UNIT);
+  const priority = Number(entry.PRIORITY ?? '6');
+  const unit = entry.UNIT ?? (entry._SYSTEMD_UNIT === 'init.scope' ? undefined : entry._SYSTEMD_UNIT);
   const line: LogLine = {
     at: Math.floor(micros / 1000),
     host,
-    unit: unit ?? reported.SYSLOG_IDENTIFIER ?? '?',
+    unit: unit ?? entry.SYSLOG_IDENTIFIER ?? '?',
     priority: priority >= 0 && priority <= 7 ? priority : 6,
-    text: textOf(reported.MESSAGE),
+    text: textOf(entry.MESSAGE),
   };
-  return {line, micros, cursor: reported.__CURSOR ?? ''};
+  return {line, micros, cursor: entry.__CURSOR ?? ''};
 }
 
 /** journald writes a message that is no clean text as a list of bytes; control characters have no place on a screen. */

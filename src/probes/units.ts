@@ -29,7 +29,7 @@ export function parseUnitShow(text: string, units: readonly string[], where: str
     throw new HpchaError({
       code: 'parse',
       where,
-      what: `systemctl show answered for ${blocks.length} of ${units.length} units`,
+      what: t('systemctl show answered for {count} of {total} units', {count: blocks.length, total: units.length}),
     });
   }
   return new Map(units.map((unit, index) => [unit, parseBlock(unit, blocks[index] ?? '', where)]));
@@ -45,7 +45,7 @@ function parseBlock(unit: string, block: string, where: string): UnitFacts {
   const load = values.get('LoadState');
   const active = values.get('ActiveState');
   if (load === undefined || active === undefined || active === '') {
-    throw new HpchaError({code: 'parse', where, what: `systemctl show said no state of ${unit}`});
+    throw new HpchaError({code: 'parse', where, what: t('systemctl show said no state of {unit}', {unit})});
   }
   return {
     unit,
@@ -148,7 +148,7 @@ function share(command: ReadCommand, common: ReadResult, order: readonly string[
   if (common.kind === 'error') return {kind: 'error', command, error: common.error};
   const blocks = common.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
   if (blocks.length !== order.length) {
-    const what = `systemctl show answered for ${blocks.length} of ${order.length} units`;
+    const what = t('systemctl show answered for {count} of {total} units', {count: blocks.length, total: order.length});
     return {kind: 'error', command, error: new HpchaError({code: 'parse', where, what})};
   }
   const own = (unitsOf(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');

@@ -128,10 +128,10 @@ export async function sendFile(
 
 /** Tells how far a copy of `total` bytes is, at most every five seconds. */
 export function copyProgress(total: number, {progress}: ApplyContext): (done: number) => void {
-  let reported = performance.now();
+  let reportedAt = performance.now();
   return (done) => {
-    if (performance.now() - reported < 5_000) return;
-    reported = performance.now();
+    if (performance.now() - reportedAt < 5_000) return;
+    reportedAt = performance.now();
     progress(byteProgress(done, total));
   };
 }

@@ -135,11 +135,11 @@ export function raiseAlerts(state: ConsoleState, before: Judgement | null, after
   const raised = alertsBetween(before, after);
   if (raised.length === 0) return settled(state);
   const alerts = raised.reduce(withAlert, state.alerts);
-  const retained = raised.map((alert): Effect => ({type: 'keep-alert', record: {kind: 'raised', alert}}));
+  const saves = raised.map((alert): Effect => ({type: 'keep-alert', record: {kind: 'raised', alert}}));
   const worst = [...raised].sort((a, b) => compareLevels(a.level, b.level))[0];
-  if (worst === undefined || !mayRing(state.rung, worst)) return withEffect({...state, alerts}, ...retained);
+  if (worst === undefined || !mayRing(state.rung, worst)) return withEffect({...state, alerts}, ...saves);
   const rung: Rung = {at: worst.at, level: worst.level};
-  return withEffect({...state, alerts, rung}, ...retained, {type: 'ring', text: ringText(state, worst)});
+  return withEffect({...state, alerts, rung}, ...saves, {type: 'ring', text: ringText(state, worst)});
 }
 
 function mayRing(rung: Rung | null, {at, level}: Alert): boolean {
@@ -172,10 +172,8 @@ export function acknowledge(state: ConsoleState, layer: AcknowledgeLayer): Reduc
   const by = {by: state.summary.actor, at: layer.since, comment};
   const subjects = [...new Set(sameMoment(state, alert).map(({subject}) => subject))];
   const alerts = subjects.reduce((all, subject) => withAcknowledgement(all, subject, by), state.alerts);
-  const retained = subjects.map(
-    (subject): Effect => ({type: 'keep-alert', record: {kind: 'acknowledged', subject, by}}),
-  );
-  return withEffect(popLayer({...state, alerts}), ...retained);
+  const saves = subjects.map((subject): Effect => ({type: 'keep-alert', record: {kind: 'acknowledged', subject, by}}));
+  return withEffect(popLayer({...state, alerts}), ...saves);
 }
 
 /** Nobody should explain one dead switch five times: what was raised by the same judgement is acknowledged together. */

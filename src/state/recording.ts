@@ -128,11 +128,11 @@ export class RecordLines {
 
   /** The event's line, or '' where it is not recorded. */
   line(event: ConsoleEvent, at: Instant): string {
-    const retained = recordable(event);
-    if (retained === null) return '';
+    const stored = recordable(event);
+    if (stored === null) return '';
     const t = Math.max(0, Math.round(at - this.#at));
-    if (retained.type !== 'judged') return `${encodeValue({t, e: retained})}\n`;
-    const {judgement, snapshot} = retained;
+    if (stored.type !== 'judged') return `${encodeValue({t, e: stored})}\n`;
+    const {judgement, snapshot} = stored;
     const now: RecordedJudgement = snapshot === undefined ? {judgement} : {judgement, snapshot};
     const j = this.#last === undefined ? ([0, now] as const) : deltaOf(this.#last, now);
     this.#last = now;

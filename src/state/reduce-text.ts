@@ -137,21 +137,21 @@ function eraseText(state: ConsoleState, how: 'erase' | 'erase-word' | 'erase-all
   if (now === null) return state;
   if (how === 'erase-all') return withText(state, '', 0);
   const {left, right} = aroundCaret(now, state.afterCaret);
-  const retained = how === 'erase-word' ? left.trimEnd().replace(/\S+$/, '') : graphemesOf(left).slice(0, -1).join('');
-  return withText(state, `${retained}${right}`, state.afterCaret);
+  const rest = how === 'erase-word' ? left.trimEnd().replace(/\S+$/, '') : graphemesOf(left).slice(0, -1).join('');
+  return withText(state, `${rest}${right}`, state.afterCaret);
 }
 
 function moveCaret(state: ConsoleState, move: CaretMove): ConsoleState {
   const now = textOf(state);
   if (now === null) return state;
   const {length} = graphemesOf(now);
-  const locations = {
+  const moves = {
     'caret-left': Math.min(length, state.afterCaret + 1),
     'caret-right': Math.max(0, state.afterCaret - 1),
     'caret-start': length,
     'caret-end': 0,
   } as const;
-  return {...state, afterCaret: locations[move]};
+  return {...state, afterCaret: moves[move]};
 }
 
 /** What a key of text editing makes of the state; undefined for every other command. */

@@ -126,8 +126,8 @@ function judged(state: ConsoleState, {judgement, snapshot}: Extract<ConsoleEvent
     series: recordSeries(state.series, judgement),
     incidents: withIncidents(state.incidents, judgement.incidents ?? []),
   };
-  const reported = withFeed(next, feedOfJudgements(state.judgement, judgement));
-  const {state: alerted, effects} = raiseAlerts(reported, state.judgement, judgement);
+  const fed = withFeed(next, feedOfJudgements(state.judgement, judgement));
+  const {state: alerted, effects} = raiseAlerts(fed, state.judgement, judgement);
   const turned = (judgement.incidents ?? []).filter(
     (now) => now.confirmed && !state.incidents.some((old) => turnOf(old) === turnOf(now)),
   );

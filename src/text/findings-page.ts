@@ -215,8 +215,8 @@ export function findingDocs(): string {
   const parts = chapters.map(([title, messages]) => {
     const entries = Object.entries(messages).map(([code, {en, ko}]) => {
       const rule = rules[code];
-      const reported = rule === undefined ? '' : `- Rule: ${rule.en}\n- 규칙: ${rule.ko}\n`;
-      return `### ${code}\n\n- Says: ${en}\n- 문구: ${ko}\n${reported}`;
+      const ruleLines = rule === undefined ? '' : `- Rule: ${rule.en}\n- 규칙: ${rule.ko}\n`;
+      return `### ${code}\n\n- Says: ${en}\n- 문구: ${ko}\n${ruleLines}`;
     });
     return `## ${title}\n\n${entries.join('\n')}`;
   });

@@ -2,6 +2,7 @@
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
 import {checkArgv, withEnvironment} from './command.ts';
 import {lastOutput, lostError, pauseUnlessAborted} from './errors.ts';
 import type {StreamSink} from './host.ts';
@@ -97,7 +98,10 @@ class Following {
     const refusal = this.#command.privileged && rights.kind === 'sudo' ? sudoRefusal(output) : undefined;
     if (refusal !== undefined) return rights.denied(this.#command.argv, refusal.output);
     const printed = lastOutput(cleanBytes(output.stderr));
-    return lostError(link.host, `${name} ended (exit ${output.exitCode}${printed === '' ? '' : `: ${printed}`})`);
+    return lostError(
+      link.host,
+      t('{name} ended (exit {how})', {name, how: `${output.exitCode}${printed === '' ? '' : `: ${printed}`}`}),
+    );
   }
 }
 

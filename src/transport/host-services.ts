@@ -158,13 +158,13 @@ function monitorLogin(reads: Reads): Omit<SqlLogin, 'prepare'> {
   return {
     target: {kind: 'tcp', port: mariadbPort},
     account: async (signal) => {
-      const inspection = {
+      const command = {
         name: 'monitor-secret',
         argv: ['cat', monitorSecretFile],
         privileged: true,
         timeoutMs: queryMs,
       } as const;
-      const {stdout} = await reads.one(inspection, signal);
+      const {stdout} = await reads.one(command, signal);
       return {user: monitorUser, password: new Secret(stdout.trim())};
     },
   };

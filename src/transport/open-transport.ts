@@ -11,7 +11,7 @@ import {openFaces} from './host-connection.ts';
 import type {Link} from './link.ts';
 import {isLocalAddress, LocalLink} from './local-link.ts';
 import {type PeerAccess, PeerLink} from './peer-link.ts';
-import {RootRights, SudoPasswords} from './root-rights.ts';
+import {type AskPassword, RootRights, SudoPasswords} from './root-rights.ts';
 import {SshRoutes} from './ssh-routes.ts';
 
 export type TransportOptions = {
@@ -19,7 +19,7 @@ export type TransportOptions = {
   /** Closes everything when it aborts. */
   readonly signal?: AbortSignal;
   /** Asks the operator for sudo's password; without it a host that wants one fails with `auth`. */
-  readonly askPassword?: (prompt: string) => Promise<Secret>;
+  readonly askPassword?: AskPassword;
   /** Controllers are reached through their helpers instead of ssh: on a controller itself, for a web user (docs/decisions/0019). */
   readonly peers?: PeerAccess;
   /** For hosts that take none of our keys yet: nothing but this password is tried there. */

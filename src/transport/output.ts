@@ -90,9 +90,9 @@ export class BoundedBytes {
     const room = this.#limit - this.#size;
     if (chunk.length > room) this.#truncated = true;
     if (room <= 0) return;
-    const retained = chunk.length > room ? chunk.subarray(0, room) : chunk;
-    this.#chunks.push(retained);
-    this.#size += retained.length;
+    const fitting = chunk.length > room ? chunk.subarray(0, room) : chunk;
+    this.#chunks.push(fitting);
+    this.#size += fitting.length;
   }
 
   get truncated(): boolean {

@@ -3,6 +3,7 @@
 import {Duplex, PassThrough} from 'node:stream';
 import {connect, type TLSSocket} from 'node:tls';
 import type {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
@@ -36,11 +37,11 @@ export class PeerLine {
   constructor(socket: TLSSocket, host: string) {
     this.#socket = socket;
     this.#host = host;
-    let why = 'its helper hung up';
+    let why: Text = t('its helper hung up');
     socket.on('error', (error) => {
       why = messageOf(error);
     });
-    socket.on('close', () => this.#lost(lostError(host, `its helper: ${why}`)));
+    socket.on('close', () => this.#lost(lostError(host, t('its helper: {why}', {why}))));
     socket.on('data', (chunk: Buffer) => {
       try {
         for (const frame of this.#frames.read(chunk)) this.#handlers.get(frame.id)?.frame(frame);
@@ -58,7 +59,7 @@ export class PeerLine {
   begin(handler: Handler): number {
     const id = this.#nextId++;
     this.handle(id, handler);
-    if (this.#socket.destroyed) handler.lost(lostError(this.#host, 'its helper hung up'));
+    if (this.#socket.destroyed) handler.lost(lostError(this.#host, t('its helper hung up')));
     return id;
   }
 
@@ -151,9 +152,8 @@ export class PeerCommand {
   }
 
   #output(frame: PeerFrame): RawOutput {
-    const reported = peerJson(frame);
-    const exitCode: unknown =
-      typeof reported === 'object' && reported !== null ? Reflect.get(reported, 'exitCode') : undefined;
+    const json = peerJson(frame);
+    const exitCode: unknown = typeof json === 'object' && json !== null ? Reflect.get(json, 'exitCode') : undefined;
     return {
       exitCode: typeof exitCode === 'number' ? exitCode : 255,
       stdout: this.#stdout.bytes(),
@@ -259,7 +259,7 @@ export class PeerLink implements Link {
   }
 
   #connected(signal: AbortSignal): Promise<PeerLine> {
-    const onTimeout = (): HpchaError => timeoutError(this.host, 'its helper', openMs);
+    const onTimeout = (): HpchaError => timeoutError(this.host, t('its helper'), openMs);
     this.#line ??= bounded<PeerLine>(
       // Shared by all who ask: one that gives up does not take the connection away from the others.
       {signal: new AbortController().signal, timeoutMs: openMs, where: this.host, onTimeout},

@@ -83,9 +83,9 @@ export function peerJson(frame: PeerFrame): unknown {
 const passedOn: readonly ErrorCode[] = ['auth', 'refused', 'missing', 'timeout', 'command', 'cancelled'];
 
 export function peerFailure(frame: PeerFrame, host: string): HpchaError {
-  const reported = frame.kind === 'fail' ? peerJson(frame) : undefined;
+  const json = frame.kind === 'fail' ? peerJson(frame) : undefined;
   const field = (name: string): unknown =>
-    typeof reported === 'object' && reported !== null ? Reflect.get(reported, name) : undefined;
+    typeof json === 'object' && json !== null ? Reflect.get(json, name) : undefined;
   const what = field('what');
   return new HpchaError({
     code: passedOn.find((code) => code === field('code')) ?? 'unreachable',

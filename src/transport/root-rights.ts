@@ -5,6 +5,7 @@ import {programText} from '../assets.ts';
 import type {SshConfig} from '../config/schema.ts';
 import {type Argv, withConstants} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {withEnvironment} from './command.ts';
@@ -138,7 +139,7 @@ export class RootRights {
     this.#password ??= this.#acquire();
     const {host} = this.#link;
     const onTimeout = (): HpchaError =>
-      timeoutError(host, `the answer to the question for the password of sudo`, questionMs);
+      timeoutError(host, t('the answer to the question for the password of sudo'), questionMs);
     return waitFor({signal, timeoutMs: questionMs, where: host, onTimeout}, this.#password);
   }
 
@@ -221,7 +222,7 @@ function keyOf(argv: Argv): string {
 
 // Asks the operator for the password that sudo wants, once for all hosts of the same account, and keeps it in memory.
 
-export type AskPassword = (prompt: string) => Promise<Secret>;
+export type AskPassword = (prompt: Text) => Promise<Secret>;
 
 /** Tries it on the host that needs it first. Rejects when it could not be tried. */
 export type VerifyPassword = (password: Secret) => Promise<boolean>;
@@ -279,7 +280,11 @@ export class SudoPasswords {
       });
     }
     try {
-      return await this.#ask(`${round === 1 ? '' : 'Not accepted, again: '}sudo password of ${user}: `);
+      return await this.#ask(
+        round === 1
+          ? t('sudo password of {user}: ', {user})
+          : t('Not accepted, again: sudo password of {user}: ', {user}),
+      );
     } catch (error) {
       throw new HpchaError({
         code: 'auth',

@@ -100,9 +100,9 @@ export class SshSession {
     const listeners = new Set<(error: HpchaError) => void>();
     const lose = (why: Text): void => {
       if (this.#state.kind === 'up' && this.#state.live === live) this.#state = {kind: 'idle'};
-      const reported = [...listeners];
+      const waiting = [...listeners];
       listeners.clear();
-      for (const report of reported) report(lostError(this.settings.host, why));
+      for (const report of waiting) report(lostError(this.settings.host, why));
     };
     const live: LiveSsh = {
       client,

@@ -100,7 +100,11 @@ async function openThrough(jump: SshSession, target: SshSettings, signal: AbortS
   const where = target.host;
   const live = await jump.live(signal);
   const onTimeout = (): HpchaError =>
-    timeoutError(where, `${jump.settings.host} opening ${target.address}:${target.port}`, openStreamMs);
+    timeoutError(
+      where,
+      t('{jump} opening {target}', {jump: jump.settings.host, target: `${target.address}:${target.port}`}),
+      openStreamMs,
+    );
   return bounded<Duplex>({signal, timeoutMs: openStreamMs, where, onTimeout}, (resolve, reject) => {
     const stopListening = live.onLost((error) =>
       reject(lostError(where, t('the jump host: {why}', {why: error.what}))),

@@ -17,8 +17,8 @@ import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
 
 export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'events'>): Page {
-  const reported = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));
-  const entries = [...reported.filter(({open}) => open), ...reported.filter(({open}) => !open)];
+  const ordered = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));
+  const entries = [...ordered.filter(({open}) => open), ...ordered.filter(({open}) => !open)];
   const {rows, items} = filteredList(entries, layer.cursor, size.height - 2);
   const waitingCount = openAlerts(state);
   const title: Row = [span(` ${style.text('feed.title')}`, 'strong')];

@@ -154,9 +154,9 @@ function titleRow({service, host}: ReadingRef, {judgement}: ConsoleState, style:
   const cell = host === 'cluster' ? undefined : verdict?.controllers[host];
   const level = cell?.level ?? verdict?.level ?? 'unknown';
   const text = cell?.word ?? verdict?.line;
-  const location = host === 'cluster' ? style.text('feed.cluster') : host;
+  const subject = host === 'cluster' ? style.text('feed.cluster') : host;
   return [
-    span(` ${service} ${style.glyphs.dot} ${location}  `, 'strong'),
+    span(` ${service} ${style.glyphs.dot} ${subject}  `, 'strong'),
     span(`${style.glyphs.level[level]} `, level === 'ok' ? 'ok' : toneOfLevel(level)),
     span(text === undefined ? '' : style.read(text), toneOfLevel(level)),
   ];

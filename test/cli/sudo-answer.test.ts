@@ -9,7 +9,7 @@ import {fakeIo} from './fake-io.ts';
 const file = {sshPassword: new Secret('of the file')};
 
 async function accepted(right: string, answers: readonly string[], known?: Secret): Promise<string> {
-  const passwords = new SudoPasswords(sudoAnswer(fakeIo({answers}), file, known));
+  const passwords = new SudoPasswords(sudoAnswer(fakeIo({answers}), 'en', file, known));
   return (await passwords.of('kim', 'server1', async (tried) => tried.reveal() === right)).reveal();
 }
 
@@ -20,7 +20,15 @@ it('is the password of the login, else of the file, without a question', async (
 
 it('is typed where it is another', async () => {
   expect(await accepted('other', ['wrong', 'other'])).toBe('other');
-  expect(await new SudoPasswords(sudoAnswer(fakeIo({answers: ['x']}), {})).of('kim', 'a', async () => true)).toEqual(
-    new Secret('x'),
-  );
+  expect(
+    await new SudoPasswords(sudoAnswer(fakeIo({answers: ['x']}), 'en', {})).of('kim', 'a', async () => true),
+  ).toEqual(new Secret('x'));
+});
+
+it('is asked for in Korean too, also after the known one was refused', async () => {
+  const asked: string[] = [];
+  const ask = async (question: string) => String(asked.push(question));
+  await new SudoPasswords(sudoAnswer({ask}, 'ko', {})).of('kim', 'a', async () => true);
+  await new SudoPasswords(sudoAnswer({ask}, 'ko', file)).of('kim', 'a', async (tried) => tried.reveal() === '2');
+  expect(asked).toEqual(['kim의 sudo 비밀번호: ', '맞지 않습니다. kim의 sudo 비밀번호: ']);
 });

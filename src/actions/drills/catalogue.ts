@@ -304,8 +304,8 @@ export function galeraSuspect(snapshot: Snapshot): number {
 
 function glusterPing(config: ClusterConfig, snapshot: Snapshot): number {
   const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
-  const reported = Number(volume?.options['network.ping-timeout'] ?? Number.NaN);
-  const timeout = Number.isFinite(reported) ? reported : config.storage.gluster.ping_timeout;
+  const seconds = Number(volume?.options['network.ping-timeout'] ?? Number.NaN);
+  const timeout = Number.isFinite(seconds) ? seconds : config.storage.gluster.ping_timeout;
   // The timer looks once a second.
   return timeout * 1000 + 1_000;
 }

@@ -248,9 +248,9 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 /** How the volume will say it: a new one `on`, one where the command is given `enable`. null: it was given already. */
 function healsByEntries(snapshot: Snapshot): VolumeStatus['granular'] {
   const options = seenValue(snapshot.shared.glusterVolume)?.volume?.options;
-  const reported = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
-  if (reported === 'on') return reported;
-  return /^(enable|yes|true|1)$/.test(reported) ? null : 'enable';
+  const granular = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
+  if (granular === 'on') return granular;
+  return /^(enable|yes|true|1)$/.test(granular) ? null : 'enable';
 }
 
 function nodeSteps(on: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {

@@ -44,7 +44,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
   const name = brickName(brick);
   const others = volume.bricks.map(({host}) => host).filter((host) => host !== brick.host);
   const gluster = (...args: readonly string[]) => ['gluster', '--mode=script', 'volume', ...args] as const;
-  const inspection = {
+  const neverMatches = {
     argv: gluster('info', volume.name),
     expect: {kind: 'stdout-matches', pattern: '^Nothing matches$'},
   } as const;
@@ -84,7 +84,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         operation: {
           kind: 'exec',
           argv: gluster('reset-brick', volume.name, name, name, 'commit', 'force'),
-          unless: inspection,
+          unless: neverMatches,
         },
         after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
         timeoutMs: 120_000,

@@ -135,8 +135,8 @@ const onControllers: readonly Location[] = [
 ];
 
 export function directorySteps(stage: string, on: HostName, controller: boolean): readonly Step[] {
-  const locations = controller ? [...everywhere, ...onControllers] : everywhere;
-  const directories = locations.map(({path, mode}) =>
+  const wanted = controller ? [...everywhere, ...onControllers] : everywhere;
+  const directories = wanted.map(({path, mode}) =>
     step({
       stage,
       on,

@@ -105,7 +105,7 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
 
 /** What `setup` cannot make again as it was: keys and passwords that were made once, and what was changed by hand. */
 function settingsOf(config: ClusterConfig): readonly string[] {
-  const locations = [
+  const folders = [
     '/etc/hpcha',
     '/etc/munge',
     slurmPaths(config).etc,
@@ -114,7 +114,7 @@ function settingsOf(config: ClusterConfig): readonly string[] {
     '/etc/keepalived',
     '/etc/nginx',
   ];
-  return locations.map(relative);
+  return folders.map(relative);
 }
 
 /** As tar wants them, which then packs no leading slash. */

@@ -41,16 +41,16 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
   const given = bootstrapCase(snapshot, config, overrides);
   const sides = sidesOf(given);
   const evidence = sidesTable(given);
-  const retained = retainedBy(input.keep, sides);
+  const winner = retainedBy(input.keep, sides);
   const unseen = applyOverrides(notSeen(given), overrides);
   const blockers = [
     ...unseen.blockers,
     ...(sides.length < 2 ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),
-    ...(sides.length >= 2 && retained.length !== 1
+    ...(sides.length >= 2 && winner.length !== 1
       ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: sides.map(sideText).join('; ')})]
       : []),
   ];
-  const [keep] = retained;
+  const [keep] = winner;
   if (blockers.length > 0 || keep === undefined) return {kind: 'refusal', findings: blockers, evidence};
   const others = sides.filter((side) => side !== keep).flatMap(({nodes}) => nodes);
   const losers = given.seen.filter((node) => others.includes(node));
@@ -117,8 +117,8 @@ function sidesOf(given: BootstrapCase): readonly Side[] {
     const isOnly = primary.filter(({uuid}) => uuid === side.uuid).length === 1;
     return isOnly ? {...side, nodes: [...side.nodes, ...rest.filter((node) => follows(node, side))]} : side;
   });
-  const located = whole.flatMap(({nodes}) => nodes);
-  const apart = rest.filter((node) => !located.includes(node));
+  const members = whole.flatMap(({nodes}) => nodes);
+  const apart = rest.filter((node) => !members.includes(node));
   const histories = Map.groupBy(apart, (node) => historyOfData(node, given));
   return [...whole, ...[...histories].flatMap(([uuid, nodes]) => (uuid === undefined ? [] : [{uuid, nodes}]))];
 }

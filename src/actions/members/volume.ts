@@ -42,13 +42,13 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
   const isBlank = (host: HostName): boolean => ['absent', 'empty'].includes(surveyOf(snapshot, host)?.brick ?? '');
   const knows = (host: HostName): boolean =>
     surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume.name) === true;
-  const retained = volume.bricks.filter(({host}) => owners.includes(host) && knows(host) && !isBlank(host));
-  const helper = retained[0]?.host ?? '';
+  const staying = volume.bricks.filter(({host}) => owners.includes(host) && knows(host) && !isBlank(host));
+  const helper = staying[0]?.host ?? '';
   const facts = seenValue(readingOf(snapshot, 'glusterfs', helper));
   const leaving = volume.bricks.filter(({host}) => !owners.includes(host));
   const coming = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
-  const whole = retained.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
-  if (facts === undefined || whole < retained.length || whole < majorityOf(volume.bricks.length) || leaving.length > 1)
+  const whole = staying.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
+  if (facts === undefined || whole < staying.length || whole < majorityOf(volume.bricks.length) || leaving.length > 1)
     return refuse(objection('MembersVolumeUnfit', {whole, count: volume.bricks.length}));
   const path = config.storage.gluster.brick_path;
   const used = coming.filter((host) => !isBlank(host));
@@ -71,7 +71,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
     ),
   ];
   const before = [
-    ...filled.map((host) => checkOn(host, 'gluster-brick-disk', {path, others: retained.map((each) => each.host)})),
+    ...filled.map((host) => checkOn(host, 'gluster-brick-disk', {path, others: staying.map((each) => each.host)})),
   ];
   const healed = {
     on: helper,

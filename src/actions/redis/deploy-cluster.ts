@@ -316,9 +316,9 @@ export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packa
 }
 
 function prepare(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
-  const location = {controllers, replicaOf: ''};
+  const topology = {controllers, replicaOf: ''};
   return instances.flatMap((instance) => [
-    ...instanceFiles('redis-files', config, controller, instance, location),
+    ...instanceFiles('redis-files', config, controller, instance, topology),
     step({
       stage: 'redis-start',
       on: controller.hostname,

@@ -67,9 +67,9 @@ function fileSteps(
   watch: Parameters<typeof sentinelFiles>[3],
 ): readonly Step[] {
   const replicaOf = controller.ip_address === watch.master ? '' : watch.master;
-  const location = {controllers: watch.sentinels, replicaOf};
+  const topology = {controllers: watch.sentinels, replicaOf};
   return [
-    ...instanceFiles('redis-files', config, controller, firstInstance, location),
+    ...instanceFiles('redis-files', config, controller, firstInstance, topology),
     ...sentinelFiles('redis-files', config, controller, watch),
   ];
 }

@@ -109,8 +109,8 @@ function refusedWrites(
 
 /** As that instance has it now; where it did not say, as phase 3 sets it. */
 function replicasToWrite(node: RedisNode | undefined, config: ClusterConfig, controllers: number): number {
-  const reported = node?.facts?.instances.find(({port}) => port === 6379)?.config?.['min-replicas-to-write'];
-  return reported === undefined ? minimumReplicas(config, controllers) : Number(reported);
+  const setting = node?.facts?.instances.find(({port}) => port === 6379)?.config?.['min-replicas-to-write'];
+  return setting === undefined ? minimumReplicas(config, controllers) : Number(setting);
 }
 
 /** Masters vote: fewer than a majority promote nobody, however many replicas there are. */

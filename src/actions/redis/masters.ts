@@ -147,19 +147,19 @@ export type MasterChoice =
  * controller. Two masters without sentinels that agree are never decided here (docs/services.md#redis-thresholds).
  */
 export function chooseMaster(snapshot: Snapshot, config: ClusterConfig): MasterChoice {
-  const located = presences(snapshot, config);
+  const found = presences(snapshot, config);
   const view = sentinelView(redisHosts({snapshot, config}));
   const elected = namedHost(view);
   if (elected !== undefined) return {kind: 'master', host: elected.host};
   const claimants = view.claimants.map(({host}) => host);
-  const masters = located.filter(({controller}) => claimants.includes(controller.hostname));
+  const masters = found.filter(({controller}) => claimants.includes(controller.hostname));
   const followed = masters.filter(({presence}) => hasReplicas(presence));
   const [only] = followed.length > 0 ? followed : masters;
   if (only !== undefined && (followed.length === 1 || masters.length === 1)) {
     return {kind: 'master', host: only.controller.hostname};
   }
   if (masters.length > 1) return {kind: 'refusal', findings: masters.map(twoMasters)};
-  const first = located.find(({presence}) => presence.kind !== 'bare') ?? located[0];
+  const first = found.find(({presence}) => presence.kind !== 'bare') ?? found[0];
   return first === undefined ? {kind: 'refusal', findings: []} : {kind: 'master', host: first.controller.hostname};
 }
 

@@ -155,8 +155,8 @@ export function priorityStep({stage, on, title, value, after}: PriorityStep): St
 
 /** What it was before; a switch that was cut short may have left the preference behind, and then what phase 3 sets. */
 function priorityBefore(to: RedisNode): string {
-  const reported = to.facts?.instances[0]?.info?.['slave_priority'];
-  return reported !== undefined && reported !== preferred ? reported : usualPriority;
+  const priority = to.facts?.instances[0]?.info?.['slave_priority'];
+  return priority !== undefined && priority !== preferred ? priority : usualPriority;
 }
 
 /** As phase 3 sets it. */

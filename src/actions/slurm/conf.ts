@@ -158,8 +158,8 @@ function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeC
 
 function nodeLine(node: ComputeNodeConfig): string {
   const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
-  const location = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
-  return `${location} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
+  const identity = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
+  return `${identity} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
 }
 
 /** Without sockets or threads in the YAML slurmd reports what it finds and only the number of CPUs has to agree. */

@@ -65,11 +65,11 @@ function onController(snapshot: Snapshot, config: ClusterConfig, host: string): 
     // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/services.md#slurm-control).
     findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
   }
-  const location = seenValue(readingOf(snapshot, 'slurm', host))?.conf?.stateSaveLocation ?? null;
+  const savedAt = seenValue(readingOf(snapshot, 'slurm', host))?.conf?.stateSaveLocation ?? null;
   const {state, prefix} = slurmPaths(config);
-  if (location !== null && location !== state) {
+  if (savedAt !== null && savedAt !== state) {
     // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
-    findings.push({...base, code: 'SlurmStateElsewhere', params: {found: location, wanted: state}});
+    findings.push({...base, code: 'SlurmStateElsewhere', params: {found: savedAt, wanted: state}});
   }
   if (prefix !== null && (surveyOf(snapshot, host)?.slurmPrefixVersion ?? null) === null) {
     findings.push({...base, code: 'SlurmPrefixEmpty', params: {prefix}});

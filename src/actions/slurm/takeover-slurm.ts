@@ -46,7 +46,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
   );
   const count = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
-  const retained = [
+  const queueSurvives = [
     `${bin}squeue --noheader --all --states=all --array --format=%i | sort > ${jobsFile}.now || exit 1`,
     `gone=$(comm -23 ${jobsFile} ${jobsFile}.now | wc -l)`,
     `id=$(${bin}sbatch --parsable --hold --job-name=hpcha-takeover --output=/dev/null --chdir=/tmp --wrap=true) || exit 1`,
@@ -95,7 +95,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       stage: 'slurm-kept',
       on: to,
       title: t('submit a held job and cancel it'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', retained, 'hpcha-slurm-kept']}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', queueSurvives, 'hpcha-slurm-kept']}},
       after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index})],
       timeoutMs: 60_000,
     }),

@@ -5,7 +5,7 @@ import {findConfig} from '../../config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../config/load.ts';
 import {recordedConfig} from '../../config/public-config.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import type {Language} from '../../core/message.ts';
+import {type Language, mapText, type Text, translate} from '../../core/message.ts';
 import type {RunEvent} from '../../core/run-event.ts';
 import {Secret} from '../../core/secret.ts';
 import {hostTablesCommand} from '../../probes/host/commands.ts';
@@ -53,8 +53,8 @@ export async function openCluster(path: string | undefined, io: CliIo, language:
     secrets: loaded.secrets,
     askPassword: async (prompt) => {
       if (asked) throw noPromptNow(prompt);
-      const answer = new Secret(await io.ask(prompt, {hidden: true}));
-      answers.set(prompt, answer);
+      const answer = new Secret(await io.ask(translate(prompt, language), {hidden: true}));
+      answers.set(String(prompt), answer);
       return answer;
     },
   });
@@ -85,11 +85,11 @@ export function refuseSameName(clusters: readonly OpenCluster[]): void {
 }
 
 /** Once the console has the keyboard nobody else can ask on it. */
-function noPromptNow(prompt: string): HpchaError {
+function noPromptNow(prompt: Text): HpchaError {
   return new HpchaError({
     code: 'auth',
     where: 'console',
-    what: t('a password is wanted ({question})', {question: prompt.trim()}),
+    what: t('a password is wanted ({question})', {question: mapText(prompt, (line) => line.trim())}),
     hint: t('leave the console and start it again: it asks before it opens'),
   });
 }

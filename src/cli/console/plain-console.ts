@@ -37,7 +37,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
   const first = openSite(firstSite, life, targets);
   const sites = [first, ...otherSites.map((site) => openSite(site, life, targets))];
   const front = siteFront(first, sites.slice(1));
-  let reported = front.store.current();
+  let announced = front.store.current();
   let items: readonly string[] = [];
   const showPage = (): void => {
     const page = pageLines(front.store.current(), style);
@@ -47,9 +47,9 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
   const announce = (): void => {
     const now = front.store.current();
     // Between two clusters nothing has changed: what is wrong in one would be told as over because the other is well.
-    if (reported.summary.cluster === now.summary.cluster) report(changeLines(reported, now, style));
-    const turned = pageOf(reported) !== pageOf(now);
-    reported = now;
+    if (announced.summary.cluster === now.summary.cluster) report(changeLines(announced, now, style));
+    const turned = pageOf(announced) !== pageOf(now);
+    announced = now;
     if (turned) showPage();
   };
   const stopListening = onSignals((code) => ended.resolve(code));

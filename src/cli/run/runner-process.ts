@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError, isHpchaError, toHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import {unpackPlan} from '../../core/plan.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -66,8 +67,8 @@ export async function runRunnerProcess(): Promise<number> {
   }
 }
 
-async function answered(prompt: string, answers: ReadonlyMap<string, Secret>): Promise<Secret> {
-  const answer = answers.get(prompt);
+async function answered(prompt: Text, answers: ReadonlyMap<string, Secret>): Promise<Secret> {
+  const answer = answers.get(String(prompt));
   if (answer !== undefined) return answer;
   throw new HpchaError({
     code: 'auth',

@@ -37,7 +37,7 @@ export async function withSession<T>(
 ): Promise<T> {
   const loaded = before ?? (await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env));
   if (before === undefined) printWarnings(io, loaded.warnings, languageOf(options, io.env));
-  const answerSudo = sudoAnswer(io, loaded, first.login?.password);
+  const answerSudo = sudoAnswer(io, languageOf(options, io.env), loaded, first.login?.password);
   const answers = new Map<string, Secret>();
   const transport = openTransport(loaded.config, {
     secrets: loaded.secrets,
@@ -45,7 +45,7 @@ export async function withSession<T>(
     ...first,
     askPassword: async (prompt) => {
       const answer = await answerSudo(prompt);
-      answers.set(prompt, answer);
+      answers.set(String(prompt), answer);
       return answer;
     },
   });

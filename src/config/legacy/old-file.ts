@@ -177,9 +177,9 @@ export function usualNames(file: object): UsualNames {
   return {
     tree,
     written: (path) => {
-      const location = path[2];
-      if (Array.isArray(viz) && startsWith(path, computeNodes) && typeof location === 'number' && location >= first) {
-        return [...vizNodes, location - first, ...path.slice(3)];
+      const index = path[2];
+      if (Array.isArray(viz) && startsWith(path, computeNodes) && typeof index === 'number' && index >= first) {
+        return [...vizNodes, index - first, ...path.slice(3)];
       }
       const move = done.find(({to}) => startsWith(path, to));
       return move === undefined ? path : [...move.from, ...path.slice(move.to.length)];
@@ -309,10 +309,9 @@ export function matchPath(pattern: KeyPattern, path: KeyPath): KeyPath | undefin
 /** The path that a target names: each `*` and `[]` takes the next key and the next place of what was found. */
 export function targetPath(target: KeyPattern, found: KeyPath): KeyPath {
   const keys = found.filter((part) => typeof part === 'string').values();
-  const locations = found.filter((part) => typeof part === 'number').values();
+  const indexes = found.filter((part) => typeof part === 'number').values();
   return target.map((segment) => {
-    const part =
-      segment.kind === 'names' ? segment.names[0] : (segment.kind === 'index' ? locations : keys).next().value;
+    const part = segment.kind === 'names' ? segment.names[0] : (segment.kind === 'index' ? indexes : keys).next().value;
     if (part === undefined) throw new Error('a target has more holes than its pattern');
     return part;
   });

@@ -220,9 +220,9 @@ export const checkInstallation: Convert = (value, {old, warn}) => {
 };
 
 export const checkStateLocation: Convert = (value, {old, refuse}) => {
-  const location = filled(value);
+  const given = filled(value);
   const expected = `${old.mountPoint().replace(/\/+$/, '')}/slurm/state`;
-  if (location === undefined || location.replace(/\/+$/, '') === expected) return;
+  if (given === undefined || given.replace(/\/+$/, '') === expected) return;
   refuse(
     t('Slurm keeps its state in {path}, below the shared volume', {path: expected}),
     t('write {path}, and move the state there before', {path: expected}),

@@ -223,9 +223,9 @@ export function judgeGluster(input: JudgeInput): JudgePart {
   const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
   const deployed = isPoolDeployed(input, members);
   const asked = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
-  const reported = asked === null ? null : reportBricks(input, asked);
-  const volume = reported?.volume ?? null;
-  const findings: Finding[] = deployed ? [...peerFindings(input), ...sharedFindings(input, reported)] : [];
+  const brickReport = asked === null ? null : reportBricks(input, asked);
+  const volume = brickReport?.volume ?? null;
+  const findings: Finding[] = deployed ? [...peerFindings(input), ...sharedFindings(input, brickReport)] : [];
   const bricks = brickView(input, volume);
   const cells: Record<HostName, Cell> = {};
   for (const {hostname} of input.config.nodes.controllers) {

@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
 
 /** An element of the tree: text, or children by name; a name that occurs once or often is always a list here. */
@@ -36,11 +37,12 @@ export function parseCliOutput(text: string, where: string, what: string): XmlNo
 function tree(text: string, where: string, what: string): XmlNode {
   if (!text.trimStart().startsWith('<'))
     throw new HpchaError({code: 'command', where, what: `${what}: ${oneLine(text)}`});
-  if (!text.includes('</cliOutput>')) throw new HpchaError({code: 'parse', where, what: `${what}: not XML`});
+  if (!text.includes('</cliOutput>'))
+    throw new HpchaError({code: 'parse', where, what: t('{command}: not XML', {command: what})});
   try {
     return toNode(parser.parse(text));
   } catch (cause) {
-    throw new HpchaError({code: 'parse', where, what: `${what}: not XML`, cause});
+    throw new HpchaError({code: 'parse', where, what: t('{command}: not XML', {command: what}), cause});
   }
 }
 
@@ -98,7 +100,8 @@ export function parsePool(text: string, where: string): PoolView {
     state: textOf(peer, 'stateStr'),
   }));
   const self = members.find((member) => member.hostname === 'localhost');
-  if (self === undefined) throw new HpchaError({code: 'parse', where, what: 'gluster pool list: localhost is missing'});
+  if (self === undefined)
+    throw new HpchaError({code: 'parse', where, what: t('gluster pool list: localhost is missing')});
   return {uuid: self.uuid, peers: members.filter((member) => member !== self)};
 }
 

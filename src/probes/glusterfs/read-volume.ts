@@ -109,10 +109,10 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const quiet = own === null ? null : healBySigns(volumes, own, reader.host, {...context, config});
     const well = quiet === null ? null : bySigns(volumes, quiet.counts, reader, config);
     if (quiet !== null && well !== null) return {...well, nothingPendingAt: quiet.since};
-    const reported = await askClient(volumes, reader, config, signal);
-    return reported === 'not-deployed' || !isAllQuiet(reported)
-      ? reported
-      : {...reported, nothingPendingAt: context.now()};
+    const byClient = await askClient(volumes, reader, config, signal);
+    return byClient === 'not-deployed' || !isAllQuiet(byClient)
+      ? byClient
+      : {...byClient, nothingPendingAt: context.now()};
   },
 };
 
@@ -137,11 +137,11 @@ async function askClient(
   const early = await Promise.race([heal, pause(quickHealMs, signal).then(() => 'slow' as const)]);
   const well = early === 'slow' ? null : bySigns(volumes, early, reader, config);
   if (well !== null) return well;
-  const reported = await askDaemonPatiently(reader, config, signal);
-  if (reported === 'not-deployed') return reported;
+  const byDaemon = await askDaemonPatiently(reader, config, signal);
+  if (byDaemon === 'not-deployed') return byDaemon;
   // A brick that is down makes glfsheal wait for it (10 s and more); its counts then decide nothing that must be known now.
-  const summary = early !== 'slow' ? early : reported.status === null || hasGap(reported) ? null : await heal;
-  return joined(reported, summary, reader, config);
+  const summary = early !== 'slow' ? early : byDaemon.status === null || hasGap(byDaemon) ? null : await heal;
+  return joined(byDaemon, summary, reader, config);
 }
 
 /** A healthy volume's heal summary takes a tenth of this. */
@@ -176,8 +176,8 @@ function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName
 /** One node's opinion is never the cluster's state (docs/services.md#principles): a vantage that reaches a minority of bricks may be cut off. */
 function isWhole({volume}: GlusterVolumeFacts): boolean {
   if (volume === null || !volume.started) return true;
-  const reported = volume.bricks.filter((brick) => brick.untold !== true).length;
-  return reported > volume.bricks.length / 2;
+  const known = volume.bricks.filter((brick) => brick.untold !== true).length;
+  return known > volume.bricks.length / 2;
 }
 
 type HealSummary = ReadonlyMap<string, HealCounts> | null;

@@ -3,6 +3,7 @@
 import {HpchaError} from '../../core/error.ts';
 import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts/host.ts';
 import {type Order, ordersFolder, parseOrder} from '../../core/order.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesCommand} from '../keepalived/read.ts';
 import {wholeText} from '../option-files.ts';
@@ -31,7 +32,7 @@ export function parseDisks(text: string, readOnly: ReadonlySet<string>, where: s
       readOnly: readOnly.has(path),
     });
   }
-  if (disks.size === 0) throw new HpchaError({code: 'parse', where, what: 'df listed no filesystem'});
+  if (disks.size === 0) throw new HpchaError({code: 'parse', where, what: t('df listed no filesystem')});
   return [...disks.values()];
 }
 
@@ -125,7 +126,8 @@ export function parseHostFiles(text: string, where: string): HostFileFacts {
   const files = linesByFile(text);
   const firstLine = (file: string): string => {
     const line = files.get(file)?.[0];
-    if (line === undefined) throw new HpchaError({code: 'parse', where, what: `${file} was not in the answer`});
+    if (line === undefined)
+      throw new HpchaError({code: 'parse', where, what: t('{file} was not in the answer', {file})});
     return line.trim();
   };
   return {
@@ -188,7 +190,11 @@ function readOnlyMounts(lines: readonly string[]): ReadonlySet<string> {
 function numberOf(text: string | undefined, what: string, where: string): number {
   const value = Number(text);
   if (text === undefined || text === '' || !Number.isFinite(value)) {
-    throw new HpchaError({code: 'parse', where, what: `${what} has no number: ${text ?? 'nothing'}`});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('{name} has no number: {said}', {name: what, said: text ?? '-'}),
+    });
   }
   return value;
 }

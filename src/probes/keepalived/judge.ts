@@ -266,8 +266,8 @@ function factsOf(host: VipHost, facts: KeepalivedFacts): CellFacts {
 function lineOf(view: VipView): Message {
   const hosts = view.owners.map((owner) => owner.host).join(' + ');
   const nobody = view.unseen.length > 0 ? word('vip.unseen') : word('vip.nobody');
-  const location = hosts === '' ? nobody : word('vip.on', {hosts});
-  return joined([location, word('vip.ready', {count: view.backups.length})]);
+  const holder = hosts === '' ? nobody : word('vip.on', {hosts});
+  return joined([holder, word('vip.ready', {count: view.backups.length})]);
 }
 
 /** Controllers in BACKUP, not FAULT (docs/services.md#failure-tolerance); null where none was seen. */

@@ -7,6 +7,7 @@ import {HpchaError} from '../../core/error.ts';
 import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {isRunning} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
@@ -151,7 +152,12 @@ function parseJson<T>(text: string, schema: z.ZodType<T>, command: string, where
   try {
     return schema.parse(JSON.parse(text));
   } catch (cause) {
-    throw new HpchaError({code: 'parse', where, what: `${command} wrote no such JSON: ${text.slice(0, 120)}`, cause});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('{command} wrote no such JSON: {said}', {command, said: text.slice(0, 120)}),
+      cause,
+    });
   }
 }
 
@@ -182,9 +188,9 @@ export function parseMarks(stdout: string, stderr: string, where: string): Marks
 /** keepalived takes any other number than 0 for a failure (weight 0 track_file), so do we. */
 function parseMaintenance(flag: string | undefined, note: string | undefined): KeepalivedFacts['maintenance'] {
   if (flag === undefined || flag.trim() === '' || Number(flag.trim()) === 0) return null;
-  const reported = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
-  if (!reported.success) return {owner: '?', reason: '?', since: 0};
-  return {owner: reported.data.owner, reason: reported.data.reason, since: reported.data.since};
+  const parsed = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
+  if (!parsed.success) return {owner: '?', reason: '?', since: 0};
+  return {owner: parsed.data.owner, reason: parsed.data.reason, since: parsed.data.since};
 }
 
 const noteSchema = z.looseObject({
@@ -271,7 +277,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
     const now = Math.round(Number(must(clock, where).stdout.trim()) * 1000);
-    if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: 'date told no time'});
+    if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date told no time')});
     const files = await withIncludes(
       reader,
       wholeText(conf) ?? '',
@@ -316,7 +322,11 @@ function must(output: Output | undefined, where: string): Output {
 function unitOf(text: string, reader: HostReader): KeepalivedFacts['unit'] {
   const unit = parseUnitShow(text, [keepalivedUnit], reader.host).get(keepalivedUnit);
   if (unit === undefined)
-    throw new HpchaError({code: 'parse', where: reader.host, what: 'systemctl left out keepalived'});
+    throw new HpchaError({
+      code: 'parse',
+      where: reader.host,
+      what: t('systemctl left out {unit}', {unit: 'keepalived'}),
+    });
   return unit;
 }
 

@@ -149,8 +149,8 @@ function wordOf(facts: GaleraFacts): Message {
     const component = status['wsrep_cluster_status'];
     if (component === undefined) return word('galera.no-wsrep');
     if (component !== 'Primary') return verbatim(component);
-    const reported = status['wsrep_local_state_comment']?.split(':')[0];
-    return reported === undefined ? word('galera.unknown-state') : verbatim(reported);
+    const comment = status['wsrep_local_state_comment']?.split(':')[0];
+    return comment === undefined ? word('galera.unknown-state') : verbatim(comment);
   }
   if (facts.process === 'none') return word('stopped');
   if (facts.process === 'sst') return word('galera.transfer');

@@ -115,8 +115,8 @@ function disagrees(view: ClusterView): boolean {
  */
 function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Finding[] {
   const worst = new Map<string, Finding>();
-  const received = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
-  for (const opinion of [reference, ...received]) {
+  const alike = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
+  for (const opinion of [reference, ...alike]) {
     for (const node of opinion.nodes) {
       const code = codeOfNode(node);
       if (code === null || isExplained(view, node)) continue;

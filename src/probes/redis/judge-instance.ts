@@ -220,11 +220,11 @@ export function lagBytes(view: SentinelView, host: RedisHost): number | null {
   const head = numberIn(masterInfo, 'master_repl_offset');
   const own = numberIn(dataInstance(host)?.info, 'slave_repl_offset');
   if (head === null || own === null) return null;
-  const reported = Object.entries(masterInfo ?? {})
+  const offsets = Object.entries(masterInfo ?? {})
     .filter(([key, value]) => /^slave\d+$/.test(key) && value.includes(`ip=${host.address},`))
     .map(([, value]) => Number(/offset=(\d+)/.exec(value)?.[1] ?? Number.NaN))
     .filter((offset) => Number.isFinite(offset));
-  return Math.max(0, head - Math.max(own, ...reported));
+  return Math.max(0, head - Math.max(own, ...offsets));
 }
 
 function judgeMaster(input: JudgeInput, view: SentinelView): readonly Finding[] {

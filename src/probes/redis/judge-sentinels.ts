@@ -168,12 +168,12 @@ export function judgeSentinels(input: JudgeInput, view: SentinelView): readonly 
 /** A sentinel that answers says itself that it has no quorum; where none does, the units of all of them tell the same. */
 function judgeTooFew(input: JudgeInput, view: SentinelView): readonly Finding[] {
   const sentinels = view.hosts.flatMap((host) => sentinelOf(host) ?? []);
-  const reported = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
+  const wasChecked = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
   const mayRunUnseen = view.hosts.some(
     ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost',
   );
   const running = sentinels.filter(({unit}) => isRunning(unit)).length;
-  if (sentinels.length === 0 || reported || mayRunUnseen || running >= neededSentinels(view)) return [];
+  if (sentinels.length === 0 || wasChecked || mayRunUnseen || running >= neededSentinels(view)) return [];
   const params = {running, all: view.hosts.length};
   return [{code: 'RedisSentinelsTooFew', level: 'critical', where: 'cluster', service: 'redis', params}];
 }

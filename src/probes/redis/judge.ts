@@ -148,9 +148,9 @@ function sentinelModeLine(view: SentinelView): Message {
 function sentinelModeTolerance(view: SentinelView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   if (view.master === null) return 0;
-  const retained = numberIn(dataInstance(view.master)?.config, 'min-replicas-to-write') ?? 0;
+  const minimum = numberIn(dataInstance(view.master)?.config, 'min-replicas-to-write') ?? 0;
   const slack = usableSentinels(view) - neededSentinels(view);
-  return Math.max(0, Math.min(slack, view.goodReplicas.length - retained));
+  return Math.max(0, Math.min(slack, view.goodReplicas.length - minimum));
 }
 
 function sentinelModeFacts(view: SentinelView): CellFacts {

@@ -130,16 +130,16 @@ export function parseClusterNodes(reply: RedisReply, where: string): readonly Re
 
 function parseClusterNode(line: string, where: string): RedisClusterNodeFacts {
   const [id, address, flags, master, , , epoch, linkState, ...slotWords] = line.trim().split(' ');
-  const location = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
-  if (id === undefined || location === null || flags === undefined || linkState === undefined) {
+  const endpoint = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
+  if (id === undefined || endpoint === null || flags === undefined || linkState === undefined) {
     throw notAnAnswer(where, `a line of CLUSTER NODES that is none: ${line.slice(0, 80)}`);
   }
   // `[93-<-id]` and `[77->-id]` are slots on the move; they are not owned on account of that word.
   const owned = slotWords.filter((word) => /^\d+(-\d+)?$/.test(word));
   return {
     id,
-    ip: location[1] ?? '',
-    port: integer(location[2] ?? '', where),
+    ip: endpoint[1] ?? '',
+    port: integer(endpoint[2] ?? '', where),
     flags: flags.split(',').filter((flag) => flag !== '' && flag !== 'noflags'),
     masterId: master === undefined || master === '-' ? null : master,
     linkState,

@@ -198,33 +198,33 @@ export function slurmQueueCommand(slurm: SlurmLocation): ReadCommand {
 
 /** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
 export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
-  const location = config.slurm;
+  const slurm = config.slurm;
   return [
     slurmUnitsCommand,
-    slurmConfCommand(location),
+    slurmConfCommand(slurm),
     ...slurmIncludes(config).map((path, index) => ({
-      ...slurmConfCommand(location, grepTargets(path)),
+      ...slurmConfCommand(slurm, grepTargets(path)),
       name: `slurm-include-${index}`,
     })),
-    slurmConfDigestCommand(location),
+    slurmConfDigestCommand(slurm),
     mungeKeyDigestCommand,
-    slurmPingCommand(location),
-    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(location, ip_address)),
+    slurmPingCommand(slurm),
+    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(slurm, ip_address)),
     slurmctldLogCommand,
-    slurmKeyDigestCommand(location),
-    slurmVersionCommand(location),
+    slurmKeyDigestCommand(slurm),
+    slurmVersionCommand(slurm),
     slurmMountsCommand,
     slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
     slurmClockCommand,
     slurmctldFilesCommand,
-    slurmNodesCommand(location),
-    slurmPartitionsCommand(location),
-    slurmLoadCommand(location),
-    slurmGpusCommand(location),
-    slurmQueueCommand(location),
-    slurmAccountingCommand(location),
-    slurmJobsCommand(location),
-    slurmBegunJobsCommand(location),
+    slurmNodesCommand(slurm),
+    slurmPartitionsCommand(slurm),
+    slurmLoadCommand(slurm),
+    slurmGpusCommand(slurm),
+    slurmQueueCommand(slurm),
+    slurmAccountingCommand(slurm),
+    slurmJobsCommand(slurm),
+    slurmBegunJobsCommand(slurm),
   ];
 }
 

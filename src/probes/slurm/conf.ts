@@ -48,11 +48,11 @@ export function parseSlurmConf(text: string): SlurmConfFacts {
     settings.flatMap(([name, value]) => (name.toLowerCase() === key ? [value] : []));
   const last = (key: string): string | null => all(key).at(-1) ?? null;
   const hosts = all('slurmctldhost').map((value) => value.split('(')[0] ?? '');
-  const locations = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);
-  const shared = locations[0]?.split(',') ?? [];
+  const named = hosts.length > 0 ? hosts : ['controlmachine', 'backupcontroller'].flatMap((key) => last(key) ?? []);
+  const shared = named[0]?.split(',') ?? [];
   return {
     clusterName: last('clustername'),
-    controllers: locations.map((location) => location.split(',')[0] ?? ''),
+    controllers: named.map((location) => location.split(',')[0] ?? ''),
     ...(shared.length > 1 ? {movedBetween: shared} : {}),
     stateSaveLocation: last('statesavelocation')?.replace(/(?<=[^/])\/$/, '') ?? null,
     controllerTimeoutSeconds: wholeNumber(last('slurmctldtimeout')) ?? defaultControllerTimeout,

@@ -78,7 +78,11 @@ function groupsOf(
     else groups[groups.length - 1] = {...before, reason: `${before.reason} ${line.trim()}`};
   }
   if (groups.length > 0 || unread.length === 0) return {groups, unread};
-  throw new HpchaError({code: 'parse', where, what: `sinfo wrote a line that is no group of nodes: ${unread[0]}`});
+  throw new HpchaError({
+    code: 'parse',
+    where,
+    what: t('sinfo wrote a line that is no group of nodes: {line}', {line: unread[0] ?? ''}),
+  });
 }
 
 function parseGroup(line: string): NodeGroup | null {
@@ -130,7 +134,7 @@ export function parseLoad(text: string, where: string): Pick<SlurmClusterFacts, 
   const pending = numberAfter(text, /^[ \t]*Jobs pending:\s+(\d+)/m);
   const running = numberAfter(text, /^[ \t]*Jobs running:\s+(\d+)/m);
   if (pending === null || running === null) {
-    throw new HpchaError({code: 'parse', where, what: `sdiag counted no jobs: ${text.slice(0, 120)}`});
+    throw new HpchaError({code: 'parse', where, what: t('sdiag counted no jobs: {said}', {said: text.slice(0, 120)})});
   }
   return {jobsByState: {pending, running}, dbdQueue: numberAfter(text, /^[ \t]*DBD Agent queue size:\s+(\d+)/m)};
 }

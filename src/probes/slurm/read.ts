@@ -54,7 +54,11 @@ export function parsePing(
   if (unresponsive !== undefined)
     return [...pings, {role: pings.length === 0 ? 'primary' : `backup${pings.length}`, host: unresponsive, up: false}];
   if (pings.length === 0) {
-    throw new HpchaError({code: 'parse', where, what: `scontrol ping named no controller: ${text.slice(0, 200)}`});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('scontrol ping named no controller: {said}', {said: text.slice(0, 200)}),
+    });
   }
   return pings;
 }
@@ -66,10 +70,10 @@ export function parseHeartbeat(text: string, now: number, where: string): NonNul
     throw new HpchaError({
       code: 'parse',
       where,
-      what: `the heartbeat file has ${text.trim() === '' ? 0 : bytes.length} of 16 bytes`,
+      what: t('the heartbeat file has {count} of 16 bytes', {count: text.trim() === '' ? 0 : bytes.length}),
     });
   }
-  if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: 'date told no time'});
+  if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date told no time')});
   const writtenAt = Number(BigInt(`0x${bytes.slice(0, 8).join('')}`));
   const index = Number(BigInt(`0x${bytes.slice(8).join('')}`));
   return {index, writtenAt, ageSeconds: Math.round((now - writtenAt) * 10) / 10, digest: bytes.join('')};
@@ -224,7 +228,7 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
   const units = parseUnitShow(answers.must(slurmUnitsCommand).stdout, slurmUnits, reader.host);
   const [slurmctld, slurmdbd, munge] = slurmUnits.map((name) => units.get(name));
   if (slurmctld === undefined || slurmdbd === undefined || munge === undefined) {
-    throw new HpchaError({code: 'parse', where: reader.host, what: 'systemctl show left out a unit of Slurm'});
+    throw new HpchaError({code: 'parse', where: reader.host, what: t('systemctl show left out a unit of Slurm')});
   }
   return {slurmctld, slurmdbd, munge};
 }
@@ -320,7 +324,7 @@ async function readHeartbeat(reader: HostReader, state: string | null, signal: A
   if (state === null || !state.startsWith('/'))
     return {heartbeat: null, heartbeatError: 'no StateSaveLocation is known'};
   let seen = await findHeartbeat(reader, state, signal);
-  for (let inspection = 1; inspection < heartbeatReads && seen.again; inspection += 1) {
+  for (let round = 1; round < heartbeatReads && seen.again; round += 1) {
     await pause(betweenReadsMs, signal);
     seen = await findHeartbeat(reader, state, signal);
   }

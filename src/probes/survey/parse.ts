@@ -2,6 +2,7 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {AccountNumbers, GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
+import {t} from '../../text/phrases.ts';
 import type {Output} from '../../transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 
@@ -41,7 +42,7 @@ export function parseAddresses(
   networkFiles: ReadonlyMap<number, string> = new Map(),
 ): SurveyFacts['interfaces'] {
   const links: unknown = parseJson(text, where);
-  if (!Array.isArray(links)) throw new HpchaError({code: 'parse', where, what: 'ip addr: not a list'});
+  if (!Array.isArray(links)) throw new HpchaError({code: 'parse', where, what: t('ip addr: not a list')});
   return links.flatMap((link: unknown) => {
     const name = field(link, 'ifname');
     if (typeof name !== 'string') return [];
@@ -74,7 +75,7 @@ function parseJson(text: string, where: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new HpchaError({code: 'parse', where, what: 'ip addr: not JSON', cause});
+    throw new HpchaError({code: 'parse', where, what: t('ip addr: not JSON'), cause});
   }
 }
 

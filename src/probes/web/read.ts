@@ -201,10 +201,10 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
     const unitOf = (name: string): UnitFacts => states.get(name) ?? missingUnit(name, where);
     const services = webServices.map(({name}) => unitOf(webUnit(name)));
     if (services.every(({active}) => active === 'not-found')) return 'not-deployed';
-    const reported = textOf(health, where);
+    const answer = textOf(health, where);
     return {
       services: Object.fromEntries(
-        webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), reported)]),
+        webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), answer)]),
       ),
       proxy: {unit: unitOf(proxyUnit), ...frontFacts(textOf(front, where))},
       certificate: parseCertificate(textOf(certificate, where)),
@@ -243,5 +243,5 @@ function textOf(result: ReadResult | undefined, where: string): string {
 }
 
 function missingUnit(name: string, where: string): never {
-  throw new HpchaError({code: 'parse', where, what: `systemctl left out ${name}`});
+  throw new HpchaError({code: 'parse', where, what: t('systemctl left out {unit}', {unit: name})});
 }

@@ -38,8 +38,8 @@ export async function writeAudit(
 ): Promise<readonly string[]> {
   const signal = AbortSignal.timeout(30_000);
   const tails = await Promise.all(controllers.map((each) => lastHash(each, signal)));
-  const retained = await readConsole(state, body.cluster);
-  const own = lastHashIn(retained);
+  const onConsole = await readConsole(state, body.cluster);
+  const own = lastHashIn(onConsole);
   const consoleName = await consoleCopyName(state);
   const copies = Object.fromEntries([
     [consoleName, own],
@@ -56,7 +56,7 @@ export async function writeAudit(
   );
   const path = consolePath(state, body.cluster);
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
-  const ending = retained === '' || retained.endsWith('\n') ? '' : '\n';
+  const ending = onConsole === '' || onConsole.endsWith('\n') ? '' : '\n';
   await appendFile(path, `${ending}${JSON.stringify(auditLine(own, whole))}\n`, {mode: 0o600});
   return missed.flat();
 }

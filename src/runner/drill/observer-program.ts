@@ -91,12 +91,12 @@ export class NetworkLink implements Link {
 
   /** A unix socket is this machine's own. */
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
-    const location =
+    const endpoint =
       target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
     const name = target.kind === 'unix' ? target.path : `${this.address}:${target.port}`;
     const onTimeout = (): HpchaError => timeoutError(this.host, t('opening {name}', {name}), this.#openMs);
     return bounded<Duplex>({signal, timeoutMs: this.#openMs, where: this.host, onTimeout}, (resolve, reject) => {
-      const socket = connect(location);
+      const socket = connect(endpoint);
       socket.once('connect', () => resolve(socket));
       socket.on('error', (error) => {
         const absent = ['ENOENT', 'ECONNREFUSED'].includes(systemCode(error) ?? '');

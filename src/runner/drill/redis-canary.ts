@@ -5,6 +5,7 @@ import type {DrillSpec} from '../../core/drill/drill.ts';
 import {type Attempt, type FinalReads, keyOf} from '../../core/drill/measure.ts';
 import {HpchaError, isHpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
 import type {RedisReply} from '../../transport/host.ts';
 import {hostsOf, readEach, redisKey, redisKeySeconds, redisSlot} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
@@ -69,13 +70,17 @@ async function findMaster(
 ): Promise<Location> {
   const first = asked[turn % Math.max(1, asked.length)];
   if (first === undefined)
-    throw new HpchaError({code: 'missing', where: 'redis', what: 'no controller is left to ask'});
+    throw new HpchaError({code: 'missing', where: 'redis', what: t('no controller is left to ask')});
   if (mode === 'cluster') return {host: first, port: 6379 + (turn % 2)};
   const reply = await ask(first, 26_379, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName], signal);
   const address = Array.isArray(reply) ? reply[0] : null;
   const found = hosts.find((host) => host.address === address);
   if (found !== undefined) return {host: found.name, port: 6379};
-  throw new HpchaError({code: 'missing', where: first, what: `its sentinel names ${String(address)} as the master`});
+  throw new HpchaError({
+    code: 'missing',
+    where: first,
+    what: t('its sentinel names {address} as the master', {address: String(address)}),
+  });
 }
 
 // The keys of Redis' canary: where they are, what each node has of them at the end, and taking them away.

@@ -271,8 +271,7 @@ export function keepHeartbeat(
   };
   /** Counted in looks: after a laptop has slept, its clock says that all patience is over. */
   const wait = async (reads: number, isOver: () => boolean): Promise<void> => {
-    for (let inspection = 0; inspection < reads && !isSure() && !isOver(); inspection += 1)
-      await clock.sleep(1_000, ending.signal);
+    for (let round = 0; round < reads && !isSure() && !isOver(); round += 1) await clock.sleep(1_000, ending.signal);
   };
   let doubt: Promise<void> | null = null;
   const running = loop();
@@ -313,7 +312,9 @@ export async function releaseOrphan(
         ago: span(holder.lock.heartbeatSeconds),
         who: holderText(holder),
       }),
-      hint: `ask it to stop where it runs: hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
+      hint: t('ask it to stop where it runs: {command}', {
+        command: `hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
+      }),
     });
   }
   const id = holder.lock.record?.opId;

@@ -10,7 +10,7 @@ import type {HostInspector} from '../../transport/host.ts';
 import {commandFailed, inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
 import {octal, plainDiff} from './files.ts';
 
-const inspection = programText('runner/read-directory.sh');
+const readDirectory = programText('runner/read-directory.sh');
 
 const make = programText('runner/make-directory.sh');
 
@@ -54,7 +54,7 @@ export const directoryKind: OperationKind<DirectoryOperation> = {
 
 async function see(path: string, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
   const output = await inspector.inspect(
-    script('hpcha-directory-look', inspection, path),
+    script('hpcha-directory-look', readDirectory, path),
     {timeoutMs: inspectTimeoutMs},
     signal,
   );

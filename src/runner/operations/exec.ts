@@ -10,8 +10,8 @@ import {type ApplyContext, inspectTimeoutMs, lastLines, mustRun, type OperationK
 export const execKind: OperationKind<ExecOperation> = {
   async inspect(operation, {inspector}, signal) {
     const user = operation.user === undefined ? {} : {user: operation.user};
-    const inspection = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
-    const output = await inspection.catch(nothingThere);
+    const asked = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
+    const output = await asked.catch(nothingThere);
     if (output !== null && asExpected(output, operation.unless.expect)) return {needed: false};
     return {needed: true, diff: `run: ${quoteArgv(operation.argv)}\n`};
   },

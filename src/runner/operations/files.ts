@@ -38,13 +38,13 @@ export function plainDiff(path: string, before: string | null, after: string): s
 
 function maskOld(before: string, after: Content, next: string): string {
   const wanted = next.split('\n');
-  const retained = new Set(wanted);
+  const wantedLines = new Set(wanted);
   const holes = wanted.filter((line) => line.includes('•••')).map(lineWithHoles);
   const secretive = secretsIn(after).length > 0;
   return before
     .split('\n')
     .map((line) => {
-      if (retained.has(line)) return line;
+      if (wantedLines.has(line)) return line;
       const same = holes.find((hole) => hole.pattern.test(line));
       if (same !== undefined) return same.line;
       return secretive ? '••• (a line of a file that holds secrets)' : maskValue(line);

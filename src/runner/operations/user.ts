@@ -30,8 +30,8 @@ export const userKind: OperationKind<UserOperation> = {
     }
     if (seen.uid === null) {
       const uid = user.uid === undefined ? [] : ['--uid', String(user.uid)];
-      const location = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
-      await mustRun(context, ['useradd', ...system, ...uid, ...location, user.name], signal);
+      const account = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
+      await mustRun(context, ['useradd', ...system, ...uid, ...account, user.name], signal);
     }
     return {};
   },

@@ -82,19 +82,19 @@ function balancedCut(sections: readonly Section[]): number {
 }
 
 function paneRows(sections: readonly Section[], size: Size, selected: string | null, style: Style): readonly Row[] {
-  const located = sections.flatMap((section) =>
+  const flat = sections.flatMap((section) =>
     section.lines.map((line, index): Located => ({section, line, first: index === 0})),
   );
   const at = Math.max(
     0,
-    located.findIndex(({line}) => line.key !== null && line.key === selected),
+    flat.findIndex(({line}) => line.key !== null && line.key === selected),
   );
-  const blocks = located.map((each, index) => blockRows(each, index > 0, {size, selected, style}));
+  const blocks = flat.map((each, index) => blockRows(each, index > 0, {size, selected, style}));
   const total = blocks.reduce((sum, block) => sum + block.length, 0);
   if (total <= size.height) return blocks.flat();
   // What does not fit is counted, above or below: nobody may take a part for the whole.
   const room = size.height - 1;
-  const above = (index: number): readonly Row[] => headRows(located[index], size.width, style);
+  const above = (index: number): readonly Row[] => headRows(flat[index], size.width, style);
   let first = 0;
   while (first < at && above(first).length + linesOf(blocks, first, at + 1) > room) first += 1;
   let end = first;

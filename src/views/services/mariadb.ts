@@ -37,8 +37,8 @@ function groupRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const title = (key: string): string => factTitle('mariadb', key, style);
   return [
     row('component', title('cluster_status'), ({status}) => {
-      const reported = status?.['wsrep_cluster_status'];
-      return orDash(reported, style, reported === 'Primary' ? 'plain' : 'critical');
+      const component = status?.['wsrep_cluster_status'];
+      return orDash(component, style, component === 'Primary' ? 'plain' : 'critical');
     }),
     row('size', title('cluster_size'), ({status}) => orDash(status?.['wsrep_cluster_size'], style)),
     row('sees', style.text('galera.sees'), ({status}) => orDash(seenMembers(context, status), style)),
@@ -88,8 +88,8 @@ function returnRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   return [
     row('how', style.text('galera.how'), (_facts, host) => forecastText(forecast(host), style)),
     row('donors', style.text('galera.donors'), (_facts, host) => {
-      const reported = forecast(host);
-      return reported.kind === 'ist' ? text(reported.donors.join(' ')) : null;
+      const expected = forecast(host);
+      return expected.kind === 'ist' ? text(expected.donors.join(' ')) : null;
     }),
     row('seqno', factTitle('mariadb', 'grastate_seqno', style), ({grastate}) => {
       if (grastate === null || grastate === 'malformed') return orDash(grastate, style, 'warning');

@@ -149,10 +149,10 @@ export function viewLines(context: SectionContext, received: readonly Received[]
 
 export function redisSections(context: SectionContext): readonly Section[] {
   const {style} = context;
-  const received = reportedHosts(context);
+  const reporting = reportedHosts(context);
   const table = {...context, service: 'redis', probe: 'redis'} as const;
-  const second = received.some(({facts}) => facts.instances.length > 1);
-  const clustered = received.some(({facts}) => facts.sentinel === null);
+  const second = reporting.some(({facts}) => facts.instances.length > 1);
+  const clustered = reporting.some(({facts}) => facts.sentinel === null);
   const instances = {
     title: style.text('redis.instances'),
     lines: hostTableLines(table, [
@@ -160,12 +160,12 @@ export function redisSections(context: SectionContext): readonly Section[] {
       ...(second ? instanceRows(context, 1, clustered) : []),
     ]),
   };
-  if (received.length === 0) return [instances];
-  if (!clustered) return [instances, {title: style.text('redis.opinions'), lines: opinionLines(context, received)}];
+  if (reporting.length === 0) return [instances];
+  if (!clustered) return [instances, {title: style.text('redis.opinions'), lines: opinionLines(context, reporting)}];
   return [
     instances,
-    {title: style.text('redis.slots'), lines: slotLines(context, received)},
-    {title: style.text('redis.views'), lines: viewLines(context, received)},
+    {title: style.text('redis.slots'), lines: slotLines(context, reporting)},
+    {title: style.text('redis.views'), lines: viewLines(context, reporting)},
   ];
 }
 

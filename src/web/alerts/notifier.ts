@@ -97,12 +97,12 @@ export class Notifier {
   follow(judgement: Judgement, reached: readonly HostName[]): void {
     const {now, node, config} = this.#deps;
     const open = (judgement.incidents ?? []).filter((each) => currentStage(each) !== 'over' && !isOrdered(each));
-    const reported = this.notices().filter(({state}) => state !== 'over');
+    const current = this.notices().filter(({state}) => state !== 'over');
     this.hear(
-      reported.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
+      current.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
     );
     // A controller on its way back has troubles that the others know the cause of.
-    const speakers = reached.filter((host) => !reported.some(({key, at}) => key === host && now() - at < turnMs));
+    const speakers = reached.filter((host) => !current.some(({key, at}) => key === host && now() - at < turnMs));
     const turn = speakers.length === 0 ? 0 : speakers.indexOf(node);
     const channels = turn < 0 || now() - this.#startedAt < warmUpMs ? [] : (config.alerts?.channels ?? []);
     const owed = new Map<string, Instant>();

@@ -137,9 +137,9 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
     }
     try {
       const {url, attempt} = await client.begin();
-      const retained = Buffer.from(JSON.stringify({...attempt, to})).toString('base64url');
+      const encoded = Buffer.from(JSON.stringify({...attempt, to})).toString('base64url');
       return reply
-        .setCookie(cookieNames.oidc, retained, cookieAttributes('oidc', attemptSeconds))
+        .setCookie(cookieNames.oidc, encoded, cookieAttributes('oidc', attemptSeconds))
         .redirect(url.href, 302);
     } catch (thrown) {
       return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);

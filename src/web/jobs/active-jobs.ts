@@ -66,10 +66,10 @@ export function readActiveJobs(output: string, mark: string, isCut = false): rea
   });
 }
 
-const locations = new Map(columns.map((name, index) => [name, index]));
+const columnIndex = new Map(columns.map((name, index) => [name, index]));
 
 function jobOf(row: readonly string[]): Job {
-  const field = (name: (typeof columns)[number]): string => row[locations.get(name) ?? -1] ?? '';
+  const field = (name: (typeof columns)[number]): string => row[columnIndex.get(name) ?? -1] ?? '';
   const state = field('State');
   const phase = phaseOf(state);
   const {exitCode, signal} = exitOf(field('exit_code'));

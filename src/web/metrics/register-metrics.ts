@@ -31,10 +31,10 @@ import {metricsText} from './write-metrics.ts';
 
 /** Keeps what was made of `from` under a key; forgotten with `from`. The keys must be few: languages, views, levels. */
 export function madeOnce<From extends object, Made>(): (from: From, key: string, make: () => Made) => Made {
-  const retained = new WeakMap<From, Map<string, Made>>();
+  const cache = new WeakMap<From, Map<string, Made>>();
   return (from, key, make) => {
-    const made = retained.get(from) ?? new Map<string, Made>();
-    retained.set(from, made);
+    const made = cache.get(from) ?? new Map<string, Made>();
+    cache.set(from, made);
     const known = made.get(key);
     if (known !== undefined) return known;
     const fresh = make();

@@ -55,14 +55,14 @@ function filesBelow(folder: string): readonly string[] {
 // The one page of a front end, with a policy of its own: no script but ours, no style but ours and what carries this answer's nonce.
 
 /** Written into the page by the build (scripts/build/web.ts). */
-const location = /__HPCHA_NONCE__/g;
+const nonceMark = /__HPCHA_NONCE__/g;
 
 export type IndexPage = {readonly body: string; readonly policy: string};
 
 /** A new nonce for each answer, so that nobody can know it beforehand (CSP3 §7.1). */
 export function indexPage(html: string, showsSession = false): IndexPage {
   const nonce = randomBytes(16).toString('base64');
-  return {body: html.replace(location, nonce), policy: policyWith(nonce, showsSession)};
+  return {body: html.replace(nonceMark, nonce), policy: policyWith(nonce, showsSession)};
 }
 
 /** `showsSession`: xterm.js writes styles without a nonce, and noVNC decodes pictures from data: addresses. */

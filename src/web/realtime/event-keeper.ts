@@ -91,12 +91,12 @@ class Keeper {
       const seen = await this.#look(signal);
       // Read after the looks: what somebody told meanwhile must not be told again.
       const {known, isFirst} = await store.known();
-      const reported = [
+      const events = [
         ...(seen.jobs === undefined ? [] : jobEvents(seen.jobs, known, now())),
         ...this.#settledAlerts(known),
         ...(seen.runs === undefined ? [] : runEvents(seen.runs, known, now(), isFirst)),
       ];
-      if (reported.length > 0 || isFirst) this.isHolder = await store.tell(holder, reported);
+      if (events.length > 0 || isFirst) this.isHolder = await store.tell(holder, events);
       this.#trouble('store', null);
       this.#makeWay();
     } catch (thrown) {
@@ -156,10 +156,10 @@ class Keeper {
   #settledAlerts(known: Known): readonly Reported[] {
     const judgement = this.#deps.judgement();
     if (judgement === undefined) return [];
-    const reported = alertEvents(alarmingFindings(judgement), known, this.#deps.now());
-    const keys = new Set(reported.map(keyOf));
+    const events = alertEvents(alarmingFindings(judgement), known, this.#deps.now());
+    const keys = new Set(events.map(keyOf));
     for (const key of [...this.#pendingAlerts.keys()]) if (!keys.has(key)) this.#pendingAlerts.delete(key);
-    return reported.filter((one) => {
+    return events.filter((one) => {
       const rounds = (this.#pendingAlerts.get(keyOf(one)) ?? 0) + 1;
       this.#pendingAlerts.set(keyOf(one), rounds);
       return rounds >= alertRounds;

@@ -164,8 +164,8 @@ class Follower {
   }
 
   async resume(after: string): Promise<readonly StoredEvent[] | null> {
-    const retained = this.#fromMemory(after);
-    if (retained !== undefined) return retained;
+    const recent = this.#fromMemory(after);
+    if (recent !== undefined) return recent;
     const events = await this.#deps.store.after(after, mostResumed);
     return events === null || events.length >= mostResumed ? null : events;
   }

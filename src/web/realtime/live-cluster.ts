@@ -182,11 +182,11 @@ function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onCha
     intervalMs: peerMs,
     async read(_snapshot, signal) {
       try {
-        const received = await peer.ask(signal);
-        if (changes !== undefined && received.offer.changes !== changes) onChange();
-        notifier?.hear(received.offer.notices ?? []);
-        changes = received.offer.changes;
-        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, received)};
+        const answer = await peer.ask(signal);
+        if (changes !== undefined && answer.offer.changes !== changes) onChange();
+        notifier?.hear(answer.offer.notices ?? []);
+        changes = answer.offer.changes;
+        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, answer)};
       } catch (thrown) {
         const error = toHpchaError(thrown, hostname);
         const asked = (id: Parameters<typeof asksOn>[0]): boolean =>

@@ -215,10 +215,10 @@ function outdated<T>(reading: Reading<T>, now: Instant): Reading<T> {
 
 /** That it answers us is our own observation; how far away it is too. Who it looks as is its own word. */
 function withReach(before: Snapshot, snapshot: Snapshot, peer: HostName, rttMs: number, at: Instant): Snapshot {
-  const reported = readingOf(snapshot, 'reach', peer);
+  const reach = readingOf(snapshot, 'reach', peer);
   const known = readingOf(before, 'reach', peer);
-  if (reported.kind !== 'seen' || (known.kind === 'seen' && at - known.at < reachNoteMs)) return snapshot;
-  return withHostReading(snapshot, 'reach', peer, {...reported, value: {...reported.value, rttMs}, at});
+  if (reach.kind !== 'seen' || (known.kind === 'seen' && at - known.at < reachNoteMs)) return snapshot;
+  return withHostReading(snapshot, 'reach', peer, {...reach, value: {...reach.value, rttMs}, at});
 }
 
 function shifted<T>(reading: Reading<T>, ms: number): Reading<T> {

@@ -112,8 +112,8 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
     serveSnapshot(context, () => {
       if (newest === undefined) return undefined;
       const figures = {clients: hub.size, behind: hub.behind, looks: asked()};
-      const reported = {...figures, writesEvents: keeper.isHolder(), lastEvent: follower.lastId()};
-      return {node: settings.node, ...newest, live: reported};
+      const shown = {...figures, writesEvents: keeper.isHolder(), lastEvent: follower.lastId()};
+      return {node: settings.node, ...newest, live: shown};
     });
     await serveSocket(app, context, hub);
   };

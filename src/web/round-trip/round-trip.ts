@@ -322,11 +322,11 @@ async function giveUp({visitor}: JobVisit, ears: JobEars, id: string, states: re
   const {body} = await visitor.expect(200, `/api/jobs/${id}`);
   const [state, reason] = [String(fieldOf(body, 'state')), String(fieldOf(body, 'reason') ?? '')];
   await visitor.expect(200, `/api/jobs/${id}/cancel`, {method: 'POST'});
-  const received = await ears.hear(id, hasEnded, firstEventMs);
+  const arrived = await ears.hear(id, hasEnded, firstEventMs);
   if (state !== 'PENDING')
-    throw wrong(`job ${id}`, `it is ${state} after ${endMs / 1000} s; heard ${received.join(', ')}${why(ears)}`);
-  if (!hasEnded(received)) throw wrong('job event', `its end was not heard, only ${states.join(', ')}${why(ears)}`);
-  return {unchecked: `job ${id} waited ${endMs / 1000} s (${reason}) and was cancelled; heard ${received.join(', ')}`};
+    throw wrong(`job ${id}`, `it is ${state} after ${endMs / 1000} s; heard ${arrived.join(', ')}${why(ears)}`);
+  if (!hasEnded(arrived)) throw wrong('job event', `its end was not heard, only ${states.join(', ')}${why(ears)}`);
+  return {unchecked: `job ${id} waited ${endMs / 1000} s (${reason}) and was cancelled; heard ${arrived.join(', ')}`};
 }
 
 /** Who it ran as (a node that does not know the name says the number), where, and what it wrote: read through the site. */

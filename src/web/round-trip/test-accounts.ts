@@ -42,9 +42,9 @@ export async function ensureTestAccount(run: RunCommand, now: number): Promise<s
     if (line === null) continue;
     throw refused(`${key} of ${database} is taken by ${line.split(':')[0] ?? '?'}`);
   }
-  const location = ['--no-create-home', '--home-dir', '/nonexistent', '--shell', '/bin/sh', '--no-log-init'];
+  const flags = ['--no-create-home', '--home-dir', '/nonexistent', '--shell', '/bin/sh', '--no-log-init'];
   const numbers = ['--uid', String(uid), '--user-group'];
-  await mustDo(run, 'useradd', [...numbers, ...location, '--expiredate', expires, '--comment', comment, name]);
+  await mustDo(run, 'useradd', [...numbers, ...flags, '--expiredate', expires, '--comment', comment, name]);
   if (!(await isTestAccountThere(run)))
     throw refused(`useradd ended well, and there is no account ${name} with uid ${uid}`);
   return `made the account ${name} (uid ${uid}, no password, no home, ends ${expires})`;
@@ -209,9 +209,9 @@ export async function sweepJobs({run, settings, account}: Sweep): Promise<void> 
 /** Folders of tests in the account's first root; of the account that tests make, all that it has. */
 export async function sweepFiles({run, settings, account, mustBeMounted}: Sweep): Promise<void> {
   const {mount, roots} = settings.files;
-  const locations = rootsOf(mount, roots, account.name);
-  const root = pathOf(locations[0] ?? []);
-  await (await openMount({mount, roots: locations, node: settings.node, mustBeMounted})).close();
+  const folders = rootsOf(mount, roots, account.name);
+  const root = pathOf(folders[0] ?? []);
+  await (await openMount({mount, roots: folders, node: settings.node, mustBeMounted})).close();
   const isThere = await run('test', ['-d', root], account);
   if (isThere.code !== 0) return;
   const isOwn = account.name === testAccount.name;

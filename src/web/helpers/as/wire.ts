@@ -119,10 +119,10 @@ export class Wire {
     for (let size = 0; ; ) {
       const part = await this.#piece(longestFrame);
       const end = part.indexOf(10);
-      const retained = end < 0 ? part : part.subarray(0, end);
-      size += retained.length;
+      const piece = end < 0 ? part : part.subarray(0, end);
+      size += piece.length;
       if (size > limit) throw new HpchaError({code: 'bad-data', where: 'hpcha-as', what: 'a line is too long'});
-      parts.push(retained);
+      parts.push(piece);
       if (end < 0) continue;
       if (end + 1 < part.length) {
         this.#queue.unshift(part.subarray(end + 1));

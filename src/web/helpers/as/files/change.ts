@@ -92,10 +92,9 @@ export function numbered(name: string, number: number): string {
   const stem = name.slice(0, name.length - last.length);
   const ending = stem.endsWith('.tar') && stem !== '.tar' ? `.tar${last}` : last;
   const mark = ` (${number})${ending}`;
-  let retained = [...name.slice(0, name.length - ending.length)];
-  while (Buffer.byteLength(retained.join('') + mark) > longestName && retained.length > 1)
-    retained = retained.slice(0, -1);
-  return retained.join('').trimEnd() + mark;
+  let letters = [...name.slice(0, name.length - ending.length)];
+  while (Buffer.byteLength(letters.join('') + mark) > longestName && letters.length > 1) letters = letters.slice(0, -1);
+  return letters.join('').trimEnd() + mark;
 }
 
 /** One request deletes at most so many entries: it must end before a proxy gives it up. */

@@ -102,11 +102,11 @@ export async function uploadStatus(location: Location, id: string): Promise<Uplo
 
 export async function stateOf(folder: HeldFolder, id: string): Promise<UploadState> {
   const info = await readInfo(folder, id);
-  const located = await isPlaced(folder, id, info);
-  const offset = located ? info.size : await readOffset(folder, id);
+  const isThere = await isPlaced(folder, id, info);
+  const offset = isThere ? info.size : await readOffset(folder, id);
   const expiresAt = expiryOf((await lastTouched(folder, id)) ?? Date.parse(info.createdAt));
   const {path, size, createdAt, modified, overwrite} = info;
-  return {id, path, size, offset, createdAt, expiresAt, modified, placed: located, overwrite};
+  return {id, path, size, offset, createdAt, expiresAt, modified, placed: isThere, overwrite};
 }
 
 function expiryOf(touched: number): string {
