@@ -107,7 +107,7 @@ export default defineConfig({
         },
       },
       {
-        // On the same cluster: what has to happen within a moment. `npm test` runs nothing beside these.
+        // On the same cluster: what has to happen within a moment. `npm test` runs no other lab beside these.
         extends: true,
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },
@@ -119,6 +119,11 @@ export default defineConfig({
           include: ['test/lab/machines/**/*.test.ts'],
           ...onLab,
         },
+      },
+      {
+        // Deployments that go wrong, on a lab of their own.
+        extends: true,
+        test: {name: 'faults', include: ['test/lab/faults/**/*.test.ts'], ...onLab, globalSetup: []},
       },
       {
         extends: true,

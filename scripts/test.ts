@@ -20,7 +20,7 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const labProjects = long ? ['long'] : ['cluster', 'deadlines', 'machines'];
+const labProjects = long ? ['long'] : ['cluster', 'deadlines', 'machines', 'faults'];
 const wanted = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
@@ -33,7 +33,7 @@ const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 /** `cluster` and `deadlines` share one deployment, which is taken down here and not by either. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
   if (name === 'cluster' || name === 'deadlines') return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
-  return name === 'machines' ? {XDG_STATE_HOME: join(states, name)} : {};
+  return name === 'machines' || name === 'faults' ? {XDG_STATE_HOME: join(states, name)} : {};
 }
 
 const toTryAgain = new Map<string, Report>();
@@ -107,34 +107,31 @@ const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
   ]);
 
 /**
- * The cluster's lane is the longest and often waits; the others fill its pauses. What has to happen within a moment comes last,
- * with nothing beside it but the packages, which take the processors only while nobody else wants them.
+ * The processors are the limit, and the deployed cluster takes a third of one for as long as it lives: it is made to live shortly.
+ * Bare machines work beside its deployment; what asserts no time fills its pauses afterwards, and ends when it is gone.
  */
 async function inLanes(): Promise<void> {
   const needsLab = labProjects.some(wanted);
   const made = needsLab || wanted('package') ? packaged(['executable']) : Promise.resolve(false);
   const labs = Promise.all([made, needsLab && labIsPossible()]).then((both) => both.every(Boolean));
+  const onLab = async (name: string): Promise<void> => {
+    if (await labs) await project(name);
+  };
+  const onMachines = Promise.all([onLab('machines'), onLab('faults'), checks()]);
+  const screens = onMachines.then(() => project('screen'));
   const onCluster = async (): Promise<void> => {
     if (!(await labs)) return;
     await wipe(labName);
-    await project('cluster');
+    await Promise.all([project('cluster'), screens]);
+    await project('deadlines');
+    if (!toTryAgain.has('cluster') && !toTryAgain.has('deadlines')) await wipe(labName);
   };
-  const onMachines = async (): Promise<void> => {
-    if (await labs) await project('machines');
-    await project('screen');
-  };
-  // Beside the labs with one worker: it then lasts as long as they have pauses to fill.
-  const here = checks().then(() => project('pure', [`--maxWorkers=${needsLab ? 1 : '100%'}`]));
-  const inPauses = async (): Promise<void> => {
-    await here;
+  const packages = async (): Promise<void> => {
+    await screens;
     if (wanted('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))
       await project('package');
   };
-  const timed = async (): Promise<void> => {
-    await Promise.all([onCluster(), onMachines(), here]);
-    if (await labs) await project('deadlines');
-  };
-  await Promise.all([timed(), inPauses()]);
+  await Promise.all([onCluster(), onMachines.then(() => project('pure', ['--maxWorkers=100%'])), packages()]);
 }
 
 async function longRun(): Promise<void> {
