@@ -45,24 +45,26 @@ function filesOf({operation}: Step): readonly ManagedFile[] {
 /** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
 export function withCopiesSaved(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
   const editable = editableFiles(config.slurm.prefix);
-  return steps.flatMap((each) => [
-    each,
-    ...filesOf(each)
-      .filter(({path}) => editable.includes(path))
-      .map(({path}) => {
-        const copy = `${writtenFolder}/${basename(path)}`;
-        return step({
-          stage: each.stage,
-          on: each.on,
-          title: t('keep a copy of {path}', {path}),
-          operation: {
-            kind: 'exec',
-            argv: ['install', '-D', '-m', '0600', path, copy],
-            unless: succeeds(['cmp', '-s', path, copy]),
-          },
-        });
-      }),
-  ]);
+  const all: Step[] = [];
+  for (const each of steps) {
+    all.push(each);
+    for (const {path} of filesOf(each)) if (editable.includes(path)) all.push(copyStep(each, path));
+  }
+  return all;
+}
+
+function copyStep({stage, on}: Step, path: string): Step {
+  const copy = `${writtenFolder}/${basename(path)}`;
+  return step({
+    stage,
+    on,
+    title: t('keep a copy of {path}', {path}),
+    operation: {
+      kind: 'exec',
+      argv: ['install', '-D', '-m', '0600', path, copy],
+      unless: succeeds(['cmp', '-s', path, copy]),
+    },
+  });
 }
 
 /** Each once, with the machines that have it. What the plan itself writes is none. */

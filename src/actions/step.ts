@@ -48,18 +48,17 @@ export type StepSpec = {
 /** A step. Its id is stage, host and title: titles are unique within a stage and host (held by a test over whole plans). */
 export function step(spec: StepSpec): Step {
   const {title, slug, operation, after} = sharedParts(spec);
+  const {stage, on, before = noChecks, undo, undoAfter, receives, timeoutMs = defaultTimeout(operation)} = spec;
+  const id = [stage, on, slug].join('/');
+  // Nearly all of a large plan's steps; made by spreading, each takes twice the memory.
+  if (undo === undefined && undoAfter === undefined && receives === undefined)
+    return {id, stage, on, title, operation, before, after, timeoutMs};
   return {
-    id: [spec.stage, spec.on, slug].join('/'),
-    stage: spec.stage,
-    on: spec.on,
-    title,
-    operation,
-    before: spec.before ?? noChecks,
-    after,
-    ...(spec.undo === undefined ? {} : {undo: spec.undo}),
-    ...(spec.undoAfter === undefined ? {} : {undoAfter: spec.undoAfter}),
-    timeoutMs: spec.timeoutMs ?? defaultTimeout(spec.operation),
-    ...(spec.receives === undefined ? {} : {receives: spec.receives}),
+    ...{id, stage, on, title, operation, before, after},
+    ...(undo === undefined ? {} : {undo}),
+    ...(undoAfter === undefined ? {} : {undoAfter}),
+    timeoutMs,
+    ...(receives === undefined ? {} : {receives}),
   };
 }
 

@@ -8,8 +8,13 @@ const tag = '#ko';
 /** `JSON.stringify` that keeps both languages of every phrase. */
 export function storedJson(value: unknown, indent?: number): string {
   // Most lines of a journal are flat, and a replacer would cost more than all the rest.
-  const isFlat = isRecord(value) && Object.values(value).every((member) => typeof member !== 'object');
-  return JSON.stringify(value, isFlat ? undefined : (_name, member: unknown) => withKorean(member), indent);
+  return JSON.stringify(value, isFlat(value) ? undefined : (_name, member: unknown) => withKorean(member), indent);
+}
+
+function isFlat(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+  for (const name in value) if (typeof value[name] === 'object') return false;
+  return true;
 }
 
 /** The way back. Throws a SyntaxError for what is no JSON. */

@@ -182,16 +182,16 @@ export function definePhrases<const Table extends Readonly<Record<string, string
 
 /** The functions that make phrases of such a catalogue. */
 export function phraseMaker<Table extends Readonly<Record<string, string>>>(korean: Table) {
-  // A plan says the same for each of ten thousand machines.
-  const newest = new Map<string, {readonly params: Params; readonly phrase: Phrase}>();
+  // A plan says the same few things for each of ten thousand machines.
+  const newest = new Map<string, readonly {readonly params: Params; readonly phrase: Phrase}[]>();
   /** For an id that came back as a string, as from a schema of zod. One that is not in the catalogue is the same in both languages. */
   const phraseOf = (id: string, params: Params = none): Phrase => {
-    const before = newest.get(id);
-    if (before !== undefined && areSame(before.params, params)) return before.phrase;
+    const before = newest.get(id) ?? [];
+    for (const each of before) if (areSame(each.params, params)) return each.phrase;
     const isKnown = Object.hasOwn(korean, id);
     const message = {en: id, ko: (isKnown ? korean[id] : undefined) ?? id};
     const phrase = new Phrase(fill(message, 'en', params), () => fill(message, 'ko', params));
-    if (isKnown) newest.set(id, {params, phrase});
+    if (isKnown) newest.set(id, [{params, phrase}, ...before.slice(0, 15)]);
     return phrase;
   };
   /** `t('stop {unit}', {unit})`. The compiler refuses a sentence that has no Korean, and a hole without a value. */

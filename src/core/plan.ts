@@ -139,9 +139,11 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
   if (!isLarge(plan)) return plan;
   const models: Step[] = [];
   const hosts = new Map<HostName, number>();
-  const newest = new Map<string, number>();
+  const newestOfStage = new Map<string, Map<string, number>>();
   const order = plan.steps.map((step) => {
-    const kind = step.stage + translate(step.title, 'en');
+    const kind = translate(step.title, 'en');
+    const newest = newestOfStage.get(step.stage) ?? new Map<string, number>();
+    newestOfStage.set(step.stage, newest);
     let index = newest.get(kind) ?? -1;
     const model = models[index];
     if (model === undefined || !isCopyOf(model, step)) index = models.push(step) - 1;
@@ -181,10 +183,11 @@ function isCopyOf(model: Step, step: Step): boolean {
 
 const placement = ['id', 'on'];
 
-/** Equal in depth, but for the own members named in `except`. Called a million times for a large plan: it allocates nothing. */
+/** Equal in depth, but for the own members named in `except`.  Called millions of times for a large plan. */
 export function isSame(one: unknown, other: unknown, except?: readonly string[]): boolean {
   if (one === other) return true;
   if (!isObject(one) || !isObject(other)) return false;
+  if (Array.isArray(one) && Array.isArray(other)) return areSame(one, other);
   let members = 0;
   for (const key in one) {
     if (one[key] !== other[key] && !except?.includes(key) && !isSame(one[key], other[key])) return false;
@@ -192,6 +195,11 @@ export function isSame(one: unknown, other: unknown, except?: readonly string[])
   }
   for (const _ in other) members -= 1;
   return members === 0;
+}
+
+function areSame(one: readonly unknown[], other: readonly unknown[]): boolean {
+  for (let at = 0; at < one.length; at += 1) if (!isSame(one[at], other[at])) return false;
+  return one.length === other.length;
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
