@@ -51,11 +51,15 @@ users: []
 apt: {preserve_sources_list: true}
 `;
 
-/** As in Ubuntu's minimal images. A lab's power cut loses nothing that was written, so dpkg need not wait for the disk. */
+/**
+ * No manuals, as in Ubuntu's minimal images; no geo-replication, as in Gluster's own packages: glusterd would start Python again and again for it.
+ * A lab's power cut loses nothing that was written, so dpkg need not wait for the disk.
+ */
 const sparingDpkg = `force-unsafe-io
 path-exclude=/usr/share/doc/*/*
 path-exclude=/usr/share/man/*/*
 path-exclude=/usr/share/locale/*/*
+path-exclude=/usr/lib/*/glusterfs/gsyncd
 `;
 
 /** For disks, consoles and kernel options that a container has not; each is started at every `daemon-reload`. */

@@ -99,7 +99,9 @@ export async function openScreen(options: OpenOptions = {}): Promise<ScreenTest>
     const deadline = performance.now() + timeoutMs;
     for (;;) {
       const now = grid();
-      if (wanted instanceof RegExp ? wanted.test(now.join('\n')) : wanted(now)) return now;
+      // A frame comes in several pieces, between Ink's marks: half of one is not what a person sees.
+      const isWhole = !terminal.modes.synchronizedOutputMode;
+      if (isWhole && (wanted instanceof RegExp ? wanted.test(now.join('\n')) : wanted(now))) return now;
       const left = deadline - performance.now();
       if (left <= 0) throw new Error(`never saw ${wanted}; the screen is:\n${now.join('\n')}`);
       await new Promise<void>((resolve) => {

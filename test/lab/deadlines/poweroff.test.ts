@@ -82,16 +82,8 @@ describe('after lab poweroff server3', () => {
     watching.press('\x1b');
   });
 
-  it('is green again after poweron, without help', async () => {
-    await world.lab.poweron('server3');
-    const status = await untilGreen(world.config, 180_000);
-    expect(status.controllers['server3']?.reach).toBe('seen');
-    await watching.see(/✔ ok · may lose 1 more controller/, 30_000);
-  });
-});
-
-describe('the console in --watch', () => {
-  it('changes nothing, whatever 5,000 keys and pastes it is given', async () => {
+  it('the console in --watch changes nothing while the controller comes back, whatever 5,000 keys and pastes it is given', async () => {
+    const booted = world.lab.poweron('server3');
     const before = (await cli(['runs', 'list', '--json'])).stdout;
     const keys = [...'yoprjkGgftacsn1234567? yyoopp', '\r', '\x1b', '\t', '\x7f', '\x1b[A', '\x1b[B'];
     const chunks = ['\x1b[200~yopy\r\x1b[201~', `${'hpchatest'}\r`];
@@ -108,5 +100,12 @@ describe('the console in --watch', () => {
       expect(watching.grid().join('\n')).toMatch(/WATCH ONLY/);
     }
     expect((await cli(['runs', 'list', '--json'])).stdout).toBe(before);
+    await booted;
+  });
+
+  it('is green again after poweron, without help', async () => {
+    const status = await untilGreen(world.config, 180_000);
+    expect(status.controllers['server3']?.reach).toBe('seen');
+    await watching.see(/✔ ok · may lose 1 more controller/, 30_000);
   });
 });
