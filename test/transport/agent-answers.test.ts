@@ -138,9 +138,10 @@ describe('answers of its own', () => {
     const child = spawn('sleep', ['60'], {stdio: 'ignore'});
     try {
       const list = ['pgrep', '-l', '-x', 'sleep|no-such-process'] as const;
+      // On a busy machine it has its name a while before its arguments.
+      const table = () => ask(['ps', '-C', 'sleep', '-o', 'stat=,comm=,args=']);
+      await expect.poll(table, {timeout: 30_000}).toMatch(/^[RSD] sleep sleep 60$/m);
       expect(await ask(list)).toContain(`${child.pid} sleep\n`);
-      const table = await ask(['ps', '-C', 'sleep', '-o', 'stat=,comm=,args=']);
-      expect(table).toMatch(/^[RSD] sleep sleep 60$/m);
     } finally {
       child.kill();
     }
