@@ -5,7 +5,7 @@ import {defineConfig, type Plugin} from 'vitest/config';
 import {BaseSequencer, type TestSpecification} from 'vitest/node';
 import {quickRows} from './scripts/build/quick-drawing.ts';
 
-/** Ink puts frames together as it does in the program that ships, which also takes a third of the time. */
+/** Ink puts frames together as it does in the program that ships, which is also quicker. */
 const inkAsShipped: Plugin = {
   name: 'ink-as-shipped',
   enforce: 'pre',

@@ -50,7 +50,7 @@ export function step(spec: StepSpec): Step {
   const {title, slug, operation, after} = sharedParts(spec);
   const {stage, on, before = noChecks, undo, undoAfter, receives, timeoutMs = defaultTimeout(operation)} = spec;
   const id = [stage, on, slug].join('/');
-  // Nearly all of a large plan's steps; made by spreading, each takes twice the memory.
+  // Nearly all of a large plan's steps; spreading would leave garbage behind each.
   if (undo === undefined && undoAfter === undefined && receives === undefined)
     return {id, stage, on, title, operation, before, after, timeoutMs};
   return {

@@ -5,7 +5,7 @@ import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-form.ts';
 import {flagOf} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
-import {phraseOf, type Text} from '../core/message.ts';
+import {asPhrase, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
@@ -99,7 +99,7 @@ export function inputOf(form: ActionForm, options: CommandOptions): ActionInput 
 }
 
 function missing(form: ActionForm, field: ActionField): never {
-  throw usage(form, t('{flag} is needed: {title}', {flag: flagOf(field), title: phraseOf(field.title)}));
+  throw usage(form, t('{flag} is needed: {title}', {flag: flagOf(field), title: asPhrase(field.title)}));
 }
 
 function givenValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {

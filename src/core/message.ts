@@ -45,7 +45,7 @@ export function translate(text: string | Message, language: Language): string {
   return typeof text === 'string' ? text : text[language];
 }
 
-export function phraseOf({en, ko}: Message): Phrase {
+export function asPhrase({en, ko}: Message): Phrase {
   return new Phrase(en, ko);
 }
 

@@ -174,16 +174,20 @@ export function operationJson(plan: Plan, step: Step, index: number): object {
 }
 
 function copyFor(model: Step, on: HostName): Step {
-  return {...model, on, id: model.id.replace(`/${model.on}/`, `/${on}/`)};
+  return {...model, on, id: idFor(model, on)};
+}
+
+function idFor(model: Step, on: HostName): string {
+  return model.id.replace(`/${model.on}/`, `/${on}/`);
 }
 
 function isCopyOf(model: Step, step: Step): boolean {
-  return isSame(model, step, placement) && step.id === model.id.replace(`/${model.on}/`, `/${step.on}/`);
+  return isSame(model, step, placement) && step.id === idFor(model, step.on);
 }
 
 const placement = ['id', 'on'];
 
-/** Equal in depth, but for the own members named in `except`.  Called millions of times for a large plan. */
+/** Equal in depth, but for the own members named in `except`. Called millions of times for a large plan. */
 export function isSame(one: unknown, other: unknown, except?: readonly string[]): boolean {
   if (one === other) return true;
   if (!isObject(one) || !isObject(other)) return false;

@@ -3,7 +3,7 @@
 import type {Finding} from '../core/finding.ts';
 import {currentStage} from '../core/incident.ts';
 import {storedJson} from '../core/json.ts';
-import {type Language, type Message, phraseOf} from '../core/message.ts';
+import {asPhrase, type Language, type Message} from '../core/message.ts';
 import {managedServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {incidentJson, storyLine} from '../incidents/story.ts';
@@ -58,7 +58,7 @@ function statusOf(judgement: Judgement): object {
 function serviceJson(verdict: ServiceVerdict): object {
   return {
     verdict: verdict.level,
-    line: phraseOf(verdict.line),
+    line: asPhrase(verdict.line),
     facts: verdict.facts,
     controllers: Object.fromEntries(
       Object.entries(verdict.controllers).map(([host, cell]) => [
@@ -66,7 +66,7 @@ function serviceJson(verdict: ServiceVerdict): object {
         {
           reading: cell.reading,
           verdict: cell.level,
-          word: phraseOf(cell.word),
+          word: asPhrase(cell.word),
           at: cell.at === null ? null : new Date(cell.at).toISOString(),
           facts: cell.facts,
         },

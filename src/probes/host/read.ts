@@ -193,7 +193,7 @@ function numberOf(text: string | undefined, what: string, where: string): number
     throw new HpchaError({
       code: 'parse',
       where,
-      what: t('{name} has no number: {said}', {name: what, said: text ?? '-'}),
+      what: t('{name} has no number: {said}', {name: what, said: text ?? 'nothing'}),
     });
   }
   return value;

@@ -7,7 +7,7 @@ import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
-import {digestOf, sendProgram} from '../send-file.ts';
+import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {type ObserverLine, type ObserverOrder, observerVersion, parseLine} from './observer-program.ts';
@@ -35,7 +35,7 @@ export async function bringProgram(
   const {inspector, writer} = deps.connection(host);
   const there = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);
   if (there.exitCode === 0) return path;
-  const same = await inspector.inspect(['sha256sum', deployed], {timeoutMs: 30_000}, signal);
+  const same = await inspector.inspect(digestCommand(deployed), {timeoutMs: 30_000}, signal);
   if (same.exitCode === 0 && same.stdout.startsWith(digest)) return deployed;
   deps.progress(t('copying the program to {host}, once for this build', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);

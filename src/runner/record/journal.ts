@@ -3,7 +3,6 @@
 import {closeSync, fdatasyncSync, openSync, writeFileSync} from 'node:fs';
 import {open} from 'node:fs/promises';
 import {join} from 'node:path';
-
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {hasKorean, isRecord, jsonOrUndefined, parseStored, storedJson} from '../../core/json.ts';
 import {mapText} from '../../core/message.ts';

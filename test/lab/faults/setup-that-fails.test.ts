@@ -11,9 +11,9 @@ import {loadConfig} from '../../../src/config/load.ts';
 import type {SecretValues} from '../../../src/core/secret.ts';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
 import {applyOperation, inspectOperation} from '../../../src/runner/operations/registry.ts';
-import {makePermit} from '../../../src/runner/permit.ts';
 import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
+import {applyContext} from '../support/acts.ts';
 import {cli, startCli, untilGreen} from '../support/cli.ts';
 
 const name = 'hpchabad';
@@ -235,17 +235,7 @@ describe('packages', () => {
   const soon = () => AbortSignal.timeout(60_000);
   let transport: Transport;
   let secrets: SecretValues;
-  const acting = (host: string) => {
-    const {inspector, writer} = transport.connection(host);
-    return {
-      inspector,
-      writer,
-      secrets,
-      permit: makePermit('test', 'hash'),
-      timeoutMs: 240_000,
-      progress: () => undefined,
-    };
-  };
+  const acting = (host: string) => applyContext(transport.connection(host), secrets);
 
   beforeAll(async () => {
     const loaded = await loadConfig(config, process.env);

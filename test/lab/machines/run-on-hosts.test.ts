@@ -7,11 +7,11 @@ import type {SecretValues} from '../../../src/core/secret.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {acquireLock, releaseOrphan} from '../../../src/runner/lock/cluster-lock.ts';
 import {holders, seeLocks} from '../../../src/runner/lock/see-locks.ts';
-import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
 import {runJob} from '../../../src/runner/operations/packages.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
+import {applyContext} from '../support/acts.ts';
 import {bareMachines} from '../support/machines.ts';
 
 const names = ['server1', 'server2', 'server3'];
@@ -43,11 +43,6 @@ function request(opId: string) {
   const record = {opId, action: 'setup', title: 't', operator: 'alice@admin', consoleHost: 'admin'};
   const when = {startedAt: new Date().toISOString(), planHash: 'h', pid: process.pid, reason: 'a test'};
   return {record: {...record, ...when}, controllers: connections(), targets: names};
-}
-
-function acting(host: string, progress: (line: string) => void = () => undefined): ApplyContext {
-  const {inspector, writer} = connection(host);
-  return {inspector, writer, secrets, permit, timeoutMs: 240_000, progress: (line) => progress(String(line))};
 }
 
 describe('the lock', () => {
@@ -127,7 +122,7 @@ describe('a long command', () => {
     const lines: string[] = [];
     const job = runJob(
       'for i in 1 2 3 4 5 6 7 8 9; do echo "turn $i"; sleep 2; done; exit 7',
-      acting('server1', (line) => lines.push(line)),
+      applyContext(connection('server1'), secrets, (line) => lines.push(line)),
       soon(),
     );
     await expect.poll(() => lines.some((line) => line.startsWith('turn')), {timeout: 20_000}).toBe(true);

@@ -3,12 +3,15 @@
 import {expect} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {ActionInput} from '../../../src/core/action-form.ts';
+import type {SecretValues} from '../../../src/core/secret.ts';
 import {askAction} from '../../../src/operate/plan-action.ts';
 import {checks} from '../../../src/probes/checks.ts';
 import {systemClock} from '../../../src/runner/clock.ts';
 import {executePlan} from '../../../src/runner/execute-plan.ts';
+import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
+import type {HostConnection} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {type CliResult, cli} from './cli.ts';
 import {untilHolds} from './drills.ts';
@@ -53,7 +56,7 @@ export async function refusedFor(
 
 /**
  * Plans and carries out in this process, without lock and journal: for the many cases of an action of which one goes the whole way.
- * A tenth of the processor time. `run` gives the counts as the command's last line does.
+ *  `run` gives the counts as the command's last line does.
  */
 export async function directActs(path: string) {
   const {config, secrets} = await loadConfig(path, process.env);
@@ -84,4 +87,14 @@ export async function directActs(path: string) {
       ].join('\n');
     },
   };
+}
+
+/** What one operation needs to be applied to that host. */
+export function applyContext(
+  {inspector, writer}: HostConnection,
+  secrets: SecretValues,
+  progress: (line: string) => void = () => undefined,
+): ApplyContext {
+  const permit = makePermit('test', 'hash');
+  return {inspector, writer, secrets, permit, timeoutMs: 240_000, progress: (line) => progress(String(line))};
 }
