@@ -13,8 +13,10 @@ export function lazyBuiltins(): Plugin {
   return {
     name: 'lazy-builtins',
     setup: (build) => {
+      // As a chunk of its own the stand-in would export nothing but `default`; an `import()` that stays is late enough.
+      const untouched = build.initialOptions.splitting ? ['require-call', 'dynamic-import'] : ['require-call'];
       build.onResolve({filter: /^[a-z0-9_:/]+$/}, ({path, kind}) =>
-        isBuiltin(path) && kind !== 'require-call' ? {path, namespace} : undefined,
+        isBuiltin(path) && !untouched.includes(kind) ? {path, namespace} : undefined,
       );
       build.onLoad({filter: /.*/, namespace}, ({path}) => ({
         contents: `module.exports = require(${JSON.stringify(path)});`,
