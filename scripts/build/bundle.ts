@@ -31,8 +31,7 @@ export type BundleOptions = {
 
 // CommonJS packages inside an ES module still call `require` and read `__dirname` (ssh2, mysql2, iconv-lite).
 const banner = [
-  "import {createRequire as __hpchaCreateRequire} from 'node:module';",
-  'const require = __hpchaCreateRequire(import.meta.url);',
+  "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
   'const __dirname = import.meta.dirname;',
 ].join('');
 

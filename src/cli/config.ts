@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {open, readFile, realpath, rename, rm} from 'node:fs/promises';
 import {basename, extname, resolve} from 'node:path';
-import {templateText} from '../assets.ts';
+
 import {groupMessages} from '../config/fault-messages.ts';
 import {configFileName, findConfig} from '../config/find-config.ts';
 import {jsonSchema} from '../config/known-keys.ts';
@@ -40,7 +40,7 @@ export async function runConfigInit(io: CliIo, path: string = configFileName): P
     });
   });
   try {
-    const example = templateText('config/my_multihead_cluster.yaml');
+    const example = (await import('../assets.ts')).templateText('config/my_multihead_cluster.yaml');
     await handle.writeFile(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
   } finally {
     await handle.close();

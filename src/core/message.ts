@@ -173,30 +173,42 @@ export function defineTexts<const Table extends Messages>(
   };
 }
 
-/** A catalogue for `t()`: as in gettext, the English template is the id of the Korean one. */
+/**
+ * A catalogue for `t()`: as in gettext, the English template is the id of the Korean one. It is a function so that a command
+ * which says nothing in Korean never builds it.
+ */
 export function definePhrases<const Table extends Readonly<Record<string, string>>>(
-  table: Table & {readonly [En in keyof Table]: IfSameHoles<En, Table[En], Table[En]>},
-): Table {
+  table: () => Table & {readonly [En in keyof Table]: IfSameHoles<En, Table[En], Table[En]>},
+): () => Table {
   return table;
 }
 
-/** The functions that make phrases of such a catalogue. */
-export function phraseMaker<Table extends Readonly<Record<string, string>>>(korean: Table) {
+/** More ids than any catalogue has: `phraseOf` is given strangers too. */
+const mostIds = 5_000;
+
+/** The functions that make phrases of such a catalogue, and `phrases()`: the catalogue, built once. */
+export function phraseMaker<Table extends Readonly<Record<string, string>>>(catalogue: () => Table) {
+  let built: Table | undefined;
+  const phrases = (): Table => {
+    built ??= catalogue();
+    return built;
+  };
+  const koreanOf = (id: string): string => (Object.hasOwn(phrases(), id) ? phrases()[id] : undefined) ?? id;
   // A plan says the same few things for each of ten thousand machines.
   const newest = new Map<string, readonly {readonly params: Params; readonly phrase: Phrase}[]>();
   /** For an id that came back as a string, as from a schema of zod. One that is not in the catalogue is the same in both languages. */
   const phraseOf = (id: string, params: Params = none): Phrase => {
     const before = newest.get(id) ?? [];
     for (const each of before) if (areSame(each.params, params)) return each.phrase;
-    const isKnown = Object.hasOwn(korean, id);
-    const message = {en: id, ko: (isKnown ? korean[id] : undefined) ?? id};
-    const phrase = new Phrase(fill(message, 'en', params), () => fill(message, 'ko', params));
-    if (isKnown) newest.set(id, [{params, phrase}, ...before.slice(0, 15)]);
+    const inKorean = (): string => fill({en: id, ko: koreanOf(id)}, 'ko', params);
+    const phrase = new Phrase(fill({en: id, ko: id}, 'en', params), inKorean);
+    if (newest.size > mostIds) newest.clear();
+    newest.set(id, [{params, phrase}, ...before.slice(0, 15)]);
     return phrase;
   };
   /** `t('stop {unit}', {unit})`. The compiler refuses a sentence that has no Korean, and a hole without a value. */
   const t = <Id extends keyof Table & string>(id: Id, ...[params]: ParamsOf<Id>): Phrase => phraseOf(id, params);
-  return {t, phraseOf};
+  return {t, phraseOf, phrases};
 }
 
 const none: Params = {};

@@ -13,34 +13,34 @@ import {groundTexts, serviceTitleTexts} from './phrases/phases.ts';
 import {drillTexts, recordTexts, runTexts} from './phrases/runs.ts';
 import {packageTexts, siteTexts} from './phrases/site.ts';
 
-export const phrases = {
-  ...errorTexts,
-  ...checkTexts,
-  ...commandLineTexts,
-  ...groundTexts,
-  ...serviceTitleTexts,
-  ...operationTexts,
-  ...lossTexts,
-  ...drillTexts,
-  ...cellTexts,
-  ...conditionTexts,
-  ...unseenTexts,
-  ...runTexts,
-  ...recordTexts,
-  ...configurationTexts,
-  ...configurationFileTexts,
-  ...backupTexts,
-  ...oldLineTexts,
-  ...loginTexts,
-  ...adoptTexts,
-  ...siteTexts,
-  ...lifecycleTexts,
-  ...packageTexts,
-};
+const allTexts = () => ({
+  ...errorTexts(),
+  ...checkTexts(),
+  ...commandLineTexts(),
+  ...groundTexts(),
+  ...serviceTitleTexts(),
+  ...operationTexts(),
+  ...lossTexts(),
+  ...drillTexts(),
+  ...cellTexts(),
+  ...conditionTexts(),
+  ...unseenTexts(),
+  ...runTexts(),
+  ...recordTexts(),
+  ...configurationTexts(),
+  ...configurationFileTexts(),
+  ...backupTexts(),
+  ...oldLineTexts(),
+  ...loginTexts(),
+  ...adoptTexts(),
+  ...siteTexts(),
+  ...lifecycleTexts(),
+  ...packageTexts(),
+});
 
-export type PhraseId = keyof typeof phrases;
+export type PhraseId = keyof ReturnType<typeof allTexts>;
 
-export const {t, phraseOf} = phraseMaker(phrases);
+export const {t, phraseOf, phrases} = phraseMaker(allTexts);
 
 /** `server1 and server2`. */
 export function allOf(names: readonly string[]): Phrase {

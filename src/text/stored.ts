@@ -55,7 +55,7 @@ let ofSentences: readonly Pattern[] | undefined;
 /** The one that says the most itself comes first: `stop {unit} and mask it` before `stop {unit}`. */
 function sortedPatterns(): readonly Pattern[] {
   const literal = (id: string): string => id.replaceAll(/\{\w+\}/g, '');
-  patterns ??= Object.keys(phrases)
+  patterns ??= Object.keys(phrases())
     .filter((id) => id.includes('{'))
     .toSorted((a, b) => literal(b).length - literal(a).length)
     .map((id) => {
@@ -68,7 +68,7 @@ function sortedPatterns(): readonly Pattern[] {
 }
 
 function phraseIn(english: string, depth: number): Text | undefined {
-  if (Object.hasOwn(phrases, english)) return phraseOf(english);
+  if (Object.hasOwn(phrases(), english)) return phraseOf(english);
   if (depth === 0 || english.length > longest) return undefined;
   const all = sortedPatterns();
   ofSentences ??= all.filter(({id}) => /[.;] /.test(id));

@@ -48,5 +48,5 @@ it('and the schemas of the configuration name what they take by phrases', () => 
     ),
   );
   expect(named.length).toBeGreaterThan(10);
-  expect(named.filter((kind) => !Object.hasOwn(phrases, kind))).toEqual([]);
+  expect(named.filter((kind) => !Object.hasOwn(phrases(), kind))).toEqual([]);
 });

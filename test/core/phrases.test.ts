@@ -114,7 +114,7 @@ describe('what was stored in English alone', () => {
     expect(spelt(parseAnyStored(JSON.stringify(step)))).toEqual(step);
   });
 
-  it.each(Object.keys(phrases))('%s: is found again when its holes are filled', (id) => {
+  it.each(Object.keys(phrases()))('%s: is found again when its holes are filled', (id) => {
     const names = [...id.matchAll(/\{(\w+)\}/g)].map(([, hole = ''], index) => [hole, `server${index}`]);
     const phrase = phraseOf(id, Object.fromEntries(names));
     expect(recognized(phrase.en).ko).toBe(phrase.ko);

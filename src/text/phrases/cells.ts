@@ -3,7 +3,7 @@
 import {definePhrases} from '../../core/message.ts';
 
 /** What programs call their own states (Primary, MASTER, active) stays as they write it, as in words.ts. */
-export const cellTexts = definePhrases({
+export const cellTexts = definePhrases(() => ({
   node: '노드',
   server: '서버',
   safe: '안전 표시',
@@ -63,10 +63,10 @@ export const cellTexts = definePhrases({
   OFFLINE: '중단',
   stopped: '중지됨',
   'not Primary': 'Primary 아님',
-});
+}));
 
 /** Conditions of refusals, as they fill the hole `why` of a finding. */
-export const conditionTexts = definePhrases({
+export const conditionTexts = definePhrases(() => ({
   'it was not looked at': '확인하지 않음',
   'it is not deployed': '배포되지 않음',
   'not deployed': '배포되지 않음',
@@ -156,10 +156,10 @@ export const conditionTexts = definePhrases({
   'Gluster write check fails': 'Gluster 쓰기 점검 실패',
   "{fstype} mounted in Gluster's place": 'Gluster 자리에 {fstype}이(가) 마운트됨',
   'nginx does not answer': 'nginx 응답 없음',
-});
+}));
 
 /** Why a place was not seen, in the words of the transport: the commonest of them. */
-export const unseenTexts = definePhrases({
+export const unseenTexts = definePhrases(() => ({
   'no answer within {seconds} s': '{seconds}초 안에 응답 없음',
   'no answer within {seconds} s after the first controller answered':
     '첫 컨트롤러가 응답한 뒤 {seconds}초 안에 응답 없음',
@@ -183,4 +183,4 @@ export const unseenTexts = definePhrases({
   'the SQL server did not answer in time': 'SQL 서버가 제때 응답하지 않음',
   'the SQL server does not listen: {said}': 'SQL 서버가 듣고 있지 않음: {said}',
   'the SQL server answered: {said}': 'SQL 서버의 응답: {said}',
-});
+}));

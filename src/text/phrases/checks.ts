@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-export const checkTexts = definePhrases({
+export const checkTexts = definePhrases(() => ({
   '{count} packages are installed': '패키지 {count}개 설치됨',
   '{command} said more than can be read': '{command}의 출력이 너무 김',
   'systemctl does not tell the state of {unit}': 'systemctl이 {unit}의 상태를 알려 주지 않음',
@@ -77,4 +77,4 @@ export const checkTexts = definePhrases({
   'the same on {hosts}': '{hosts}에서 모두 같음',
   '{path} is gone': '{path} 삭제됨',
   '{hosts} still has {path}': '{hosts}에 {path}이(가) 남아 있음',
-});
+}));

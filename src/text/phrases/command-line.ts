@@ -3,7 +3,7 @@
 
 import {definePhrases, phraseMaker} from '../../core/message.ts';
 
-export const commandLineTexts = definePhrases({
+export const commandLineTexts = definePhrases(() => ({
   'did you mean {word}?': '혹시 {word}입니까?',
   'there is no such file': '그런 파일이 없음',
   '{flag} is needed: {title}': '{flag} 옵션이 필요합니다: {title}',
@@ -98,6 +98,6 @@ export const commandLineTexts = definePhrases({
   'name one; an alias or a script may have added the other':
     '하나만 지정하십시오. alias나 스크립트가 다른 하나를 덧붙였을 수 있습니다',
   'at most 500 characters': '500자 이하여야 합니다',
-});
+}));
 
 export const {t} = phraseMaker(commandLineTexts);

@@ -3,7 +3,7 @@
 import {definePhrases} from '../../core/message.ts';
 
 /** What a key may hold, as the schema names it. */
-const kinds = definePhrases({
+const kinds = definePhrases(() => ({
   'a whole number': '정수',
   'a number': '숫자',
   text: '문자열',
@@ -36,9 +36,9 @@ const kinds = definePhrases({
   'a setting of slurm.conf that does not follow from other keys': '다른 키로 정해지지 않는 slurm.conf 설정',
   'one line without " and \\': '"와 \\ 없는 한 줄',
   'a time such as 02:30': '02:30 같은 시각',
-});
+}));
 
-const values = definePhrases({
+const values = definePhrases(() => ({
   'missing; expected {kind}': '빠졌음. 필요한 값: {kind}',
   'expected {kind}': '필요한 값: {kind}',
   '{expected}, got {given}': '{expected}, 적힌 값: {given}',
@@ -51,9 +51,9 @@ const values = definePhrases({
   'known here: {keys}': '여기서 쓸 수 있는 키: {keys}',
   'known: {names}': '있는 이름: {names}',
   'this is not JSON': 'JSON이 아닙니다',
-});
+}));
 
-const variables = definePhrases({
+const variables = definePhrases(() => ({
   'nothing defines the variable {name}': '변수 {name}이(가) 정의되지 않음',
   'nothing defines the variable {name}; {service} is not enabled, so it is not needed now':
     '변수 {name}이(가) 정의되지 않음. {service}을(를) 사용하지 않으므로 지금은 필요하지 않음',
@@ -71,9 +71,9 @@ const variables = definePhrases({
     '{plain} 또는 {withDefault}(으)로 쓰십시오. 달러 기호 자체는 $$로 씁니다',
   'set {key}: {variable} and define {name} under environment:':
     '{key}: {variable}(으)로 쓰고 environment: 아래에 {name}을(를) 정의하십시오',
-});
+}));
 
-const hosts = definePhrases({
+const hosts = definePhrases(() => ({
   '{name} is the name of two hosts': '{name}은(는) 두 호스트의 이름임',
   'give every host a name of its own': '호스트마다 다른 이름을 쓰십시오',
   '{name} and {other} are one name to the machines: only capitals or the domain differ':
@@ -93,9 +93,9 @@ const hosts = definePhrases({
   'give them different ones, for example {priorities}': '서로 다른 값을 주십시오. 예: {priorities}',
   '{count} controllers cannot lose one and keep a quorum': '컨트롤러 {count}대로는 하나를 잃으면 쿼럼을 지킬 수 없음',
   'three or five controllers tolerate one or two failures': '컨트롤러 3대는 장애 1대, 5대는 장애 2대를 견딥니다',
-});
+}));
 
-const services = definePhrases({
+const services = definePhrases(() => ({
   'the database needs an administrator password': '데이터베이스 관리자 비밀번호가 필요함',
   'slurmdbd needs a database password': 'slurmdbd의 데이터베이스 비밀번호가 필요함',
   'redis needs a password': 'redis 비밀번호가 필요함',
@@ -140,9 +140,9 @@ const services = definePhrases({
   'set it to {count}': '{count}(으)로 쓰십시오',
   '{count} sentinels cannot fail over when one of them dies': '센티널 {count}개로는 하나가 죽으면 페일오버를 못 함',
   'three sentinels are the least that can': '최소 3개가 필요합니다',
-});
+}));
 
-const slurmAndWeb = definePhrases({
+const slurmAndWeb = definePhrases(() => ({
   '{host} has slurm but not glusterfs, where slurmctld keeps its state':
     '{host}에 slurm은 있고 slurmctld 상태를 두는 glusterfs가 없음',
   'enable glusterfs on {host}, or set slurm: false there': '{host}에서 glusterfs를 켜거나 slurm: false로 쓰십시오',
@@ -177,9 +177,9 @@ const slurmAndWeb = definePhrases({
   'tls mode acme needs web.domain, a name that the authority can look up':
     'tls mode acme에는 인증 기관이 조회할 수 있는 이름인 web.domain이 필요함',
   'write web.domain, or use mode self-signed or files': 'web.domain을 적거나 mode self-signed 또는 files를 쓰십시오',
-});
+}));
 
-const file = definePhrases({
+const file = definePhrases(() => ({
   '1 error in the configuration': '설정 오류 1건',
   '{count} errors in the configuration': '설정 오류 {count}건',
   'correct the file, then: {command}': '파일을 고친 뒤 실행하십시오: {command}',
@@ -196,21 +196,21 @@ const file = definePhrases({
     '{path}: 올바름. {cluster}: 컨트롤러 {controllers}대, 계산 노드 1대, VIP {vip}',
   '{path}: good. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}':
     '{path}: 올바름. {cluster}: 컨트롤러 {controllers}대, 계산 노드 {nodes}대, VIP {vip}',
-});
+}));
 
-export const configurationTexts = {
-  ...kinds,
-  ...values,
-  ...variables,
-  ...hosts,
-  ...services,
-  ...slurmAndWeb,
-  ...file,
-};
+export const configurationTexts = () => ({
+  ...kinds(),
+  ...values(),
+  ...variables(),
+  ...hosts(),
+  ...services(),
+  ...slurmAndWeb(),
+  ...file(),
+});
 
 // Korean for what is said of the configuration as a file: its YAML, its letters, and what an old one is translated to.
 
-const yaml = definePhrases({
+const yaml = definePhrases(() => ({
   'the value has a character that means something else to YAML': '값에 YAML이 다른 뜻으로 읽는 문자가 있음',
   "put the value in single quotation marks, with '' for each ' in it":
     "값을 작은따옴표로 묶고, 값 안의 '는 ''로 쓰십시오",
@@ -246,9 +246,9 @@ const yaml = definePhrases({
   'the address has the prefix {prefix}, and vip_prefix says {other}':
     '주소의 프리픽스는 {prefix}인데 vip_prefix는 {other}임',
   'write the prefix once': '프리픽스는 한 곳에만 쓰십시오',
-});
+}));
 
-const old = definePhrases({
+const old = definePhrases(() => ({
   'line {line}, {key}: {what}': '{line}행 {key}: {what}',
   'the file of the old scripts is translated; keys that need a decision: {count}':
     '이전 스크립트의 설정 파일을 변환해 사용함. 결정이 필요한 키: {count}개',
@@ -289,6 +289,6 @@ const old = definePhrases({
   '{nodes} names no compute node; taken: {names}': '{nodes}에 해당하는 계산 노드가 없음. 대신 사용: {names}',
   '{nodes} has nodes that are not in the file; taken: {names}': '{nodes} 중 일부는 파일에 없음. 사용: {names}',
   'name the nodes here, or write ALL': '여기에 노드를 쓰거나 ALL로 쓰십시오',
-});
+}));
 
-export const configurationFileTexts = {...yaml, ...old};
+export const configurationFileTexts = () => ({...yaml(), ...old()});

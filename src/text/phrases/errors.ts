@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-export const errorTexts = definePhrases({
+export const errorTexts = definePhrases(() => ({
   "error: unknown option '{flag}'": '오류: 알 수 없는 옵션입니다: {flag}',
   "error: unknown command '{name}'": '오류: 알 수 없는 명령입니다: {name}',
   "error: option '{flag}' argument missing": '오류: {flag} 옵션에 값이 필요합니다',
@@ -222,11 +222,11 @@ export const errorTexts = definePhrases({
   'the answer to the question for the password of sudo': 'sudo 비밀번호 입력',
   'sudo password of {user}: ': '{user}의 sudo 비밀번호: ',
   'Not accepted, again: sudo password of {user}: ': '맞지 않습니다. {user}의 sudo 비밀번호: ',
-});
+}));
 
 // Korean for getting into a machine: why it cannot be reached, why it lets nobody in, what sudo says, and the first login of all.
 
-const firstContact = definePhrases({
+const firstContact = definePhrases(() => ({
   'bring the ssh key {key} to {hosts}': 'ssh 키 {key} 등록: {hosts}',
   'let the key log in': 'ssh 키 등록',
   'add the key to authorized_keys': 'authorized_keys에 키 추가',
@@ -245,9 +245,9 @@ const firstContact = definePhrases({
     '로그인할 수 있는 서버에서 키를 등록하거나({command}) 해당 서버 콘솔에서 ~/.ssh/authorized_keys에 추가하십시오',
   'load it into an agent (ssh-add), or name another one: ssh.identity_file':
     'ssh-add로 에이전트에 등록하거나 ssh.identity_file에 다른 키를 지정하십시오',
-});
+}));
 
-const unreachable = definePhrases({
+const unreachable = definePhrases(() => ({
   'the machine answers but no sshd listens there: systemctl status ssh on its console':
     '서버는 응답하지만 sshd가 실행 중이 아닙니다. 서버 콘솔에서 systemctl status ssh를 확인하십시오',
   'is it powered on and on this network? ping it from its neighbour':
@@ -280,9 +280,9 @@ const unreachable = definePhrases({
     '자동으로 다시 연결합니다. 진행 중이던 작업은 완료되었는지 알 수 없습니다',
   '{hint} (tried again in {seconds} s)': '{hint} ({seconds}초 뒤에 다시 시도)',
   'tried again in {seconds} s': '{seconds}초 뒤에 다시 시도합니다',
-});
+}));
 
-const refusedLogin = definePhrases({
+const refusedLogin = definePhrases(() => ({
   '{address} does not let {user} in: {tried}': '{address}이(가) {user}의 로그인을 거부했습니다: {tried}',
   'nothing to try': '사용할 키 없음',
   'tried {keys}': '시도한 키: {keys}',
@@ -304,9 +304,9 @@ const refusedLogin = definePhrases({
     '호스트 키를 새로 만드십시오(/etc/ssh/ssh_host_* 삭제 후 ssh-keygen -A). 표시는 지우지 마십시오',
   'its new host key cannot be written to {path}: {why}': '새 호스트 키를 {path}에 기록할 수 없습니다: {why}',
   'make that file writable, or set ssh.known_hosts': '파일에 쓰기 권한을 주거나 ssh.known_hosts를 설정하십시오',
-});
+}));
 
-const sudo = definePhrases({
+const sudo = definePhrases(() => ({
   'sudo does not let {user} run {command}: {said}': 'sudo가 {user}의 명령 실행을 거부했습니다: {command}: {said}',
   'add it to the sudoers file of the account': '해당 계정의 sudoers 파일에 이 명령을 추가하십시오',
   'sudo did not accept the password of {user} that is right on another host':
@@ -324,15 +324,15 @@ const sudo = definePhrases({
   'no sudo password of {user} was given: {why}': '{user}의 sudo 비밀번호가 입력되지 않았습니다: {why}',
   'start this in a terminal, or allow it without one: {rule} in /etc/sudoers.d/hpcha':
     '터미널에서 실행하거나, 비밀번호 없는 sudo를 허용하십시오: /etc/sudoers.d/hpcha에 {rule}',
-});
+}));
 
-export const loginTexts = {...firstContact, ...unreachable, ...refusedLogin, ...sudo};
+export const loginTexts = () => ({...firstContact(), ...unreachable(), ...refusedLogin(), ...sudo()});
 
 // Korean for the flags of the replaced test script.
 
-export const oldLineTexts = definePhrases({
+export const oldLineTexts = definePhrases(() => ({
   '--skip-test leaves nothing to do': '--skip-test로 모든 테스트가 제외되어 실행할 것이 없습니다',
   '--test and --skip-test exclude each other': '--test와 --skip-test는 함께 쓸 수 없습니다',
   '--all and --test exclude each other': '--all과 --test는 함께 쓸 수 없습니다',
   '{path} cannot be written': '{path}에 쓸 수 없습니다',
-});
+}));

@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-export const lifecycleTexts = definePhrases({
+export const lifecycleTexts = definePhrases(() => ({
   'note that it is finished': '완료 기록',
   'note how far it has come': '진행 상황 기록',
   'move the bricks': '브릭 이동',
@@ -88,11 +88,11 @@ export const lifecycleTexts = definePhrases({
   'let its sentinel forget sentinels that are gone': '센티널 목록에서 없어진 센티널 삭제',
   'let its sentinel forget replicas that are gone': '센티널 목록에서 없어진 복제본 삭제',
   'let glusterd find its brick': 'glusterd가 브릭 경로를 다시 읽도록 재시작',
-});
+}));
 
 // The plan of a takeover in Korean.
 
-export const adoptTexts = definePhrases({
+export const adoptTexts = definePhrases(() => ({
   'take over {cluster}': '{cluster} 인수',
   'keep the settings as they are': '현재 설정 보관',
   'archive the settings': '설정 파일 보관',
@@ -118,4 +118,4 @@ export const adoptTexts = definePhrases({
   'Web: put the old site aside': 'Web: 기존 사이트 중지',
   'No data and no job. Connections to each database node end once, and Slurm takes no commands for some seconds.':
     '데이터와 작업은 잃지 않습니다. 각 데이터베이스 노드의 연결이 한 번 끊기고, Slurm은 몇 초 동안 명령을 받지 않습니다.',
-});
+}));

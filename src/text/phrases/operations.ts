@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-const galera = definePhrases({
+const galera = definePhrases(() => ({
   'recover the positions of {hosts}': '{hosts}의 위치 복구',
   'stop the databases of {hosts}, which serve nobody': '아무에게도 서비스하지 않는 {hosts}의 데이터베이스 중지',
   'stop the databases that serve nobody': '아무에게도 서비스하지 않는 데이터베이스 중지',
@@ -61,9 +61,9 @@ const galera = definePhrases({
   '{hosts} may be ahead, so the others begin a new history, which takes a start':
     '{hosts}이(가) 앞서 있을 수 있어 나머지 노드는 새 이력으로 시작해야 하며, 그러려면 재시작이 필요합니다',
   'delete the file {path}': '파일 {path} 삭제',
-});
+}));
 
-const address = definePhrases({
+const address = definePhrases(() => ({
   'move {vip} from {from} to {to}': '{vip}을(를) {from}에서 {to}(으)로 이동',
   'watch the address from the neighbours, 50 times a second': '이웃에서 초당 50회 주소 관찰',
   'hold back who would win it instead': '대신 가져갈 컨트롤러를 물러서게 하기',
@@ -95,9 +95,9 @@ const address = definePhrases({
   'bring the virtual address and the control of Slurm to {host}': 'VIP와 Slurm 제어를 {host}(으)로 모으기',
   'its interface': '인터페이스',
   nobody: '(보유한 서버 없음)',
-});
+}));
 
-const redis = definePhrases({
+const redis = definePhrases(() => ({
   'move the Redis master from {from} to {to}': 'Redis 마스터를 {from}에서 {to}(으)로 이동',
   'move slots {slots} from {from} to {to}': '슬롯 {slots}을(를) {from}에서 {to}(으)로 이동',
   'promote replicas, one after another': '복제본을 차례로 승격',
@@ -115,9 +115,9 @@ const redis = definePhrases({
   'follow the new master': '새 마스터 따르기',
   'be a replica like the others again': '다른 복제본과 같은 우선순위로 되돌리기',
   'see all replicas and sentinels settled': '모든 복제본과 센티널이 안정됐는지 확인',
-});
+}));
 
-const slurm = definePhrases({
+const slurm = definePhrases(() => ({
   'give control of Slurm from {from} to {to}': 'Slurm 제어를 {from}에서 {to}(으)로 넘기기',
   'count the jobs': '작업 수 세기',
   'end what hangs': '멈춰 있는 것 끝내기',
@@ -144,9 +144,9 @@ const slurm = definePhrases({
     '{ended}의 slurmctld를 종료하고 Slurm 제어권은 {to}에 유지',
   'give control of Slurm from {from}, to {to}': 'Slurm 제어권을 {from}에서 {to}(으)로 넘기기',
   'end the slurmctld of {ended}, and {given}': '{ended}의 slurmctld를 종료하고 {given}',
-});
+}));
 
-const storage = definePhrases({
+const storage = definePhrases(() => ({
   'heal {volume}': '{volume} 복구',
   heal: '복구',
   'start bricks that lack a process': '프로세스가 없는 브릭 시작',
@@ -163,9 +163,9 @@ const storage = definePhrases({
   'settle the entry': '항목 정리',
   'keep the copy of {path} on {host}': '{host}의 {path} 사본 남기기',
   'take {source} as the source of {path}': '{path}의 원본으로 {source} 선택',
-});
+}));
 
-const maintenance = definePhrases({
+const maintenance = definePhrases(() => ({
   'take {host} out of service for {hours} h': '{host}을(를) {hours}시간 동안 서비스에서 빼기',
   'bring {host} back into service': '{host}을(를) 서비스로 되돌리기',
   'let it hold Redis slots again': '다시 Redis 슬롯을 갖게 하기',
@@ -195,27 +195,27 @@ const maintenance = definePhrases({
   'undo of run {run}: {title}': '실행 {run} 되돌리기: {title}',
   'undo: {title}': '되돌리기: {title}',
   'say that run {run} was looked at: {title} ({result})': '실행 {run} 확인 처리: {title} ({result})',
-});
+}));
 
-const web = definePhrases({
+const web = definePhrases(() => ({
   'give {user} of the web services a new password for one use': '웹 서비스 사용자 {user}에게 일회용 비밀번호 재발급',
   'a password for one use for {user}': '{user}의 일회용 비밀번호',
   'write the one-time password of {user}': '{user}의 일회용 비밀번호 기록',
-});
+}));
 
-export const operationTexts = {
-  ...galera,
-  ...address,
-  ...redis,
-  ...slurm,
-  ...storage,
-  ...maintenance,
-  ...web,
-};
+export const operationTexts = () => ({
+  ...galera(),
+  ...address(),
+  ...redis(),
+  ...slurm(),
+  ...storage(),
+  ...maintenance(),
+  ...web(),
+});
 
 // Korean for the titles and losses of copying databases and of bringing them back.
 
-export const backupTexts = definePhrases({
+export const backupTexts = definePhrases(() => ({
   'write the program that copies the databases': '데이터베이스 백업 프로그램 쓰기',
   'copy them every night': '매일 밤 백업',
   'copy them only when asked to': '요청할 때만 백업',
@@ -251,11 +251,11 @@ export const backupTexts = definePhrases({
   'the row of the proof is taken away': '확인용 행 제거',
   'copy every database and bring it back in a server of its own': '모든 데이터베이스를 백업하고 별도 서버에서 복원',
   'drop the database of the proof': '확인용 데이터베이스 삭제',
-});
+}));
 
 // Korean for what a plan may lose and for why evidence is collected first: the sentences that somebody confirms.
 
-export const lossTexts = definePhrases({
+export const lossTexts = definePhrases(() => ({
   'Nothing.': '없음.',
   'Nothing: each stopped server recovers its own data, as its next start would do anyway.':
     '없음: 멈춘 서버가 저마다 자기 데이터를 복구합니다. 다음 시작 때 어차피 하는 일입니다.',
@@ -349,4 +349,4 @@ export const lossTexts = definePhrases({
     '{user}의 브라우저 작업: 이 사용자의 세션이 모두 끝나고 이전 비밀번호는 더 이상 쓸 수 없습니다.',
   'Whatever the data of {host} lack. Those of the others are kept in /var/lib/hpcha-aside.':
     '{host}의 데이터에 빠져 있는 내용. 다른 노드의 데이터는 /var/lib/hpcha-aside에 보관합니다.',
-});
+}));

@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-const whole = definePhrases({
+const whole = definePhrases(() => ({
   'set up {cluster}': '{cluster} 구성',
   'converge {range} of {cluster}': '{cluster}: {range} 설정 적용',
   'phase {phase}': '{phase} 단계',
@@ -14,9 +14,9 @@ const whole = definePhrases({
   'make the account {account}': '{account} 계정 만들기',
   'restart {unit} if its unit has changed': '유닛이 바뀌었으면 {unit} 재시작',
   'restart {unit} if its configuration has changed': '설정이 바뀌었으면 {unit} 재시작',
-});
+}));
 
-const machines = definePhrases({
+const machines = definePhrases(() => ({
   'prepare every machine': '모든 서버 준비',
   'keep /run/hpcha over a boot': '부팅 후에도 /run/hpcha 유지',
   'rotate the logs': '로그 순환 설정',
@@ -37,9 +37,9 @@ const machines = definePhrases({
   'start chrony': 'chrony 시작',
   'restart chrony if its files changed': '파일이 바뀌었으면 chrony 재시작',
   'leave the clock to the machine below': '시계는 호스트 서버에 맡기기',
-});
+}));
 
-const glusterfs = definePhrases({
+const glusterfs = definePhrases(() => ({
   'install and start glusterd': 'glusterd 설치와 시작',
   'let glusterd wait for the address of this machine': 'glusterd가 이 서버의 주소를 기다리게 하기',
   'form the pool': '풀 구성',
@@ -68,9 +68,9 @@ const glusterfs = definePhrases({
   'write the unit of the write check': '쓰기 점검 유닛 쓰기',
   'start the write check': '쓰기 점검 시작',
   'restart the write check if it changed': '바뀌었으면 쓰기 점검 재시작',
-});
+}));
 
-const mariadb = definePhrases({
+const mariadb = definePhrases(() => ({
   'install and configure MariaDB': 'MariaDB 설치와 설정',
   'bring the first database node up': '첫 데이터베이스 노드 기동',
   'make the databases and accounts': '데이터베이스와 계정 만들기',
@@ -96,9 +96,9 @@ const mariadb = definePhrases({
   'stop the server that is in no cluster': '클러스터에 속하지 않은 서버 중지',
   'remove the flag of an aborted bootstrap': '중단된 부트스트랩의 플래그 제거',
   'remove the environment of an aborted bootstrap': '중단된 부트스트랩의 환경 변수 제거',
-});
+}));
 
-const redis = definePhrases({
+const redis = definePhrases(() => ({
   'Redis: packages and configuration': 'Redis: 패키지와 설정',
   'Redis: start the servers': 'Redis: 서버 시작',
   'Redis: start the sentinels': 'Redis: 센티널 시작',
@@ -119,13 +119,13 @@ const redis = definePhrases({
   'set {name} of {instance}': '{instance}의 {name} 설정',
   'set {name} of the sentinel': '센티널의 {name} 설정',
   'seed {path}': '처음 쓰기: {path}',
-});
+}));
 
-export const groundTexts = {...whole, ...machines, ...glusterfs, ...mariadb, ...redis};
+export const groundTexts = () => ({...whole(), ...machines(), ...glusterfs(), ...mariadb(), ...redis()});
 
 // Korean for the titles of setting up Slurm, keepalived and the web services, of proving it all, and of stopping it.
 
-const slurm = definePhrases({
+const slurm = definePhrases(() => ({
   'Slurm: packages, accounts, files': 'Slurm: 패키지, 계정, 파일',
   'Slurm: munge': 'Slurm: munge',
   'Slurm: shared state': 'Slurm: 공유 상태',
@@ -146,9 +146,9 @@ const slurm = definePhrases({
   'write the munge key of the cluster': '클러스터의 munge 키 쓰기',
   'start munge': 'munge 시작',
   'restart munge if its key has changed': '키가 바뀌었으면 munge 재시작',
-});
+}));
 
-const keepalived = definePhrases({
+const keepalived = definePhrases(() => ({
   'Keepalived: packages and configuration': 'Keepalived: 패키지와 설정',
   'Keepalived: the first owner of the address': 'Keepalived: 주소의 첫 소유자',
   'Keepalived: the other controllers': 'Keepalived: 나머지 컨트롤러',
@@ -156,9 +156,9 @@ const keepalived = definePhrases({
   'let peers ask this controller': '다른 컨트롤러가 이곳에 물어볼 수 있게 하기',
   'restart what peers ask if it has changed': '바뀌었으면 응답 서비스 재시작',
   'reload keepalived if its configuration has changed': '설정이 바뀌었으면 keepalived 다시 읽기',
-});
+}));
 
-const web = definePhrases({
+const web = definePhrases(() => ({
   'Web: packages, program, files, certificate': '웹: 패키지, 프로그램, 파일, 인증서',
   'Web: the first administrator': '웹: 첫 관리자',
   'Web: start the services': '웹: 서비스 시작',
@@ -189,9 +189,9 @@ const web = definePhrases({
   'write the settings of Grafana': 'Grafana 설정 쓰기',
   'start the web services': '웹 서비스 시작',
   'restart the web services if they have changed': '바뀌었으면 웹 서비스 재시작',
-});
+}));
 
-const proofs = definePhrases({
+const proofs = definePhrases(() => ({
   'Verify: files, rows, counters, a job, the address': '검증: 파일, 행, 카운터, 작업, 주소',
   'Verify: what was written is seen': '검증: 쓴 것이 보임',
   'Verify: take the proofs away': '검증: 시험 흔적 제거',
@@ -204,9 +204,9 @@ const proofs = definePhrases({
   'remove the counter from {instance}': '{instance}의 카운터 삭제',
   'run a job on a compute node': '계산 노드에서 작업 실행',
   'reach the virtual address': 'VIP에 접속',
-});
+}));
 
-const tests = definePhrases({
+const tests = definePhrases(() => ({
   'test {test} of {cluster}': '{cluster} 시험: {test}',
   'written through each mount, read through all': '각 마운트로 쓰고 모두에서 읽음',
   'the files are taken away': '파일 제거',
@@ -248,9 +248,9 @@ const tests = definePhrases({
   'submit a held job on {host}, see it on every controller': '{host}에서 보류 작업 제출, 모든 컨트롤러에서 확인',
   'run a job from {host} on a compute node': '{host}에서 계산 노드로 작업 실행',
   'cancel the held job of {host}': '{host}의 보류 작업 취소',
-});
+}));
 
-const stops = definePhrases({
+const stops = definePhrases(() => ({
   'stop all services of {cluster}': '{cluster}의 모든 서비스 중지',
   'stop {service} of {cluster}': '{cluster}의 {service} 중지',
   'stop {unit}': '{unit} 중지',
@@ -274,6 +274,6 @@ const stops = definePhrases({
   'take the mark away that web is in service here': '이곳에서 웹이 서비스 중이라는 표시 제거',
   'stop nginx': 'nginx 중지',
   'stop the web services': '웹 서비스 중지',
-});
+}));
 
-export const serviceTitleTexts = {...slurm, ...keepalived, ...web, ...proofs, ...tests, ...stops};
+export const serviceTitleTexts = () => ({...slurm(), ...keepalived(), ...web(), ...proofs(), ...tests(), ...stops()});

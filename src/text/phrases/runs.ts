@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-const accounts = definePhrases({
+const accounts = definePhrases(() => ({
   'stopped before the next step: {why}': '다음 스텝 전에 멈춤: {why}',
   '{changed} steps changed something, {unchanged} had nothing to change, {skipped} were not begun':
     '변경한 스텝 {changed}개, 바꿀 것이 없던 스텝 {unchanged}개, 시작하지 않은 스텝 {skipped}개',
@@ -18,9 +18,9 @@ const accounts = definePhrases({
   'the journal cannot be written: {why}': '기록을 쓸 수 없음: {why}',
   'the machine of the Runner is shutting down': '실행기의 서버가 종료되는 중',
   'cancelled by {who}': '{who}이(가) 취소함',
-});
+}));
 
-const steps = definePhrases({
+const steps = definePhrases(() => ({
   'waiting for {checks}, {passed} s of {limit} s: {saw}': '{checks} 대기 중, {passed}초 / {limit}초: {saw}',
   'not begun, because this must hold before:': '먼저 갖춰야 할 조건이 맞지 않아 시작하지 않음:',
   'these did not come true in time:': '제때 이루어지지 않은 것:',
@@ -40,9 +40,9 @@ const steps = definePhrases({
   'the line "{line}" is missing': '"{line}" 줄이 없습니다',
   'put it back after the last line of that block, or delete the block':
     '그 블록의 마지막 줄 뒤에 다시 넣거나 블록을 지우십시오',
-});
+}));
 
-const locks = definePhrases({
+const locks = definePhrases(() => ({
   'the cluster is locked by {who}': '클러스터가 잠겨 있음: {who}',
   'the cluster is locked by {who}. Its Runner has not given a sign for {age}: the lock is orphaned':
     '클러스터가 잠겨 있음: {who}. 실행기가 {age} 동안 소식이 없어 주인 없는 잠금입니다',
@@ -83,9 +83,9 @@ const locks = definePhrases({
   '{all}; and by {one}': '{all}; {one}',
   'its console': '실행한 콘솔',
   beginning: '시작하는 중',
-});
+}));
 
-const confirmations = definePhrases({
+const confirmations = definePhrases(() => ({
   'nothing was changed': '바뀐 것은 없습니다',
   'a reason is wanted; nothing was changed': '이유가 필요합니다. 바뀐 것은 없습니다',
   'that is not {target}; nothing was changed': '{target}이(가) 아닙니다. 바뀐 것은 없습니다',
@@ -96,10 +96,10 @@ const confirmations = definePhrases({
   '--confirm {given} does not name {target}': '--confirm {given}은(는) {target}이(가) 아닙니다',
   'there is no terminal to confirm on; nothing was changed': '확인을 입력할 터미널이 없습니다. 바뀐 것은 없습니다',
   '{flags}, or --dry-run to see what it would do': '{flags} 또는 --dry-run으로 무엇을 할지 확인',
-});
+}));
 
 /** What transports and operations report on the way, often with the host before it. */
-const onTheWay = definePhrases({
+const onTheWay = definePhrases(() => ({
   '{where}: {what}': '{where}: {what}',
   '{name} ended with exit code {code}': '{name}이(가) 종료 코드 {code}(으)로 끝남',
   '{name} ended with exit code {code}: {said}': '{name}이(가) 종료 코드 {code}(으)로 끝남: {said}',
@@ -119,9 +119,9 @@ const onTheWay = definePhrases({
   '{seconds} s: heal': '{seconds}초: 회복',
   '{seconds} s: verify': '{seconds}초: 검증',
   '{seconds} s: reported': '{seconds}초: 보고',
-});
+}));
 
-const drillRuns = definePhrases({
+const drillRuns = definePhrases(() => ({
   'waiting for green: {why}': '모두 정상이 되기를 기다림: {why}',
   'not everything is green, so a drill would prove nothing: {why}':
     '모두 정상이 아니어서 훈련으로 증명할 것이 없음: {why}',
@@ -141,10 +141,10 @@ const drillRuns = definePhrases({
   'no controller is left to watch from': '관찰할 컨트롤러가 남지 않음',
   'copying the program to {host}, once for this build': '{host}에 프로그램 복사 중(이 빌드에 한 번)',
   '{first} (and {count} more)': '{first} (그 밖에 {count}개)',
-});
+}));
 
 /** What the one line of a drill that ended says, and the conditions of its report. */
-const drillEnds = definePhrases({
+const drillEnds = definePhrases(() => ({
   '{drill} passed: {figures}; green {seconds} s after restore': '{drill} 통과: {figures}; 복원 {seconds}초 후 정상',
   '{drill} failed: {figures}; green {seconds} s after restore': '{drill} 실패: {figures}; 복원 {seconds}초 후 정상',
   '{drill} aborted: {figures}; green {seconds} s after restore': '{drill} 중단: {figures}; 복원 {seconds}초 후 정상',
@@ -162,10 +162,10 @@ const drillEnds = definePhrases({
   '{title} ended {result}: {saw}': '{title}: 결과 {result}: {saw}',
   'no more than {title}': '{title}만 수행',
   'NOT refused: {title}': '거부되지 않음: {title}',
-});
+}));
 
 /** An input that no action can take. */
-const inputs = definePhrases({
+const inputs = definePhrases(() => ({
   'there is no action {action}': '{action} 작업이 없습니다',
   'there is no service {service}': '{service} 서비스가 없습니다',
   'there is no test {test}': '{test} 시험이 없습니다',
@@ -177,22 +177,22 @@ const inputs = definePhrases({
     '단계 {from}~{to}: 0부터 7까지의 두 수를 순서대로',
   'no drill was named': '훈련을 지정하지 않았습니다',
   'which controller?': '어느 컨트롤러입니까?',
-});
+}));
 
-export const runTexts = {
-  ...accounts,
-  ...steps,
-  ...locks,
-  ...confirmations,
-  ...onTheWay,
-  ...drillRuns,
-  ...drillEnds,
-  ...inputs,
-};
+export const runTexts = () => ({
+  ...accounts(),
+  ...steps(),
+  ...locks(),
+  ...confirmations(),
+  ...onTheWay(),
+  ...drillRuns(),
+  ...drillEnds(),
+  ...inputs(),
+});
 
 // Korean for what the commands about past runs say: the journal, whether a copy of it was rewritten, the list, the request to stop.
 
-const journal = definePhrases({
+const journal = definePhrases(() => ({
   'the copy of {name} cannot be read': '{name}의 사본을 읽을 수 없음',
   'nobody has said that run {run} was looked at: {command}':
     '실행 {run}을(를) 살펴봤다고 아무도 기록하지 않음: {command}',
@@ -204,9 +204,9 @@ const journal = definePhrases({
   'a line before run {run} was removed or exchanged': '실행 {run} 앞의 줄이 지워졌거나 바뀜',
   '{other} remembers a line of it from before run {run} that is gone or was rewritten':
     '{other}이(가) 기억하는 실행 {run} 이전의 줄이 사라졌거나 다시 쓰임',
-});
+}));
 
-const runs = definePhrases({
+const runs = definePhrases(() => ({
   'no runs yet (they are kept on the machine that started them)': '아직 실행이 없음(시작한 서버에 보관됨)',
   'unknown, its Runner is gone': '결과를 알 수 없음, 실행기가 사라짐',
   'asked run {run} to stop after the steps that run now: {command}':
@@ -220,13 +220,13 @@ const runs = definePhrases({
   'there is no incident {id}': '{id} 장애 기록이 없습니다',
   'several incidents fit {id}': '{id}에 해당하는 장애 기록이 여러 건입니다',
   'it holds no readings that could be judged': '판정할 조회 결과가 들어 있지 않습니다',
-});
+}));
 
-export const recordTexts = {...journal, ...runs};
+export const recordTexts = () => ({...journal(), ...runs()});
 
 // The titles of drills.
 
-export const drillTexts = definePhrases({
+export const drillTexts = definePhrases(() => ({
   'planned move of the virtual address': 'VIP 계획 이동',
   'orderly switch of the Redis master and of slurmctld': 'Redis 마스터와 slurmctld 정상 전환',
   'keepalived killed on the owner of the address': 'VIP 보유 서버의 keepalived 강제 종료',
@@ -246,4 +246,4 @@ export const drillTexts = definePhrases({
   'trap: a stopped node that claims to be safe to bootstrap': '함정: 부트스트랩이 안전하다고 하는 중지 노드',
   'the database on the owner of the address frozen': 'VIP 보유 서버의 데이터베이스 멈춤',
   'drill {drill}, {title}, on {host}': '훈련 {drill} {title}, 대상 {host}',
-});
+}));

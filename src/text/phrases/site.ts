@@ -2,7 +2,7 @@
 
 import {definePhrases} from '../../core/message.ts';
 
-export const siteTexts = definePhrases({
+export const siteTexts = definePhrases(() => ({
   'keep a copy of {path}': '{path} 사본 보관',
   'Slurm: try the settings': 'Slurm: 설정 사전 검사',
   'let Slurm read the new slurm.conf': '새 slurm.conf를 Slurm으로 검사',
@@ -67,11 +67,11 @@ export const siteTexts = definePhrases({
   'keep that list current': '목록 자동 갱신 설정',
   'kept: every controller answered just now; the oldest reading is {age} old':
     '유지 중인 연결: 모든 컨트롤러가 방금 응답했습니다. 가장 오래된 측정값은 {age} 전입니다',
-});
+}));
 
 // Korean for installations, bundles and what differs between platforms.
 
-export const packageTexts = definePhrases({
+export const packageTexts = definePhrases(() => ({
   'let the cluster pass {tool}': '{tool}에서 클러스터 통신 허용',
   'keep the list of allowed clients': '허용 클라이언트 목록 유지',
   'let the commands of Redis mean Valkey': 'Redis 명령을 Valkey에 연결',
@@ -96,4 +96,4 @@ export const packageTexts = definePhrases({
     '설치된 패키지와 저장소가 맞지 않습니다. apt-mark showhold를 확인하거나 번들을 새로 만드십시오',
   'see /var/log/apt/term.log on the machine': '그 서버의 /var/log/apt/term.log를 확인하십시오',
   'not announced: install iputils-arping': '주소를 알리지 못했습니다. iputils-arping을 설치하십시오',
-});
+}));
