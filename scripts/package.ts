@@ -30,9 +30,10 @@ if (!asBuilt && (wanted.has('executable') || wanted.has('deb'))) {
   report(executable, `, version ${version}`);
 }
 // Only what is asked for is loaded: the console of a checkout has the executable made while somebody waits.
-if (wanted.has('npm')) report((await import('./package/npm-package.ts')).makeNpmPackage(place));
-if (wanted.has('deb')) report(await (await import('./package/deb-package.ts')).makeDebPackage(executable, place));
-if (wanted.has('branch')) {
-  const {commitNpmPackage} = await import('./package/npm-package.ts');
-  console.log(`branch ${branch}: ${commitNpmPackage(branch)}`);
+if (wanted.has('npm') || wanted.has('branch')) {
+  const {commitNpmPackage, makeNpmPackage} = await import('./package/npm-package.ts');
+  const tarball = makeNpmPackage(place);
+  report(tarball);
+  if (wanted.has('branch')) console.log(`branch ${branch}: ${commitNpmPackage(tarball, branch)}`);
 }
+if (wanted.has('deb')) report(await (await import('./package/deb-package.ts')).makeDebPackage(executable, place));

@@ -11,15 +11,27 @@ const manifestSchema = z.looseObject({name: z.string(), version: z.string()});
 
 /** Writes NAME-VERSION.tgz into `place` and returns its path. */
 export function makeNpmPackage(place: string): string {
-  return withContent((content) => path.join(place, pack(content, place)));
+  const work = mkdtempSync(path.join(tmpdir(), 'hpcha-npm-'));
+  try {
+    return withContent(path.join(work, pack(projectRoot, work)), (content) => {
+      const file = path.join(content, 'package.json');
+      const manifest = manifestSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+      // Nothing is left to build, so there are no scripts; and whatever Node npm itself runs on, the program brings its own.
+      const {scripts: _scripts, devDependencies: _dev, engines: _engines, files: _files, ...rest} = manifest;
+      writeFileSync(file, `${JSON.stringify(rest, null, 2)}\n`);
+      return path.join(place, pack(content, place));
+    });
+  } finally {
+    rmSync(work, {recursive: true, force: true});
+  }
 }
 
 /**
- * Commits the content of the package to that branch, without touching the work tree: `npm install git+URL#BRANCH` has nothing to build then,
+ * Commits the content of that package to that branch, without touching the work tree: `npm install git+URL#BRANCH` has nothing to build then,
  * which matters where npm runs no scripts. Returns the commit; an unchanged content makes none.
  */
-export function commitNpmPackage(branch: string, repository: string = projectRoot): string {
-  return withContent((content) => {
+export function commitNpmPackage(tarball: string, branch: string, repository: string = projectRoot): string {
+  return withContent(tarball, (content) => {
     const index = path.join(content, '..', 'index');
     const gitFolder = run('git', ['rev-parse', '--absolute-git-dir'], repository);
     const git = (args: readonly string[]): string =>
@@ -37,17 +49,11 @@ export function commitNpmPackage(branch: string, repository: string = projectRoo
   });
 }
 
-function withContent<T>(use: (content: string) => T): T {
+function withContent<T>(tarball: string, use: (content: string) => T): T {
   const work = mkdtempSync(path.join(tmpdir(), 'hpcha-npm-'));
   try {
-    run('tar', ['-xf', path.join(work, pack(projectRoot, work)), '-C', work], work);
-    const content = path.join(work, 'package');
-    const file = path.join(content, 'package.json');
-    const manifest = manifestSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-    // Nothing is left to build, so there are no scripts; and whatever Node npm itself runs on, the program brings its own.
-    const {scripts: _scripts, devDependencies: _dev, engines: _engines, files: _files, ...rest} = manifest;
-    writeFileSync(file, `${JSON.stringify(rest, null, 2)}\n`);
-    return use(content);
+    run('tar', ['-xf', tarball, '-C', work], work);
+    return use(path.join(work, 'package'));
   } finally {
     rmSync(work, {recursive: true, force: true});
   }

@@ -1,6 +1,6 @@
 // One vitest project: its counts, its failed files, and how long each test took.
 
-import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {chmodSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join, relative} from 'node:path';
 import * as z from 'zod';
@@ -37,6 +37,9 @@ export async function vitest(
 ): Promise<Report> {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-test-'));
   const path = join(directory, 'report.json');
+  // What tests leave in the temporary folder goes with the report; some of them work there as other users.
+  chmodSync(directory, 0o1777);
+  const scratch = project === 'pure' || project === 'screen' ? {TMPDIR: directory} : {};
   const status = await run(
     project,
     'nice',
@@ -54,7 +57,7 @@ export async function vitest(
       ...files,
     ],
     // Ink draws nothing while CI is set; the children that draw must not inherit it.
-    {...process.env, ...env, NO_COLOR: '1', HPCHA_TEST_CI: process.env['CI'] === 'true' ? 'true' : 'false'},
+    {...process.env, ...env, ...scratch, NO_COLOR: '1', HPCHA_TEST_CI: process.env['CI'] === 'true' ? 'true' : 'false'},
   );
   const report = readReport(path);
   rmSync(directory, {recursive: true, force: true});

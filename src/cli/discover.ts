@@ -118,8 +118,8 @@ function loginOf(
 
 function visitor(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: DiscoverOptions): Visit {
   let sudo: Secret | null = null;
-  const askPassword = async (prompt: Text): Promise<Secret> => {
-    sudo = await sudoAnswer(io, language, {}, sudo)(prompt);
+  const askPassword = async (prompt: Text, isFirstTry: boolean): Promise<Secret> => {
+    sudo = await sudoAnswer(io, language, {}, sudo)(prompt, isFirstTry);
     return sudo;
   };
   return async ({hostname, address}, use, password) => {

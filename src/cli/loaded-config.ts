@@ -3,9 +3,10 @@
 import {sshPasswordOf} from '../config/legacy/old-file.ts';
 import type {LoadedConfig} from '../config/load.ts';
 import {type ConfigMessage, formatMessage} from '../config/message.ts';
-import {type Language, type Text, translate} from '../core/message.ts';
+import {type Language, translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
+import type {AskPassword} from '../transport/root-rights.ts';
 import type {CliIo} from './io.ts';
 
 export function printWarnings(io: CliIo, warnings: readonly ConfigMessage[], language: Language): void {
@@ -24,9 +25,9 @@ export function sudoAnswer(
   language: Language,
   loaded: Pick<LoadedConfig, 'sshPassword'>,
   known: Secret | null = sshPasswordOf(loaded),
-): (prompt: Text) => Promise<Secret> {
-  return async (prompt) => {
-    if (known !== null && translate(prompt, 'en').startsWith('sudo password of ')) return known;
+): AskPassword {
+  return async (prompt, isFirstTry) => {
+    if (known !== null && isFirstTry) return known;
     return new Secret(await io.ask(translate(prompt, language), {hidden: true}));
   };
 }

@@ -222,7 +222,7 @@ function keyOf(argv: Argv): string {
 
 // Asks the operator for the password that sudo wants, once for all hosts of the same account, and keeps it in memory.
 
-export type AskPassword = (prompt: Text) => Promise<Secret>;
+export type AskPassword = (prompt: Text, isFirstTry: boolean) => Promise<Secret>;
 
 /** Tries it on the host that needs it first. Rejects when it could not be tried. */
 export type VerifyPassword = (password: Secret) => Promise<boolean>;
@@ -284,6 +284,7 @@ export class SudoPasswords {
         round === 1
           ? t('sudo password of {user}: ', {user})
           : t('Not accepted, again: sudo password of {user}: ', {user}),
+        round === 1,
       );
     } catch (error) {
       throw new HpchaError({

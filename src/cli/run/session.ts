@@ -43,8 +43,8 @@ export async function withSession<T>(
     secrets: loaded.secrets,
     signal: io.signal,
     ...first,
-    askPassword: async (prompt) => {
-      const answer = await answerSudo(prompt);
+    askPassword: async (prompt, isFirstTry) => {
+      const answer = await answerSudo(prompt, isFirstTry);
       answers.set(String(prompt), answer);
       return answer;
     },

@@ -2,8 +2,9 @@
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {beforeAll, describe, expect, it} from 'vitest';
-import {cli, startCli} from '../support/cli.ts';
+import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {openScreen} from '../../screen/terminal.ts';
+import {cli, program, startCli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 import {runnerPid, untilHolds} from '../support/drills.ts';
 
@@ -33,6 +34,15 @@ describe('a lab-only drill', () => {
     expect(production.exitCode).toBe(77);
     expect(production.stderr).toMatch(/--confirm server[23]/);
   });
+});
+
+it('on a terminal a drill asks for the name of its target, and another word changes nothing', async () => {
+  const screen = await openScreen({command: [program, 'drill', 'run', 'D11', '--config', world.config]});
+  onTestFinished(() => screen.close());
+  await screen.see(/type server[23] to confirm:/, 60_000);
+  screen.press('yes\r');
+  expect(await screen.exited).toBe(77);
+  await screen.see(/that is not server[23]; nothing was changed/);
 });
 
 describe('a drill whose console and Runner are killed in the middle', () => {

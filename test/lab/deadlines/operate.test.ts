@@ -1,9 +1,9 @@
 // Operations on real controllers: a measured move of the address, its repair, two operators, a changed plan, the audit.
 
-import {mkdtempSync} from 'node:fs';
+import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
-import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {beforeAll, describe, expect, it, onTestFinished, vi} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {cli, startCli, statusOf, untilCalm} from '../support/cli.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
@@ -15,10 +15,15 @@ let vip = '';
 
 beforeAll(async () => {
   // A console of its own: what an older one remembers of an older cluster of that name is no matter of this test.
-  process.env['XDG_STATE_HOME'] = mkdtempSync(join(tmpdir(), 'hpcha-operate-'));
+  const state = mkdtempSync(join(tmpdir(), 'hpcha-operate-'));
+  vi.stubEnv('XDG_STATE_HOME', state);
   const world = await deployedLab();
   lab = world.lab;
   vip = world.status.vip.address;
+  return () => {
+    vi.unstubAllEnvs();
+    rmSync(state, {recursive: true, force: true});
+  };
 });
 
 async function ownerNow(): Promise<string> {
