@@ -206,6 +206,8 @@ export class LiveHub {
     plain: new StatusChannel('plain'),
   };
   readonly #clients = new Set<LiveClient>();
+  /** Views that nobody followed at the last judgement: most controllers have no client, and judge several times a second. */
+  readonly #unpublished = new Set<StatusView>();
   readonly #source: HubSource;
   readonly #now: () => number;
   judgement: Judgement | undefined;
@@ -226,7 +228,7 @@ export class LiveHub {
   /** undefined: there are too many already. */
   join(who: ClientIdentity, sink: ClientSink): LiveClient | undefined {
     if (this.#clients.size >= mostClients) return undefined;
-    const channel = this.#channels[viewOf(who)];
+    const channel = this.#channelOf(who);
     const client = new LiveClient(who, sink, {
       frames: () => channel.frames,
       resume: (after) => this.#source.resume(after),
@@ -245,20 +247,28 @@ export class LiveHub {
   }
 
   seqOf(who: ClientIdentity): number {
-    return this.#channels[viewOf(who)].frames?.seq ?? 0;
+    return this.#channelOf(who).frames?.seq ?? 0;
   }
 
   statusOf(who: ClientIdentity): unknown {
-    return this.#channels[viewOf(who)].status;
+    return this.#channelOf(who).status;
   }
 
   publish(judgement: Judgement): void {
     this.judgement = judgement;
-    const frames = {full: this.#channels.full.publish(judgement), plain: this.#channels.plain.publish(judgement)};
-    for (const client of this.#clients) {
-      const given = frames[viewOf(client.who)];
-      if (given !== undefined) client.status(given, this.#now());
+    for (const view of ['full', 'plain'] as const) {
+      const following = [...this.#clients].filter(({who}) => viewOf(who) === view);
+      if (following.length === 0) this.#unpublished.add(view);
+      const frames = following.length === 0 ? undefined : this.#channels[view].publish(judgement);
+      if (frames !== undefined) for (const client of following) client.status(frames, this.#now());
     }
+  }
+
+  /** Up to date, also where nobody has followed it. */
+  #channelOf(who: ClientIdentity): StatusChannel {
+    const view = viewOf(who);
+    if (this.#unpublished.delete(view) && this.judgement !== undefined) this.#channels[view].publish(this.judgement);
+    return this.#channels[view];
   }
 
   events(events: readonly StoredEvent[]): void {

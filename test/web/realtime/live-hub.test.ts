@@ -19,7 +19,7 @@ function makeHub(clients: number) {
   const judgement = buildJudgement();
   hub.publish(judgement);
   for (let n = 0; n < clients; n += 1) join(n % 2 === 0 ? 'user' : 'operator');
-  return {hub, got, judgement};
+  return {hub, got, judgement, join};
 }
 
 const last = (got: readonly (readonly Buffer[])[]): readonly (Buffer | undefined)[] => got.map((mine) => mine.at(-1));
@@ -43,6 +43,16 @@ describe('five hundred clients', () => {
     expect(new Set(last(got)).size).toBe(1);
     expect(JSON.parse(String(got[0]?.at(-1)))).toMatchObject({type: 'event', id: '5-0', event: {code: 'VipFlapping'}});
   });
+});
+
+it.each(['user', 'operator'])('a %s who comes when nobody of that role has listened is told the newest', (role) => {
+  const {hub, got, judgement, join} = makeHub(role === 'user' ? 0 : 1);
+  hub.publish({...judgement, level: 'warning'});
+  expect(hub.statusOf({role, unix: null})).toMatchObject({verdict: 'warning'});
+  hub.publish({...judgement, level: 'critical'});
+  join(role);
+  const told = got.at(-1)?.map((frame) => JSON.parse(String(frame)));
+  expect(told?.filter(({type}) => type === 'snapshot')).toMatchObject([{status: {verdict: 'critical'}}]);
 });
 
 describe('a client that comes while Redis changes its master', () => {
