@@ -1,5 +1,6 @@
 // The life of a console: opens it, feeds it with time, size, judgements and signals, and closes it so that the terminal is whole.
 
+import {flushCompileCache} from 'node:module';
 import {setFlagsFromString} from 'node:v8';
 import type {Incident} from '../../core/incident.ts';
 import type {Alert} from '../../state/alerts.ts';
@@ -16,6 +17,8 @@ import {ringOn, type ScreenChoice} from './terminal.ts';
  * (`--optimize-for-size`) saved another 40 MiB and cost a third of the processor time of each key and each poll.
  */
 export function keepHeapSmall(): void {
+  // Node holds the compiled code of every file until it has written it.
+  flushCompileCache();
   setFlagsFromString('--semi-space-growth-factor=1');
 }
 
