@@ -41,7 +41,8 @@ const asynchronous = {pattern: /\basync\b|\bawait\b/, why: 'async'};
 const react = ['ink', 'react'];
 
 const rooms: Readonly<Record<string, Room>> = {
-  core: {rooms: [], packages: ['zod'], noNode: io, banned: [clock, timers]},
+  // Of text only the type of the findings' messages, by which the compiler checks their holes.
+  core: {rooms: [], types: ['text'], packages: ['zod'], noNode: io, banned: [clock, timers]},
   text: {rooms: ['core'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
   config: {
     rooms: ['core', 'text'],

@@ -3,8 +3,8 @@
 import {hostOf, hostsOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {Finding, FindingLevel} from '../core/finding.ts';
-import type {Params, Text} from '../core/message.ts';
+import type {Finding, FindingArgs, FindingCode, FindingLevel} from '../core/finding.ts';
+import type {Text} from '../core/message.ts';
 import type {PlanResult, Stage, Step} from '../core/plan.ts';
 import type {Reading} from '../core/reading.ts';
 import type {PastOperation, RunProgress} from '../core/run-event.ts';
@@ -85,7 +85,12 @@ export function knownHosts(config: ClusterConfig, list: string, action: string):
   );
 }
 
-export type Make = (service: ServiceId, code: string, level: FindingLevel, params?: Params) => Finding;
+export type Make = <Code extends FindingCode>(
+  service: ServiceId,
+  code: Code,
+  level: FindingLevel,
+  ...params: FindingArgs<Code>
+) => Finding;
 
 /** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
 export type DrainKind = 'abrupt' | 'orderly';

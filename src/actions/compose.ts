@@ -3,7 +3,7 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
-import type {Finding} from '../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
 import {hostsAtOnce} from '../core/many.ts';
 import type {Text} from '../core/message.ts';
 import type {Operation} from '../core/operation.ts';
@@ -97,8 +97,12 @@ export function unfinished(snapshot: Snapshot, config: ClusterConfig, own = ''):
     : [objection('WorkUnfinished', {command: mark.replaceAll('+', ' --').replace('_', ' ')})];
 }
 
-export function objection(code: string, params: Finding['params'] = {}, where: Finding['where'] = 'cluster'): Finding {
-  return {code, level: 'critical', where, params};
+export function objection<Code extends FindingCode>(
+  code: Code,
+  params: FindingParams<Code>,
+  where: Finding['where'] = 'cluster',
+): Finding {
+  return asFinding({code, level: 'critical', where, params});
 }
 
 export function hostnames(machines: readonly {readonly hostname: HostName}[]): readonly HostName[] {

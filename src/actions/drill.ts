@@ -3,7 +3,7 @@
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {CanaryService, CanaryWay, DrillSpec, Predictions, StreamSpec} from '../core/drill/drill.ts';
-import type {Finding} from '../core/finding.ts';
+import {asFinding, type Finding, type Statement} from '../core/finding.ts';
 import {concat, type Text} from '../core/message.ts';
 import type {PlanResult, Step} from '../core/plan.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
@@ -248,8 +248,8 @@ function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContex
   return found;
 }
 
-function refusal(finding: Omit<Finding, 'level'>): PlanResult {
-  return {kind: 'refusal', findings: [{...finding, level: 'critical'}]};
+function refusal(finding: Statement & Omit<Finding, 'level' | keyof Statement>): PlanResult {
+  return {kind: 'refusal', findings: [asFinding({...finding, level: 'critical'})]};
 }
 
 function lossOf(definition: DrillDefinition): Text {

@@ -3,7 +3,7 @@
 import {isArbitrator} from '../cluster/mariadb.ts';
 import {servingNodes} from '../cluster/redis-cluster.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
+import {asFinding, type Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
@@ -215,7 +215,7 @@ export function drainEffects(
     const names = config.nodes.controllers.map(({hostname}) => hostname).join(', ');
     return [{code: 'PartUnknownHost', level: 'critical', where: host, params: {names}}];
   }
-  const make: Make = (service, code, level, params = {}) => ({code, level, where: host, service, params});
+  const make: Make = (service, code, level, ...[params = {}]) => asFinding({code, level, where: host, service, params});
   // The database first; an arbitrator is part of it too.
   const touched = [...new Set(['mariadb', ...managedServices] as const)].filter(
     (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),

@@ -2,8 +2,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-form.ts';
-import type {Finding} from '../core/finding.ts';
-import {applyOverrides} from '../core/finding.ts';
+import {applyOverrides, asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
@@ -113,8 +112,8 @@ function newestOf(past: readonly PastOperation[]): PastOperation | undefined {
   return past.toSorted((a, b) => b.at - a.at)[0];
 }
 
-function blocker(code: string, params: Finding['params']): Finding {
-  return {code, level: 'critical', where: 'cluster', params, overridable: true};
+function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
+  return asFinding({code, level: 'critical', where: 'cluster', params, overridable: true});
 }
 
 type Ask = (context: ActionContext<ActionInput>) => PlanResult;
@@ -185,6 +184,6 @@ export function planAcknowledge({input, past = []}: ActionContext<ActionInput>):
   };
 }
 
-function refused(code: string, params: Finding['params']): PlanResult {
-  return {kind: 'refusal', findings: [{code, level: 'critical', where: 'cluster', params}]};
+function refused<Code extends FindingCode>(code: Code, params: FindingParams<Code>): PlanResult {
+  return {kind: 'refusal', findings: [asFinding({code, level: 'critical', where: 'cluster', params})]};
 }

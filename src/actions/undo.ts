@@ -1,8 +1,7 @@
 // Undo: the ways back that a run's own plan names, in reverse order, for exactly the steps that changed something.
 
 import type {ActionInput} from '../core/action-form.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Params} from '../core/message.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import type {RunProgress} from '../core/run-event.ts';
 import {t} from '../text/phrases.ts';
@@ -69,7 +68,11 @@ function undoStages(plan: Plan, steps: readonly Step[]): readonly Stage[] {
     .reverse();
 }
 
-function refused(code: string, run: string, more: Params = {}): PlanResult {
-  const finding: Finding = {code, level: 'critical', where: 'cluster', params: {run, ...more}};
+function refused<Code extends FindingCode>(
+  code: Code,
+  run: string,
+  ...[more = {}]: FindingArgs<Code, 'run'>
+): PlanResult {
+  const finding: Finding = asFinding({code, level: 'critical', where: 'cluster', params: {run, ...more}});
   return {kind: 'refusal', findings: [finding]};
 }

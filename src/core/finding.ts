@@ -1,6 +1,7 @@
 // A Finding: one judged fact with a stable code, a level, its proof and its remedy. Its text comes from the message catalogue.
 
-import type {Params} from './message.ts';
+import type {FindingMessages} from '../text/findings.ts';
+import type {Holes, Params} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
@@ -54,14 +55,36 @@ export type Evidence = {
   readonly at?: Instant;
 };
 
-export type Finding = {
-  /** Stable, CamelCase: `GaleraSplitBrain`, `VipDuplicate`. Audit and acknowledgement key off it. */
-  readonly code: string;
+/** Stable, CamelCase: `GaleraSplitBrain`, `VipDuplicate`. Audit and acknowledgement key off it. Each has a message. */
+export type FindingCode = keyof FindingMessages;
+
+type OpenHoles<Code extends FindingCode, Given> = Exclude<Holes<FindingMessages[Code]['en']>, 'host' | Given>;
+
+/** Fills the holes of the code's message; `{host}` is always `where`. `Given`: those that a maker of findings fills itself. */
+export type FindingParams<Code extends FindingCode, Given = never> = Params &
+  Readonly<Record<OpenHoles<Code, Given>, Params[string]>>;
+
+/** The same as a last argument, which may be left out where there is no hole. */
+export type FindingArgs<Code extends FindingCode, Given = never> = [OpenHoles<Code, Given>] extends [never]
+  ? [params?: Params]
+  : [params: FindingParams<Code, Given>];
+
+/** The codes whose messages need no more than these. */
+export type CodeWith<Given> = {
+  [Code in FindingCode]: [OpenHoles<Code, Given>] extends [never] ? Code : never;
+}[FindingCode];
+
+/** A code with what its message needs. */
+export type Statement<Given = never> = {
+  [Code in FindingCode]: {readonly code: Code; readonly params: FindingParams<Code, Given>};
+}[FindingCode];
+
+export type Finding = Statement & Circumstances;
+
+type Circumstances = {
   readonly level: FindingLevel;
   readonly where: HostName | 'cluster';
   readonly service?: ServiceId;
-  /** Fills the holes of the code's message; `{host}` is always `where`. */
-  readonly params: Params;
   readonly evidence?: Evidence;
   /** Id of the action or command that helps. */
   readonly remedy?: string;
@@ -72,6 +95,11 @@ export type Finding = {
   /** Id of the incident that explains it. */
   readonly follows?: string;
 };
+
+/** Takes the holes for filled: in a maker whose own arguments have been held to the code, and for what was stored. */
+export function asFinding(finding: {readonly code: string; readonly params: Params} & Circumstances): Finding {
+  return finding as Finding;
+}
 
 /** Worst first, then by code and place, so that the same state always lists the same. */
 export function sortFindings(findings: readonly Finding[]): readonly Finding[] {

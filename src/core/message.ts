@@ -151,13 +151,20 @@ export function fill(message: Message, language: Language, params: Params = {}):
 
 // Catalogues whose holes the compiler checks: English and Korean have the same ones, and every call fills them.
 
-type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes<Rest> : never;
+export type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes<Rest> : never;
 type IfSameHoles<En, Ko, Then> = [Holes<En>, Holes<Ko>] extends [Holes<Ko>, Holes<En>] ? Then : never;
 
 /** The rest of a call's arguments: a value for each hole of the template. */
 export type ParamsOf<Template> = [Holes<Template>] extends [never]
   ? [Params?]
   : [Params & Readonly<Record<Holes<Template>, Params[string]>>];
+
+/** A catalogue by ids, as it is. */
+export function defineMessages<const Table extends Messages>(
+  table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
+): Table {
+  return table;
+}
 
 /** A catalogue by ids, as the function that says one of its texts. */
 export function defineTexts<const Table extends Messages>(

@@ -8,7 +8,7 @@ import {redisVotes, witnessOf} from '../cluster/presence.ts';
 import {slurmView} from '../cluster/slurm.ts';
 import {controllersOf} from '../config/order.ts';
 import type {GlusterFacts} from '../core/facts/services.ts';
-import type {Finding} from '../core/finding.ts';
+import {asFinding, type CodeWith, type Finding} from '../core/finding.ts';
 import {joinTexts, type Text} from '../core/message.ts';
 import {seenValue} from '../core/reading.ts';
 import {countingServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
@@ -37,8 +37,8 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.says} (${vote.saw})`).join('\n');
   const params = {error: reading.error.what, peers: [...new Set(votes.map((vote) => vote.by))].join(', ')};
   const evidence = {command: `ssh ${host}`, raw: `${reading.error.what}\n${raw}`.trim(), at: reading.at};
-  const of = (code: string, level: Finding['level']): readonly Finding[] => [
-    {code, level, where: host, service: 'host', params, evidence},
+  const of = (code: CodeWith<keyof typeof params>, level: Finding['level']): readonly Finding[] => [
+    asFinding({code, level, where: host, service: 'host', params, evidence}),
   ];
   if (presence === 'lost') return of('ControllerLost', 'warning');
   if (presence === 'alive') return of('ManagementPathLost', 'warning');

@@ -1,6 +1,6 @@
 // Alerts: verdicts that got worse. Each stays until somebody has said that it was seen, and what is known about it.
 
-import {type CellLevel, compareLevels, type Finding, type Level} from '../core/finding.ts';
+import {asFinding, type CellLevel, compareLevels, type Finding, type Level} from '../core/finding.ts';
 import {alarmsBetween} from '../core/incident.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
@@ -75,7 +75,7 @@ function alertOf(subject: AlertSubject, from: Level, level: Level, {at, findings
   };
 }
 
-const noFinding: Finding = {code: '', level: 'info', where: 'cluster', params: {}};
+const noFinding = asFinding({code: '', level: 'info', where: 'cluster', params: {}});
 
 /** The alerts with one more. What is as bad again while nobody has acknowledged it is the same alert once more. */
 export function withAlert(alerts: readonly Alert[], alert: Alert): readonly Alert[] {

@@ -1,7 +1,7 @@
 // The message catalogue: turns a finding's code and parameters into a sentence, in English or Korean.
 
 import type {Finding} from '../core/finding.ts';
-import {fill, type Language, type Messages, Phrase} from '../core/message.ts';
+import {fill, type Language, type Messages, type Params, Phrase} from '../core/message.ts';
 import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/galera.ts';
 import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
 import {hostMessages} from './findings/host.ts';
@@ -14,7 +14,7 @@ import {slurmMessages} from './findings/slurm.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';
 
-export const catalogue: Messages = {
+const messages = {
   ...hostMessages,
   ...glusterMessages,
   ...galeraMessages,
@@ -36,8 +36,16 @@ export const catalogue: Messages = {
   ...lifecycleMessages,
 };
 
+export type FindingMessages = typeof messages;
+
+/** By any code: what was stored may have one that is no longer made. */
+export const catalogue: Messages = messages;
+
 /** The finding as a sentence. A code without a message prints its code and parameters. */
-export function findingText(finding: Finding, language: Language = 'en'): string {
+export function findingText(
+  finding: {readonly code: string; readonly where: string; readonly params: Params},
+  language: Language = 'en',
+): string {
   const message = catalogue[finding.code];
   if (message === undefined) return `${finding.code} ${JSON.stringify(finding.params)}`;
   return fill(message, language, {host: finding.where, ...finding.params});

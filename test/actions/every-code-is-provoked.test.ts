@@ -8,7 +8,7 @@ import {catalogue} from '../../src/text/findings.ts';
 const root = resolve(import.meta.dirname, '../..');
 
 /** These look at the catalogue and provoke nothing. */
-const lookers = ['every-code-is-provoked.test.ts', 'every-refusal-has-words.test.ts', 'messages.test.ts'];
+const lookers = ['every-code-is-provoked.test.ts', 'overrides-are-told.test.ts', 'messages.test.ts'];
 
 function texts(directory: string): readonly string[] {
   return readdirSync(join(root, directory), {recursive: true, encoding: 'utf8'})

@@ -2,10 +2,11 @@
 
 import {expect, it} from 'vitest';
 import {resultsOf, testsText} from '../../src/cli/test.ts';
-import type {Finding} from '../../src/core/finding.ts';
+import {asFinding, type Finding} from '../../src/core/finding.ts';
 import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/core/run-event.ts';
 
-const note = (code: string, test: string): Finding => ({code, level: 'info', where: 'cluster', params: {test}});
+const note = (code: string, test: string): Finding =>
+  asFinding({code, level: 'info', where: 'cluster', params: {test}});
 
 /** A run that has ended, told by its events: one step a test. */
 function ended(results: Readonly<Record<string, StepResult>>, notes: readonly Finding[]): RunProgress {

@@ -2,6 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
+import {asFinding} from '../../src/core/finding.ts';
 import {galeraMessages} from '../../src/text/findings/galera.ts';
 import {glusterMessages} from '../../src/text/findings/gluster.ts';
 import {hostMessages} from '../../src/text/findings/host.ts';
@@ -30,9 +31,9 @@ describe('the rules behind findings', () => {
   });
 
   it('are told in the language that was chosen; a finding without one says it itself', () => {
-    const finding = {code: 'GaleraDonor', level: 'warning', where: 'server1', params: {}} as const;
+    const finding = {code: 'GaleraDonor', level: 'warning', where: 'server1', params: {state: 'Donor'}} as const;
     expect(ruleText(finding, 'ko')).toMatch(/도너|Donor/);
-    expect(ruleText({...finding, code: 'NoSuchCode'}, 'en')).toBeUndefined();
+    expect(ruleText(asFinding({...finding, code: 'NoSuchCode'}), 'en')).toBeUndefined();
   });
 
   it('are there for every finding that a judge can make: the evidence screen never shows one without', () => {

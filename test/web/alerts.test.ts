@@ -2,6 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {galeraVotes} from '../../src/cluster/presence.ts';
+import {asFinding} from '../../src/core/finding.ts';
 import {IncidentTracker} from '../../src/incidents/tracker.ts';
 import {Notifier} from '../../src/web/alerts/notifier.ts';
 import {bareSnapshot, configOf, running, seen, withReadings} from '../actions/support/cluster.ts';
@@ -15,7 +16,7 @@ async function sent({alerts = {}, silenced = false, broken = '', kind = 'control
   const incidents = (told.incidents ?? [])
     .slice(0, 1)
     .map((each) => ({...each, kind: kind as never, confirmed: true, level: 'warning' as const}));
-  const findings = told.findings.map((each) => (each.heads && headsNow ? {...each, code: headsNow} : each));
+  const findings = told.findings.map((each) => (each.heads && headsNow ? asFinding({...each, code: headsNow}) : each));
   const config = configOf(3, {alerts: {channels: [{type: 'email'}], ...alerts}});
   const hosts = ['server1', 'server2'];
   const messages: string[] = [];

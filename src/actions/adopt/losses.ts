@@ -9,7 +9,7 @@ import {
   presetSlurmSettings,
 } from '../../config/slurm-options.ts';
 import {type InventoryFacts, redisDirective, takeoverFolder} from '../../core/facts/host.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
 import {fewOf} from '../../core/quantity.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
@@ -22,19 +22,23 @@ import {processTracking, scriptKeeping, slurmConf} from '../slurm/conf.ts';
 import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
 
 /** One finding for all of `items`, none where there is none. A loss can be accepted by --override, an obstacle cannot. */
-function finding(kind: 'obstacle' | 'loss' | 'note', code: string, items: readonly string[]): readonly Finding[] {
+function finding(
+  kind: 'obstacle' | 'loss' | 'note',
+  code: CodeWith<'list'>,
+  items: readonly string[],
+): readonly Finding[] {
   const all = [...new Set(items)];
   const list = fewOf(all, 40);
   return all.length === 0
     ? []
     : [
-        {
+        asFinding({
           code,
           level: kind === 'note' ? 'warning' : 'critical',
           where: 'cluster',
           params: {list},
           ...(kind === 'loss' && {overridable: true}),
-        },
+        }),
       ];
 }
 

@@ -20,8 +20,8 @@ export const snapshotTimeoutMs = 72 * 3_600_000;
 /** A controller that can work on the repository now, or why none can. */
 export function archivist({snapshot, config}: ActionContext<object>): HostName | Finding {
   const hosts = archivists(config);
-  if (hosts.length === 0) return objection('BackupNoRepository');
-  return upToDate(snapshot, config).find((host) => hosts.includes(host)) ?? objection('BackupNowhere');
+  if (hosts.length === 0) return objection('BackupNoRepository', {});
+  return upToDate(snapshot, config).find((host) => hosts.includes(host)) ?? objection('BackupNowhere', {});
 }
 
 export function planEverything(context: ActionContext<ActionInput>): PlanResult {

@@ -124,7 +124,7 @@ export function planClusterRestore(context: Context): PlanResult {
   const from = snapshotOf(input);
   const hosts = archivists(config);
   const [first] = hosts;
-  if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository')]};
+  if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository', {})]};
   const setup = planSetup({...context, input: allPhases}, restoreMark);
   if (setup.kind !== 'plan') return setup;
   const head = {
@@ -158,7 +158,7 @@ export function planClusterRestore(context: Context): PlanResult {
     };
   }
   if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
-    return {kind: 'refusal', findings: [objection('RestoreNotBare')]};
+    return {kind: 'refusal', findings: [objection('RestoreNotBare', {})]};
   return fromBundle(
     {
       ...head,

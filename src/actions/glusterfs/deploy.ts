@@ -5,7 +5,7 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import {can} from '../../core/capabilities.ts';
 import type {Distribution} from '../../core/distribution.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -180,13 +180,13 @@ function rebuiltControllers(snapshot: Snapshot, config: ClusterConfig): readonly
     .map((host) => finding('GlusterControllerRebuilt', host, {volume: volume_name}));
 }
 
-function finding(
-  code: string,
+function finding<Code extends FindingCode>(
+  code: Code,
   where: HostName | 'cluster',
-  params: Finding['params'],
+  params: FindingParams<Code>,
   level: 'critical' | 'warning' = 'critical',
 ): Finding {
-  return {code, level, where, service: 'glusterfs', params};
+  return asFinding({code, level, where, service: 'glusterfs', params});
 }
 
 const stages = {

@@ -1,8 +1,7 @@
 // The Gluster volume as its operations see it: its bricks as a table, or the reason why nothing can be done.
 
 import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Params} from '../../core/message.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
@@ -18,8 +17,12 @@ export type Seen = {readonly volume: Volume; readonly askedOf: HostName};
 export const healTimeoutMs = 3_600_000;
 
 /** A finding that stands against an operation on the volume. */
-export function blocker(code: string, where: HostName | 'cluster', params: Params = {}): Finding {
-  return {code, level: 'critical', where, service: 'glusterfs', params};
+export function blocker<Code extends FindingCode>(
+  code: Code,
+  where: HostName | 'cluster',
+  ...[params = {}]: FindingArgs<Code>
+): Finding {
+  return asFinding({code, level: 'critical', where, service: 'glusterfs', params});
 }
 
 /** The volume as its vantage told it, or why it cannot be worked on. */

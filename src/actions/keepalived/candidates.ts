@@ -6,8 +6,8 @@ import {serves} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {KeepalivedFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Params, Text} from '../../core/message.ts';
+import {asFinding, type Finding, type Statement} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -24,41 +24,34 @@ export function candidateFindings(
   config: ClusterConfig,
 ): readonly Finding[] {
   const where = controller.hostname;
-  const blocker = (code: string, params: Params): Finding => ({
-    code,
-    level: 'critical',
-    where,
-    service: 'keepalived',
-    params,
-  });
-  if (facts === null) return [blocker('VipTargetUnseen', {why: unseen ?? '?'})];
-  const findings = [
-    ...daemonBlockers(facts).map(([code, params]) => blocker(code, params)),
-    ...(controller.services.mariadb ? databaseBlockers(where, snapshot) : []).map((state) =>
-      blocker('VipTargetDatabase', {state}),
-    ),
-    ...(controller.services.glusterfs ? mountBlockers(where, snapshot) : []).map((state) =>
-      blocker('VipTargetMount', {state}),
-    ),
-    ...hostBlockers(where, snapshot, config).map(([code, params]) => blocker(code, params)),
-  ];
-  return findings;
+  const reasons: readonly Statement[] =
+    facts === null
+      ? [{code: 'VipTargetUnseen', params: {why: unseen ?? '?'}}]
+      : [
+          ...daemonBlockers(facts),
+          ...(controller.services.mariadb ? databaseBlockers(where, snapshot) : []).map(
+            (state) => ({code: 'VipTargetDatabase', params: {state}}) as const,
+          ),
+          ...(controller.services.glusterfs ? mountBlockers(where, snapshot) : []).map(
+            (state) => ({code: 'VipTargetMount', params: {state}}) as const,
+          ),
+          ...hostBlockers(where, snapshot, config),
+        ];
+  return reasons.map(({code, params}) => asFinding({code, level: 'critical', where, service: 'keepalived', params}));
 }
 
-type Reason = readonly [code: string, params: Params];
-
-function daemonBlockers(facts: KeepalivedFacts): readonly Reason[] {
+function daemonBlockers(facts: KeepalivedFacts): readonly Statement[] {
   const {unit, vrrpState, maintenance, checks} = facts;
   const failing = Object.entries(checks).flatMap(([name, passes]) => (passes ? [] : [name]));
   return [
-    ...(unit.active === 'active' ? [] : [['VipTargetDaemon', {state: unit.active}] as const]),
+    ...(unit.active === 'active' ? [] : [{code: 'VipTargetDaemon', params: {state: unit.active}} as const]),
     ...(maintenance === null
       ? []
-      : [['VipTargetMaintenance', {owner: maintenance.owner, reason: maintenance.reason}] as const]),
+      : [{code: 'VipTargetMaintenance', params: {owner: maintenance.owner, reason: maintenance.reason}} as const]),
     ...(unit.active === 'active' && maintenance === null && vrrpState !== 'BACKUP' && vrrpState !== 'MASTER'
-      ? [['VipTargetState', {state: vrrpState ?? '?'}] as const]
+      ? [{code: 'VipTargetState', params: {state: vrrpState ?? '?'}} as const]
       : []),
-    ...failing.map((name) => ['VipTargetCheck', {name}] as const),
+    ...failing.map((name) => ({code: 'VipTargetCheck', params: {name}}) as const),
   ];
 }
 
@@ -92,17 +85,21 @@ function mountBlockers(host: string, snapshot: Snapshot): readonly Text[] {
   }
 }
 
-function hostBlockers(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly Reason[] {
+function hostBlockers(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly Statement[] {
   const facts = seenValue(readingOf(snapshot, 'host', host));
   if (facts === undefined) return [];
   const skew = Math.abs(facts.clockOffsetMs ?? 0);
   return [
-    ...facts.disks.flatMap(({path, usedBytes, sizeBytes, readOnly}): readonly Reason[] => {
+    ...facts.disks.flatMap(({path, usedBytes, sizeBytes, readOnly}): readonly Statement[] => {
       const percent = sizeBytes === 0 ? 0 : Math.round((100 * usedBytes) / sizeBytes);
-      if (readOnly) return [['VipTargetDisk', {path, state: t('read-only')}]];
-      return percent >= thresholds.disk_critical_percent ? [['VipTargetDisk', {path, state: `${percent} %`}]] : [];
+      if (readOnly) return [{code: 'VipTargetDisk', params: {path, state: t('read-only')}}];
+      return percent >= thresholds.disk_critical_percent
+        ? [{code: 'VipTargetDisk', params: {path, state: `${percent} %`}}]
+        : [];
     }),
-    ...(skew >= thresholds.clock_skew_critical_ms ? [['VipTargetClock', {ms: Math.round(skew)}] as const] : []),
+    ...(skew >= thresholds.clock_skew_critical_ms
+      ? [{code: 'VipTargetClock', params: {ms: Math.round(skew)}} as const]
+      : []),
   ];
 }
 

@@ -3,7 +3,7 @@
 import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -154,8 +154,8 @@ export function planBackup({snapshot, config}: ActionContext<object>): PlanResul
   };
 }
 
-function about(code: string, level: Finding['level'], params: Finding['params']): Finding {
-  return {code, level, where: 'cluster', service: 'mariadb', params};
+function about<Code extends FindingCode>(code: Code, level: Finding['level'], params: FindingParams<Code>): Finding {
+  return asFinding({code, level, where: 'cluster', service: 'mariadb', params});
 }
 
 // restore: brings databases back as they were in a copy, on the running cluster, after a copy of what is there now.
@@ -252,8 +252,8 @@ function writersOf(snapshot: Snapshot, config: ClusterConfig): readonly HostName
     .filter((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
 }
 
-function blocker(code: string, params: Finding['params']): Finding {
-  return {code, level: 'critical', where: 'cluster', service: 'mariadb', params};
+function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
+  return asFinding({code, level: 'critical', where: 'cluster', service: 'mariadb', params});
 }
 
 function argsOf({name}: Copy, database: string | undefined): readonly string[] {

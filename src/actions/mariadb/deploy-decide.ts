@@ -13,7 +13,7 @@ import {
   primarySides,
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -185,7 +185,11 @@ const remedied = new Set([
   'GaleraForeignData',
 ]);
 
-function finding(code: string, where: HostName | 'cluster', params: Finding['params']): Finding {
+function finding<Code extends FindingCode>(
+  code: Code,
+  where: HostName | 'cluster',
+  params: FindingParams<Code>,
+): Finding {
   const remedy = remedied.has(code) ? {remedy: 'bootstrap-galera'} : {};
-  return {code, level: 'critical', where, service: 'mariadb', params, ...remedy};
+  return asFinding({code, level: 'critical', where, service: 'mariadb', params, ...remedy});
 }

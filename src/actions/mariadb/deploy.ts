@@ -4,7 +4,7 @@ import {galeraEvidence, galeraName} from '../../cluster/galera-bootstrap/evidenc
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {isReservedDatabaseUser} from '../../core/quoting.ts';
@@ -193,8 +193,8 @@ export function reservedAccount(config: ClusterConfig): readonly Finding[] {
   return [{...note('DatabaseUserReserved', {user: config.database.user}), level: 'critical'}];
 }
 
-function note(code: string, params: Finding['params']): Finding {
-  return {code, level: 'warning', where: 'cluster', service: 'mariadb', params};
+function note<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
+  return asFinding({code, level: 'warning', where: 'cluster', service: 'mariadb', params});
 }
 
 const stages = {

@@ -180,7 +180,7 @@ function objections(
     !isRebuilt &&
     controllerNamed(config, newcomer ?? leaver ?? '')?.services.redis
   )
-    found.push(objection('MembersRedisCluster'));
+    found.push(objection('MembersRedisCluster', {}));
   if (leaver !== undefined && surveyOf(snapshot, leaver) === undefined) {
     const isReceived = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[leaver]);
     const votes = primary.length + (arbitratorOf(config) === undefined ? 0 : 1);

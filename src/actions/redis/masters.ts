@@ -4,8 +4,8 @@ import {isLinked, isReplica, namedHost, type RedisHost, redisHosts, sentinelView
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {RedisInstanceFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Params, Text} from '../../core/message.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -59,13 +59,14 @@ export function promotable(
 
 /** Everything that keeps a replica from being promoted without loss, not only the first. */
 export function replicaBlockers(node: RedisNode, master: RedisNode, lagBytes: number): readonly Finding[] {
-  const blocker = (code: string, params: Params): Finding => ({
-    code,
-    level: 'critical',
-    where: node.host,
-    service: 'redis',
-    params,
-  });
+  const blocker = <Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding =>
+    asFinding({
+      code,
+      level: 'critical',
+      where: node.host,
+      service: 'redis',
+      params,
+    });
   if (node.facts === null) return [blocker('RedisTargetUnseen', {why: node.why ?? '?'})];
   const info = infoOf(node);
   if (info === null) return [blocker('RedisTargetSilent', {})];

@@ -2,7 +2,7 @@
 
 import {type ClusterNode, mastersOf, replicasOf, servingNodes} from '../../cluster/redis-cluster.ts';
 import {controllersOf} from '../../config/order.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {joinTexts} from '../../core/message.ts';
 import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -165,8 +165,12 @@ export function swapStep({master, replica}: Swap, stage: string): Step {
   });
 }
 
-function blocker(code: string, where: HostName | 'cluster', params: Finding['params']): Finding {
-  return {code, level: 'critical', where, service: 'redis', params};
+function blocker<Code extends FindingCode>(
+  code: Code,
+  where: HostName | 'cluster',
+  params: FindingParams<Code>,
+): Finding {
+  return asFinding({code, level: 'critical', where, service: 'redis', params});
 }
 
 function unfit({replica}: Swap): readonly Finding[] {

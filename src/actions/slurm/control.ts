@@ -2,8 +2,8 @@
 
 import {hostNamed, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Params, Text} from '../../core/message.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -63,13 +63,14 @@ export function unresponsiveControllers(control: SlurmControl): readonly HostNam
 
 /** Every unmet condition: answers pings, the same state read there, the same configuration and key, a clock that agrees. */
 export function standbyBlockers(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
-  const blocker = (code: string, params: Params = {}): Finding => ({
-    code,
-    level: 'critical',
-    where: host,
-    service: 'slurm',
-    params,
-  });
+  const blocker = <Code extends FindingCode>(code: Code, ...[params = {}]: FindingArgs<Code>): Finding =>
+    asFinding({
+      code,
+      level: 'critical',
+      where: host,
+      service: 'slurm',
+      params,
+    });
   const node = control.nodes.find((each) => each.host === host);
   if (node === undefined || !control.order.includes(host))
     return [blocker('SlurmTargetUnknown', {names: control.order.join(', ')})];

@@ -4,7 +4,7 @@ import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
 import {goneSlurmKeys, shownVersion} from '../../core/capabilities.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import {type Content, maskContent} from '../../core/secret.ts';
@@ -222,14 +222,14 @@ export function gpuNotes(
   tracking: Tracking,
 ): readonly Finding[] {
   const about = (
-    code: string,
+    code: CodeWith<'nodes'>,
     level: Finding['level'],
     is: (node: ComputeNodeConfig) => boolean,
   ): readonly Finding[] => {
     const names = nodes.filter((node) => hasGpus(node) && is(node)).map(({hostname}) => hostname);
     return names.length === 0
       ? []
-      : [{code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}}];
+      : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}})];
   };
   return [
     ...about('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),

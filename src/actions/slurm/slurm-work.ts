@@ -136,10 +136,10 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
   const findings: readonly Finding[] = [
     ...config.nodes.controllers
       .filter(({hostname}) => named.includes(hostname))
-      .map(({hostname}) => ({...base, code: 'SlurmRebootOfController', where: hostname})),
+      .map(({hostname}) => ({...base, code: 'SlurmRebootOfController', where: hostname}) as const),
     ...(slurmView({snapshot, config}).hosts.some(({facts}) => facts?.conf?.reboots)
       ? []
-      : [{...base, code: 'SlurmNoRebootProgram', where: 'cluster'}]),
+      : [{...base, code: 'SlurmNoRebootProgram', where: 'cluster'} as const]),
   ];
   if (findings.length > 0) return {kind: 'refusal', findings};
   return work(context, {

@@ -4,7 +4,7 @@ import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -310,8 +310,8 @@ type Wish = {readonly account: string | null; readonly words: readonly string[];
 
 /** What a visit can do here, as words of its command, and what of it stays or is not tried, as a note. */
 function wishOf(config: ClusterConfig, account: string): Wish {
-  const note = (code: string, params: Readonly<Record<string, string | number>>): Finding => {
-    return {code, level: 'info', where: 'cluster', service: 'web', params: {test: 'web', ...params}};
+  const note = <Code extends FindingCode>(code: Code, params: FindingParams<Code, 'test'>): Finding => {
+    return asFinding({code, level: 'info', where: 'cluster', service: 'web', params: {test: 'web', ...params}});
   };
   if (controllersOf(config, 'glusterfs').length === 0) {
     return {account: null, words: [], note: note('TestWebPartly', {})};

@@ -4,6 +4,7 @@ import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
+import {asFinding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
 import {causeKinds, incidentStages, retainedIncidents, withIncidents} from '../../core/incident.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
@@ -64,12 +65,14 @@ async function readIfThere(path: string): Promise<string> {
 const levels = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const params = z.record(z.string(), z.union([z.custom<Text>(isText), z.number()]));
 const acknowledgement = z.object({by: z.string(), at: z.number(), comment: z.string()});
-const finding = z.object({
-  code: z.string(),
-  level: z.enum(['ok', 'warning', 'critical', 'unknown', 'info']),
-  where: z.string(),
-  params,
-});
+const finding = z
+  .object({
+    code: z.string(),
+    level: z.enum(['ok', 'warning', 'critical', 'unknown', 'info']),
+    where: z.string(),
+    params,
+  })
+  .transform(asFinding);
 const subject = z.enum(['cluster', ...services]);
 const alert = z.object({
   id: z.string(),

@@ -3,7 +3,7 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraFacts, GaleraRecoveryFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
@@ -164,14 +164,14 @@ export function joinBlockers(
 ): readonly Finding[] {
   const own = historyOf(facts);
   const cluster = primary.map((node) => historyOf(node.facts)).find((uuid) => uuid !== undefined);
-  if (facts.grastate === 'malformed') return [finding('GaleraGrastateMalformed', host, {}, 'bootstrap-galera')];
+  if (facts.grastate === 'malformed') return [galeraFinding('GaleraGrastateMalformed', host, {}, 'bootstrap-galera')];
   if (own === undefined) return strangeData({host, facts, kind: 'seen'}, primary);
   if (own !== cluster)
-    return [finding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, chooses)];
+    return [galeraFinding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, chooses)];
   const committed = furthest(primary);
   // Galera would abort its start, and whoever forces it throws those commits away.
   return committed >= 0n && reached > committed
-    ? [finding('GaleraAheadOfCluster', host, {own: String(reached), cluster: String(committed)}, chooses)]
+    ? [galeraFinding('GaleraAheadOfCluster', host, {own: String(reached), cluster: String(committed)}, chooses)]
     : [];
 }
 
@@ -189,11 +189,7 @@ const chooses = 'resolve-split-brain';
 function strangeData({host, facts}: SeenNode, primary: readonly SeenNode[]): readonly Finding[] {
   const shared = new Set(primary.flatMap((node) => node.facts.databases ?? []));
   const strange = (facts.databases ?? []).filter((name) => !shared.has(name));
-  return strange.length > 0 ? [finding('GaleraForeignData', host, {databases: strange.join(', ')})] : [];
-}
-
-function finding(code: string, where: string, params: Finding['params'], remedy?: string): Finding {
-  return {code, level: 'critical', where, service: 'mariadb', params, ...(remedy === undefined ? {} : {remedy})};
+  return strange.length > 0 ? [galeraFinding('GaleraForeignData', host, {databases: strange.join(', ')})] : [];
 }
 
 // The name that Galera's servers know their cluster by.
@@ -273,13 +269,20 @@ export function caseOf(
 }
 
 /** A finding that stands against a bootstrap. */
-export function galeraFinding(
-  code: string,
+export function galeraFinding<Code extends FindingCode>(
+  code: Code,
   where: HostName | 'cluster',
-  params: Finding['params'],
+  params: FindingParams<Code>,
   remedy?: string,
 ): Finding {
-  return {code, level: 'critical', where, service: 'mariadb', params, ...(remedy === undefined ? {} : {remedy})};
+  return asFinding({
+    code,
+    level: 'critical',
+    where,
+    service: 'mariadb',
+    params,
+    ...(remedy === undefined ? {} : {remedy}),
+  });
 }
 
 /** The same, where an operator may take it upon himself by `--override CODE:HOST`. */

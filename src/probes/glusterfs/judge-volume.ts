@@ -5,7 +5,14 @@ import {witnessOf} from '../../cluster/presence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
-import type {Evidence, Finding, FindingLevel} from '../../core/finding.ts';
+import {
+  asFinding,
+  type Evidence,
+  type Finding,
+  type FindingCode,
+  type FindingLevel,
+  type FindingParams,
+} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -139,14 +146,14 @@ function optionFindings(volume: Volume): readonly Finding[] {
   return wrong;
 }
 
-function found(
-  code: string,
+function found<Code extends FindingCode>(
+  code: Code,
   level: FindingLevel,
   where: HostName | 'cluster',
-  params: Finding['params'],
+  params: FindingParams<Code>,
   remedy?: string,
 ): Finding {
-  return {code, level, where, service: 'glusterfs', params, ...(remedy === undefined ? {} : {remedy})};
+  return asFinding({code, level, where, service: 'glusterfs', params, ...(remedy === undefined ? {} : {remedy})});
 }
 
 // Bricks that the vantage could not tell of: their own controllers and the peers are asked instead.

@@ -14,7 +14,7 @@ import {
 } from '../../cluster/glusterfs.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {GlusterFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
@@ -68,8 +68,8 @@ function pairFindings(
     command: 'gluster pool list',
     raw: `${a} sees ${b}: ${matrix.see(a, b)}\n${b} sees ${a}: ${matrix.see(b, a)}`,
   };
-  const make = (code: string, level: Finding['level']): readonly Finding[] => [
-    {code, level, where: b, service: 'glusterfs', params: {peer: a}, evidence, remedy: 'start'},
+  const make = (code: CodeWith<'peer'>, level: Finding['level']): readonly Finding[] => [
+    asFinding({code, level, where: b, service: 'glusterfs', params: {peer: a}, evidence, remedy: 'start'}),
   ];
   if (matrix.see(a, b) === 'absent' || matrix.see(b, a) === 'absent') return make('GlusterPeerMissing', 'critical');
   // Two daemons are not asked at the same instant: while a link goes or comes back they differ for a moment.
@@ -96,6 +96,13 @@ function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[]
 
 /** The write check runs every 10 s and may take 5: three missed ones are a trouble. */
 const writeCheckWarningSeconds = 35;
+
+type MountFinding = <Code extends FindingCode>(
+  code: Code,
+  level: Finding['level'],
+  params: FindingParams<Code, 'path'>,
+  raw: string,
+) => Finding;
 
 export function memberFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
   return [
@@ -124,9 +131,17 @@ function selfHealFindings(input: JudgeInput, host: HostName, facts: GlusterFacts
 
 function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
   const path = input.config.storage.gluster.mount_point;
-  const finding = (code: string, level: Finding['level'], params: Finding['params'], raw: string): Finding => {
+  const finding: MountFinding = (code, level, params, raw) => {
     const evidence = {command: 'grep /proc/mounts; stat -f', raw};
-    return {code, level, where: host, service: 'glusterfs', params: {path, ...params}, evidence, remedy: 'start'};
+    return asFinding({
+      code,
+      level,
+      where: host,
+      service: 'glusterfs',
+      params: {path, ...params},
+      evidence,
+      remedy: 'start',
+    });
   };
   if (facts.mount === null)
     return [finding('GlusterMountMissing', slurmRunsOn(input, host) ? 'critical' : 'warning', {}, 'not mounted')];
@@ -149,20 +164,13 @@ function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): 
 }
 
 /** L17: mount.glusterfs asks one server for the volume's shape; the others only if it is told their names (mount.glusterfs(8)). */
-function oneServer(
-  {config}: JudgeInput,
-  {fstabOptions = ''}: GlusterFacts,
-  finding: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
-): readonly Finding[] {
+function oneServer({config}: JudgeInput, {fstabOptions = ''}: GlusterFacts, finding: MountFinding): readonly Finding[] {
   const alone = config.nodes.controllers.filter(({services}) => services.glusterfs).length < 2;
   if (alone || fstabOptions === '' || /(^|,)backup-?volfile-servers?=/.test(fstabOptions)) return [];
   return [finding('GlusterMountOneServer', 'info', {}, fstabOptions)];
 }
 
-function writeCheckFindings(
-  facts: GlusterFacts,
-  finding: (code: string, level: Finding['level'], params: Finding['params'], raw: string) => Finding,
-): readonly Finding[] {
+function writeCheckFindings(facts: GlusterFacts, finding: MountFinding): readonly Finding[] {
   const age = facts.writeCheckAgeSeconds;
   if (age === null || age < writeCheckWarningSeconds) return [];
   const level = mountFault(facts)?.kind === 'refuses-writes' ? 'critical' : 'warning';

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -34,14 +34,14 @@ export function unitFindings(host: HostName, facts: HostFacts): readonly Finding
   ];
 }
 
-function found(
-  code: string,
+function found<Code extends FindingCode>(
+  code: Code,
   level: Finding['level'],
   where: HostName,
-  params: Finding['params'],
+  params: FindingParams<Code>,
   remedy: string | undefined,
 ): Finding {
-  return {code, level, where, service: 'host', params, ...(remedy === undefined ? {} : {remedy})};
+  return asFinding({code, level, where, service: 'host', params, ...(remedy === undefined ? {} : {remedy})});
 }
 
 // Judges filesystems: how full, how many inodes, read-only (X8, docs/services.md#cross-service-rules).
@@ -91,8 +91,20 @@ function inodeFindings(config: ClusterConfig, host: HostName, disk: DiskFacts): 
   return [finding('InodesFilling', level, host, {path: disk.path, percent})];
 }
 
-function finding(code: string, level: Finding['level'], where: HostName, params: Finding['params']): Finding {
-  return {code, level, where, service: 'host', params, evidence: {command: 'df -B1', raw: `${JSON.stringify(params)}`}};
+function finding<Code extends FindingCode>(
+  code: Code,
+  level: Finding['level'],
+  where: HostName,
+  params: FindingParams<Code>,
+): Finding {
+  return asFinding({
+    code,
+    level,
+    where,
+    service: 'host',
+    params,
+    evidence: {command: 'df -B1', raw: `${JSON.stringify(params)}`},
+  });
 }
 
 // Judges the clocks: slurmctld's protection against two controllers in control compares wall clocks.

@@ -2,7 +2,14 @@
 
 import {evidenceOf, isSettled, type VipHost, type VipView, vipView} from '../../cluster/keepalived.ts';
 import type {KeepalivedFacts, KeepalivedSetup} from '../../core/facts/services.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {
+  asFinding,
+  type Finding,
+  type FindingCode,
+  type FindingLevel,
+  type FindingParams,
+  type Statement,
+} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import type {Cell} from '../../core/verdict.ts';
@@ -33,8 +40,8 @@ export function judgeOwnership(input: JudgeInput, view: VipView): readonly Findi
   return [...odd, ...judgeNeighbours(input, view)];
 }
 
-function clusterFinding(view: VipView, given: Pick<Finding, 'code' | 'level' | 'params' | 'remedy'>): Finding {
-  return {...given, where: 'cluster', service: 'keepalived', evidence: evidenceOf(view)};
+function clusterFinding(view: VipView, given: Statement & Pick<Finding, 'level' | 'remedy'>): Finding {
+  return asFinding({...given, where: 'cluster', service: 'keepalived', evidence: evidenceOf(view)});
 }
 
 /** During a takeover nobody holds it for a moment; what stays, or cannot end because nobody is able to take it, is an outage. */
@@ -188,9 +195,9 @@ function judgeDaemon(view: VipView, host: VipHost): readonly Finding[] {
   const {facts} = host;
   if (facts === null) return [];
   const found: Finding[] = [];
-  const report = (code: string, level: Finding['level'], params: Finding['params'] = {}, remedy?: string): void => {
+  const report: Report = (code, level, params, remedy) => {
     const base = {code, level, where: host.host, service: 'keepalived', params, evidence: evidenceOf(view)} as const;
-    found.push(remedy === undefined ? base : {...base, remedy});
+    found.push(asFinding(remedy === undefined ? base : {...base, remedy}));
   };
   if (!isRunning(facts.unit)) report('KeepalivedDown', 'warning', {state: facts.unit.active}, 'start');
   else reportState(facts, report);
@@ -204,7 +211,12 @@ function judgeDaemon(view: VipView, host: VipHost): readonly Finding[] {
   return found;
 }
 
-type Report = (code: string, level: Finding['level'], params?: Finding['params']) => void;
+type Report = <Code extends FindingCode>(
+  code: Code,
+  level: Finding['level'],
+  params: FindingParams<Code>,
+  remedy?: string,
+) => void;
 
 /** What a running daemon says of itself. A maintenance flag puts it into FAULT on purpose and has a finding of its own. */
 function reportState(facts: KeepalivedFacts, report: Report): void {
@@ -215,7 +227,7 @@ function reportState(facts: KeepalivedFacts, report: Report): void {
   }
   if (failing !== '') report('KeepalivedCheckFailing', 'warning', {checks: failing});
   // Of a holder the kernel says enough. Whether another one would take over nobody knows, and that is not ok.
-  if (facts.vrrpState === null) report('KeepalivedStateUnknown', facts.vipOn === null ? 'unknown' : 'info');
+  if (facts.vrrpState === null) report('KeepalivedStateUnknown', facts.vipOn === null ? 'unknown' : 'info', {});
   else if (facts.vrrpState !== 'MASTER' && facts.vrrpState !== 'BACKUP') {
     report('KeepalivedNotReady', 'warning', {state: facts.vrrpState});
   }
@@ -316,15 +328,15 @@ function bornMasters({hosts}: VipView): readonly Finding[] {
   return [found('VipTwoBornMasters', 'warning', 'cluster', {hosts: masters.join(', ')}, raw)];
 }
 
-function found(
-  code: string,
+function found<Code extends FindingCode>(
+  code: Code,
   level: FindingLevel,
   where: HostName | 'cluster',
-  params: Finding['params'],
+  params: FindingParams<Code>,
   raw: string,
 ): Finding {
   const evidence = {command: keepalivedConfPath, raw};
-  return {code, level, where, service: 'keepalived', params, evidence, remedy: 'start'};
+  return asFinding({code, level, where, service: 'keepalived', params, evidence, remedy: 'start'});
 }
 
 function weightOf(check: string): number {

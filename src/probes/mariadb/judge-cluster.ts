@@ -17,7 +17,7 @@ import {
 } from '../../cluster/mariadb.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingLevel, type FindingParams} from '../../core/finding.ts';
 import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
@@ -182,16 +182,24 @@ function arbitratorFindings(input: JudgeInput, view: GaleraView, main: PrimaryVi
   return [found('GaleraEvenSize', 'info', 'cluster', {count: view.members.length}, `size ${main.size}`)];
 }
 
-function found(
-  code: string,
+function found<Code extends FindingCode>(
+  code: Code,
   level: FindingLevel,
   where: HostName | 'cluster',
-  params: Finding['params'],
+  params: FindingParams<Code>,
   raw: string,
   remedy?: string,
 ): Finding {
   const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw};
-  return {code, level, where, service: 'mariadb', params, evidence, ...(remedy === undefined ? {} : {remedy})};
+  return asFinding({
+    code,
+    level,
+    where,
+    service: 'mariadb',
+    params,
+    evidence,
+    ...(remedy === undefined ? {} : {remedy}),
+  });
 }
 
 export type ClusterVerdict = 'split' | 'non-primary' | 'all-down' | 'unobservable' | 'primary';
@@ -283,15 +291,15 @@ function seenState(reading: GaleraView['members'][number]['reading']): string {
   return `process ${process}, unit ${unit.active}${sqlError === null ? '' : `, SQL: ${sqlError}`}`;
 }
 
-function clusterFinding(
-  code: string,
+function clusterFinding<Code extends FindingCode>(
+  code: Code,
   level: FindingLevel,
-  params: Finding['params'],
+  params: FindingParams<Code>,
   raw: string,
   remedy?: string,
 ): Finding {
   const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw};
-  return {
+  return asFinding({
     code,
     level,
     where: 'cluster',
@@ -299,7 +307,7 @@ function clusterFinding(
     params,
     evidence,
     ...(remedy === undefined ? {} : {remedy}),
-  };
+  });
 }
 
 /** Whether any configured server is part of a Galera cluster, as far as anybody knows. */

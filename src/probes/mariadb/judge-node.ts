@@ -1,20 +1,20 @@
 // Judges one server by its own status fields, against the thresholds of docs/services.md#galera-thresholds.
 
 import {type GaleraView, galeraView, type Speaker, type Status} from '../../cluster/mariadb.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingLevel, type Statement} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, heldMs, type JudgeInput} from '../judge-kit.ts';
 
 // A finding about one member, with the status fields that show it as evidence.
 
-export function nodeFinding(speaker: Speaker, code: string, level: FindingLevel, params: Finding['params']): Finding {
+export function nodeFinding(speaker: Speaker, level: FindingLevel, {code, params}: Statement): Finding {
   const raw = Object.entries(speaker.status)
     .filter(([name]) => /local_state|ready|connected|cluster_s|queue|evs_|desync/.test(name))
     .map(([name, value]) => `${name} ${value}`)
     .join('\n');
   const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw, at: speaker.at};
-  return {code, level, where: speaker.host, service: 'mariadb', params, evidence};
+  return asFinding({code, level, where: speaker.host, service: 'mariadb', params, evidence});
 }
 
 // Judges one member's links to the others: group communication that does not settle, peers that it hears late
@@ -32,7 +32,9 @@ function unsettledFindings(input: JudgeInput, speaker: Speaker): readonly Findin
   const state = speaker.status['wsrep_evs_state'];
   if (!isUnsettled(speaker.status)) return [];
   const held = heldMs(input, (earlier) => isUnsettled(statusIn(earlier, speaker.host)));
-  return [nodeFinding(speaker, 'GaleraLinkFlaps', levelOf(held, unsettledCriticalMs), {state: state ?? ''})];
+  return [
+    nodeFinding(speaker, levelOf(held, unsettledCriticalMs), {code: 'GaleraLinkFlaps', params: {state: state ?? ''}}),
+  ];
 }
 
 function isUnsettled(status: Status | null): boolean {
@@ -50,7 +52,12 @@ function delayedFindings(input: JudgeInput, speaker: Speaker): readonly Finding[
     return held === null ? most : Math.max(most ?? 0, held);
   }, null);
   const level = levelOf(longest ?? (any === null ? null : 0), delayedCriticalMs);
-  return [nodeFinding(speaker, 'GaleraPeerDelayed', level, {delayed: speaker.status['wsrep_evs_delayed'] ?? ''})];
+  return [
+    nodeFinding(speaker, level, {
+      code: 'GaleraPeerDelayed',
+      params: {delayed: speaker.status['wsrep_evs_delayed'] ?? ''},
+    }),
+  ];
 }
 
 /** Ids of the peers in `uuid:address:count,…`. */
@@ -81,7 +88,12 @@ export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Spea
   const count = Number(status['wsrep_desync_count'] ?? 0);
   const donor =
     status['wsrep_local_state'] === '2'
-      ? [nodeFinding(speaker, 'GaleraDonor', 'warning', {state: status['wsrep_local_state_comment'] ?? ''})]
+      ? [
+          nodeFinding(speaker, 'warning', {
+            code: 'GaleraDonor',
+            params: {state: status['wsrep_local_state_comment'] ?? ''},
+          }),
+        ]
       : [];
   if (!isLeftDesynced(view, speaker)) return donor;
   const again = confirmation(input, (earlier) => {
@@ -89,8 +101,8 @@ export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Spea
     const same = before.primaries.find(({host}) => host === speaker.host);
     return same === undefined ? undefined : isLeftDesynced(before, same);
   });
-  if (again === 'confirmed') return [nodeFinding(speaker, 'GaleraDesynced', 'warning', {count})];
-  return [...donor, nodeFinding(speaker, 'GaleraDesynced', 'info', {count})];
+  if (again === 'confirmed') return [nodeFinding(speaker, 'warning', {code: 'GaleraDesynced', params: {count}})];
+  return [...donor, nodeFinding(speaker, 'info', {code: 'GaleraDesynced', params: {count}})];
 }
 
 function isLeftDesynced(view: GaleraView, {status, facts}: Speaker): boolean {
@@ -133,9 +145,7 @@ function sampleOf(snapshot: Snapshot, host: HostName): Sample | null {
 /** One rule: what it says of a status, undefined where all is well. `twice`: only true if the sample before said so too. */
 type Rule = {
   readonly twice: boolean;
-  readonly judge: (
-    status: Status,
-  ) => {readonly code: string; readonly level: FindingLevel; readonly params: Finding['params']} | undefined;
+  readonly judge: (status: Status) => (Statement & {readonly level: FindingLevel}) | undefined;
 };
 
 const rules: readonly Rule[] = [
@@ -155,7 +165,7 @@ export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: Speak
     if (now === undefined) return [];
     // A queue that is long for one moment is a busy database, not a sick one.
     const confirmed = !twice || (earlier !== null && judge(earlier) !== undefined);
-    return [nodeFinding(speaker, now.code, confirmed ? now.level : 'info', now.params)];
+    return [nodeFinding(speaker, confirmed ? now.level : 'info', now)];
   });
   return [
     ...judged,
@@ -217,7 +227,7 @@ function flowFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
   if (share === null || share <= flowWarning) return [];
   const donor = speaker.status['wsrep_local_state'] !== '4';
   const level = share > flowCritical && !donor ? 'critical' : 'warning';
-  return [nodeFinding(speaker, 'GaleraFlowControl', level, {percent: Math.round(share * 100)})];
+  return [nodeFinding(speaker, level, {code: 'GaleraFlowControl', params: {percent: Math.round(share * 100)}})];
 }
 
 function connectionFindings(speaker: Speaker): readonly Finding[] {
@@ -227,5 +237,5 @@ function connectionFindings(speaker: Speaker): readonly Finding[] {
   // The share itself decides: rounded first, 144 of 151 would be 95 % and no more than that.
   if (!Number.isFinite(share) || share <= 0.8) return [];
   const params = {percent: Math.round(100 * share), used, most};
-  return [nodeFinding(speaker, 'GaleraConnections', share > 0.95 ? 'critical' : 'warning', params)];
+  return [nodeFinding(speaker, share > 0.95 ? 'critical' : 'warning', {code: 'GaleraConnections', params})];
 }

@@ -4,7 +4,7 @@ import {option, periodSeconds} from '../../cluster/galera-figures.ts';
 import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
 import {mayReplicate} from '../../core/capabilities.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingLevel, type FindingParams} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
@@ -56,7 +56,12 @@ function leftoverFindings(input: JudgeInput, host: HostName, facts: GaleraFacts)
 function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts): readonly Finding[] {
   const variables = facts.variables;
   if (variables === null) return [];
-  const finding = (code: string, level: FindingLevel, params: Finding['params'], remedy?: string): Finding =>
+  const finding = <Code extends FindingCode>(
+    code: Code,
+    level: FindingLevel,
+    params: FindingParams<Code>,
+    remedy?: string,
+  ): Finding =>
     found(
       code,
       level,
@@ -83,7 +88,7 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
 }
 
 /** L14: after an abrupt loss every write waits until the lost member is suspected; phase 2 sets 1.5 s. */
-function slowDetection(options: string): readonly Finding['params'][] {
+function slowDetection(options: string): readonly FindingParams<'GaleraSlowDetection'>[] {
   const suspect = option(options, 'evs.suspect_timeout') ?? '';
   const seconds = periodSeconds(suspect);
   return seconds !== null && seconds >= 5 ? [{suspect, seconds: Math.round(seconds + 1)}] : [];
@@ -128,20 +133,28 @@ function distinct(values: readonly string[]): readonly string[] {
   return [...new Set(values)].sort();
 }
 
-function groupFinding(code: string, level: FindingLevel, params: Finding['params']): Finding {
-  return {code, level, where: 'cluster', service: 'mariadb', params};
+function groupFinding<Code extends FindingCode>(code: Code, level: FindingLevel, params: FindingParams<Code>): Finding {
+  return asFinding({code, level, where: 'cluster', service: 'mariadb', params});
 }
 
-function found(
-  code: string,
+function found<Code extends FindingCode>(
+  code: Code,
   level: FindingLevel,
   where: HostName,
-  params: Finding['params'],
+  params: FindingParams<Code>,
   raw: string,
   remedy?: string,
 ): Finding {
   const evidence = {command: 'grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES', raw};
-  return {code, level, where, service: 'mariadb', params, evidence, ...(remedy === undefined ? {} : {remedy})};
+  return asFinding({
+    code,
+    level,
+    where,
+    service: 'mariadb',
+    params,
+    evidence,
+    ...(remedy === undefined ? {} : {remedy}),
+  });
 }
 
 /** Speakers whose last committed position is far behind the first: only comparable within one history. */

@@ -11,7 +11,7 @@ import {
   lossOf,
   slotTable,
 } from '../../cluster/redis-cluster.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {isRunning, majorityOf} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
@@ -73,8 +73,8 @@ function judgeSlots(view: ClusterView, reference: ClusterOpinion): readonly Find
   const most = (key: string): number => Math.max(0, ...view.opinions.map((each) => numberIn(each.info, key) ?? 0));
   const assigned = numberIn(reference.info, 'cluster_slots_assigned');
   const found: Finding[] = [];
-  const report = (code: string, level: Finding['level'], params: Finding['params']): void => {
-    found.push({code, level, where: 'cluster', service: 'redis', params, evidence});
+  const report = <Code extends FindingCode>(code: Code, level: Finding['level'], params: FindingParams<Code>): void => {
+    found.push(asFinding({code, level, where: 'cluster', service: 'redis', params, evidence}));
   };
   if (assigned !== allSlots) report('RedisClusterSlotsMissing', 'critical', {assigned: assigned ?? '?'});
   if (most('cluster_slots_fail') > 0)
@@ -131,15 +131,17 @@ function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Find
   return [...worst.values()];
 }
 
-function nodeFinding(opinion: ClusterOpinion, node: ClusterNode, code: string): Finding {
-  return {
+type NodeCode = CodeWith<'node' | 'flags'>;
+
+function nodeFinding(opinion: ClusterOpinion, node: ClusterNode, code: NodeCode): Finding {
+  return asFinding({
     code,
     level: 'warning',
     where: node.host ?? 'cluster',
     service: 'redis',
     params: {node: `${node.ip}:${node.port}`, flags: node.flags.join(',')},
     evidence: {command: `CLUSTER NODES on ${opinion.from.host}`, raw: nodeLine(node)},
-  };
+  });
 }
 
 /** The instance itself was seen silent, or its whole controller is lost: there is a finding that says more. */
@@ -152,7 +154,7 @@ function isExplained(view: ClusterView, node: ClusterNode): boolean {
   );
 }
 
-function codeOfNode(node: ClusterNode): string | null {
+function codeOfNode(node: ClusterNode): NodeCode | null {
   if (node.flags.includes('handshake') || node.flags.includes('noaddr')) return 'RedisClusterLeftover';
   if (node.flags.includes('fail')) return 'RedisClusterNodeFailed';
   if (node.flags.includes('fail?')) return 'RedisClusterNodeSuspected';

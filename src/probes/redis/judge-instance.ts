@@ -14,7 +14,7 @@ import {
   type SentinelView,
 } from '../../cluster/redis.ts';
 import type {RedisInstanceFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams, type Statement} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-kit.ts';
 
@@ -52,9 +52,9 @@ function judgeSilence(host: RedisHost, instance: RedisInstanceFacts): Finding | 
 function finding(
   host: RedisHost,
   instance: RedisInstanceFacts,
-  given: Pick<Finding, 'code' | 'level' | 'params'> & {readonly keys: readonly string[]},
+  given: Statement<'port'> & Pick<Finding, 'level'> & {readonly keys: readonly string[]},
 ): Finding {
-  return {
+  return asFinding({
     code: given.code,
     level: given.level,
     where: host.host,
@@ -65,7 +65,7 @@ function finding(
       raw: linesOf(instance.info, given.keys),
       ...(host.at === null ? {} : {at: host.at}),
     },
-  };
+  });
 }
 
 function judgePersistence(host: RedisHost, instance: RedisInstanceFacts): readonly Finding[] {
@@ -171,8 +171,8 @@ export function judgeReplication(input: JudgeInput, view: SentinelView): readonl
 function judgeReplica(input: JudgeInput, view: SentinelView, host: RedisHost): readonly Finding[] {
   const info = dataInstance(host)?.info;
   const found: Finding[] = [];
-  const report = (code: string, level: Finding['level'], params: Finding['params']): void => {
-    found.push(replicaFinding(host, {code, level, params}));
+  const report = <Code extends FindingCode>(code: Code, level: Finding['level'], params: FindingParams<Code>): void => {
+    found.push(replicaFinding(host, asFinding({code, level, where: host.host, params})));
   };
   if (info?.['master_link_status'] !== 'up') {
     const down = secondsDown(info);
@@ -198,8 +198,8 @@ export function secondsDown(info: Info | null | undefined): number | null {
   return down !== null && down >= 0 ? down : numberIn(info, 'uptime_in_seconds');
 }
 
-function replicaFinding(host: RedisHost, given: Pick<Finding, 'code' | 'level' | 'params'>): Finding {
-  return {
+function replicaFinding(host: RedisHost, given: Statement & Pick<Finding, 'level'>): Finding {
+  return asFinding({
     ...given,
     where: host.host,
     service: 'redis',
@@ -208,7 +208,7 @@ function replicaFinding(host: RedisHost, given: Pick<Finding, 'code' | 'level' |
       raw: linesOf(dataInstance(host)?.info, keysOfReplica),
       ...(host.at === null ? {} : {at: host.at}),
     },
-  };
+  });
 }
 
 /**
@@ -261,10 +261,10 @@ function isFedUnseen(input: JudgeInput, view: SentinelView, master: RedisHost, h
   });
 }
 
-function masterFinding(master: RedisHost, given: Pick<Finding, 'code' | 'level' | 'params'>): Finding {
+function masterFinding(master: RedisHost, given: Statement & Pick<Finding, 'level'>): Finding {
   const info = dataInstance(master)?.info;
   const slaves = Object.keys(info ?? {}).filter((key) => /^slave\d+$/.test(key));
-  return {
+  return asFinding({
     ...given,
     where: master.host,
     service: 'redis',
@@ -273,5 +273,5 @@ function masterFinding(master: RedisHost, given: Pick<Finding, 'code' | 'level' 
       raw: linesOf(info, ['role', 'connected_slaves', 'min_slaves_good_slaves', 'master_repl_offset', ...slaves]),
       ...(master.at === null ? {} : {at: master.at}),
     },
-  };
+  });
 }

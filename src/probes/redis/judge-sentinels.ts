@@ -20,7 +20,7 @@ import {
   sentinelView,
 } from '../../cluster/redis.ts';
 import type {SentinelFacts} from '../../core/facts/services.ts';
-import type {Evidence, Finding} from '../../core/finding.ts';
+import {asFinding, type Evidence, type Finding, type Statement} from '../../core/finding.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
 
@@ -133,8 +133,8 @@ function mayBeAlive(input: JudgeInput, view: SentinelView, host: RedisHost): boo
   return unresponsive && peerWord(view.opinions, host, 'data') !== 'down';
 }
 
-function clusterFinding(view: SentinelView, given: Pick<Finding, 'code' | 'level' | 'params'>): Finding {
-  return {...given, where: 'cluster', service: 'redis', evidence: evidenceOf(view)};
+function clusterFinding(view: SentinelView, given: Statement & Pick<Finding, 'level'>): Finding {
+  return asFinding({...given, where: 'cluster', service: 'redis', evidence: evidenceOf(view)});
 }
 
 function evidenceOf(view: SentinelView): NonNullable<Finding['evidence']> {
@@ -268,8 +268,8 @@ function judgeMasterFlags(view: SentinelView): readonly Finding[] {
 
 function sentinelFinding(
   host: RedisHost,
-  given: Pick<Finding, 'code' | 'level' | 'params'> & {readonly evidence: Evidence},
+  given: Statement & Pick<Finding, 'level'> & {readonly evidence: Evidence},
 ): Finding {
   const at = host.at === null ? {} : {at: host.at};
-  return {...given, where: host.host, service: 'redis', evidence: {...given.evidence, ...at}};
+  return asFinding({...given, where: host.host, service: 'redis', evidence: {...given.evidence, ...at}});
 }

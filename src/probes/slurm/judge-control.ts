@@ -10,7 +10,7 @@ import {
   type SlurmView,
   slurmView,
 } from '../../cluster/slurm.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -53,15 +53,19 @@ function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] 
   const writer = hostNamed(view.hosts, view.order[heartbeat.index]);
   const name = writer?.host ?? view.order[heartbeat.index] ?? `#${heartbeat.index}`;
   const age = Math.round(heartbeat.ageSeconds);
-  const report = (code: string, level: Finding['level'], params: Finding['params'] = {}): readonly Finding[] => [
-    {
+  const report = <Code extends FindingCode>(
+    code: Code,
+    level: Finding['level'],
+    ...[params = {}]: FindingArgs<Code, 'controller' | 'age' | 'timeout' | 'left'>
+  ): readonly Finding[] => [
+    asFinding({
       code,
       level,
       where: 'cluster',
       service: 'slurm',
       params: {controller: name, age, timeout: view.timeout, left: Math.max(0, view.timeout - age), ...params},
       evidence: heartbeatEvidence(view),
-    },
+    }),
   ];
   if (writer === undefined) return report('SlurmHeartbeatForeign', 'critical', {index: heartbeat.index});
   if (heartbeat.ageSeconds > view.timeout) return report('SlurmNobodyInControl', 'critical');

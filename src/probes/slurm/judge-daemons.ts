@@ -9,7 +9,7 @@ import {
   type SlurmView,
 } from '../../cluster/slurm.ts';
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
@@ -116,7 +116,7 @@ function notCompared(host: SlurmHost): readonly Finding[] {
 
 function driftOf(
   view: SlurmView,
-  code: string,
+  code: CodeWith<'groups'>,
   level: 'warning' | 'critical',
   digestOf: (facts: SlurmFacts) => string | null,
 ): readonly Finding[] {
@@ -134,7 +134,7 @@ function driftOf(
   );
   const raw = known.map((each) => `${each.digest}  ${each.host}`).join('\n');
   return [
-    {
+    asFinding({
       code,
       level,
       where: 'cluster',
@@ -142,7 +142,7 @@ function driftOf(
       params: {groups: groups.join(' ≠ ')},
       evidence: {command: 'sha256sum', raw},
       remedy: 'start',
-    },
+    }),
   ];
 }
 

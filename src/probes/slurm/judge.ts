@@ -9,7 +9,7 @@ import {
   slurmView,
 } from '../../cluster/slurm.ts';
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type Statement} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
@@ -28,17 +28,17 @@ type Group = SlurmClusterFacts['badNodes'][number];
 
 function finding(
   cluster: SlurmClusterFacts,
-  given: Pick<Finding, 'code' | 'level' | 'params'> & {readonly groups: readonly Group[]},
+  given: Statement & Pick<Finding, 'level'> & {readonly groups: readonly Group[]},
 ): Finding {
   const raw = given.groups.map((group) => `${group.state}|${group.count}|${group.node}|${group.reason}`).join('\n');
-  return {
+  return asFinding({
     code: given.code,
     level: given.level,
     where: 'cluster',
     service: 'slurm',
     params: given.params,
     evidence: {command: `sinfo on ${cluster.askedOf}`, raw},
-  };
+  });
 }
 
 /** More than 5 % that cannot work: warning; more than 20 %: critical; fewer are everyday life of a large cluster. */
@@ -65,7 +65,11 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   const failed = drained.filter((group) => /kill task failed/i.test(group.reason));
   const wanted = drained.filter((group) => !failed.includes(group));
   const countOf = (groups: readonly Group[]): number => groups.reduce((total, group) => total + group.count, 0);
-  const report = (code: string, level: 'info' | 'warning', groups: readonly Group[]): readonly Finding[] =>
+  const report = (
+    code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained',
+    level: 'info' | 'warning',
+    groups: readonly Group[],
+  ): readonly Finding[] =>
     groups.length === 0
       ? []
       : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: namesOf(groups)}, groups})];

@@ -4,7 +4,7 @@ import {vipView} from '../../cluster/keepalived.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {notAsked, type Reading} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
@@ -197,13 +197,13 @@ function dateOf(at: number): string {
   return new Date(at).toISOString().slice(0, 10);
 }
 
-function finding(
-  code: string,
+function finding<Code extends FindingCode>(
+  code: Code,
   level: Finding['level'],
   where: Finding['where'],
-  params: Finding['params'],
+  params: FindingParams<Code>,
   remedy?: string,
 ): Finding {
   const base = {code, level, where, service: 'web', params} as const;
-  return remedy === undefined ? base : {...base, remedy};
+  return asFinding(remedy === undefined ? base : {...base, remedy});
 }

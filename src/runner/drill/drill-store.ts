@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import * as z from 'zod';
 import {type DrillReport, historyFindings, type LastDrill} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {Finding} from '../../core/finding.ts';
+import {asFinding, type Finding} from '../../core/finding.ts';
 import {storedJson} from '../../core/json.ts';
 import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
@@ -79,7 +79,9 @@ async function readOne(path: string): Promise<LastDrill | null> {
     const {findings, ...rest} = lastDrill.parse(parseAnyStored(await readFile(path, 'utf8')));
     return {
       ...rest,
-      findings: findings.map(({service, ...finding}) => ({...finding, ...(service === undefined ? {} : {service})})),
+      findings: findings.map(({service, ...finding}) =>
+        asFinding({...finding, ...(service === undefined ? {} : {service})}),
+      ),
     };
   } catch (thrown) {
     if (isFileError(thrown) || thrown instanceof SyntaxError || thrown instanceof z.ZodError) return null;

@@ -1,8 +1,8 @@
 // Messages about Galera by code: findings, what stands against bringing it back, copies of its databases.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const galeraMessages: Messages = {
+export const galeraMessages = defineMessages({
   GaleraNotDeployedHere: {
     en: 'Galera is not deployed on {host}, though the cluster has it',
     ko: '클러스터에는 Galera가 있지만 {host}에는 배포되지 않았습니다',
@@ -153,11 +153,11 @@ export const galeraMessages: Messages = {
     en: 'evs.suspect_timeout is {suspect} on {host}: after the abrupt loss of a member all writes stand still for about {seconds} s. Phase 2 sets 1.5 s',
     ko: '{host}의 evs.suspect_timeout이 {suspect}입니다. 멤버를 갑자기 잃으면 모든 쓰기가 약 {seconds}초 멈춥니다. 2단계가 1.5초로 설정합니다',
   },
-};
+});
 
 // Messages of refusals and notes about bringing Galera back, by code: what stands against it, and what to do.
 
-export const recoverGaleraMessages: Messages = {
+export const recoverGaleraMessages = defineMessages({
   GaleraPrimaryExists: {
     en: '{names} are in a Primary component and serve. With a Primary nothing is ever bootstrapped; a stopped node is started into it (start --phase 2).',
     ko: '{names}이(가) Primary 컴포넌트에서 서비스 중입니다. Primary가 있으면 절대 부트스트랩하지 않습니다. 중지된 노드는 합류시키십시오(start --phase 2).',
@@ -226,11 +226,11 @@ export const recoverGaleraMessages: Messages = {
     en: '{host} keeps its databases in {path}; this program reads positions only from /var/lib/mysql and decides nothing. Compare the output of galera_recovery on all nodes by hand.',
     ko: '{host}의 데이터베이스는 {path}에 있습니다. 이 프로그램은 /var/lib/mysql에서만 위치를 읽으므로 판단하지 않습니다. 모든 노드의 galera_recovery 출력을 직접 비교하십시오.',
   },
-};
+});
 
 // Messages about copies of the databases and the way back, by code.
 
-export const backupMessages: Messages = {
+export const backupMessages = defineMessages({
   BackupNowhere: {
     en: 'No controller has a database that is Synced in the Primary component: a copy of another one could be old. Bring Galera back first: bootstrap-galera or start.',
     ko: 'Primary 컴포넌트에서 Synced인 데이터베이스가 없습니다. 다른 상태의 백업은 오래된 내용일 수 있습니다. 먼저 bootstrap-galera 또는 start로 Galera를 복구하십시오.',
@@ -247,4 +247,4 @@ export const backupMessages: Messages = {
     en: 'There is no copy {name} on {hosts}. The table lists those there are. One that you put there by hand is found with --host as well.',
     ko: '{hosts}에 백업 {name}이(가) 없습니다. 표에 있는 백업을 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
   },
-};
+});

@@ -1,8 +1,8 @@
 // Messages about storage by code: findings of Gluster, refusals of healing it and of restarting Galera.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const glusterMessages: Messages = {
+export const glusterMessages = defineMessages({
   GlusterNotDeployedHere: {
     en: 'GlusterFS is not deployed on {host}, though the cluster has it',
     ko: '클러스터에는 GlusterFS가 있지만 {host}에는 배포되지 않았습니다',
@@ -108,11 +108,11 @@ export const glusterMessages: Messages = {
     en: 'volume {volume} has two copies and no quorum: cut apart, both take writes and files split. Unless it has a thin arbiter, add a third brick: gluster volume add-brick {volume} replica 3 arbiter 1 HOST:PATH',
     ko: '볼륨 {volume}은(는) 복제본이 둘이고 쿼럼이 없습니다. 네트워크가 갈리면 양쪽이 쓰기를 받아 스플릿 브레인이 됩니다. thin arbiter가 없다면 세 번째 브릭을 추가하십시오: gluster volume add-brick {volume} replica 3 arbiter 1 HOST:PATH',
   },
-};
+});
 
 // Messages of refusals about restarting Galera, choosing a history, and healing Gluster, by code.
 
-export const operateStorageMessages: Messages = {
+export const operateStorageMessages = defineMessages({
   GaleraRestartGate: {
     en: 'The database on {host} is not ready for a rolling restart ({state}). All nodes must be Synced in one complete component first.',
     ko: '{host}의 데이터베이스가 순차 재시작할 상태가 아닙니다({state}). 먼저 모든 노드가 하나의 완전한 컴포넌트에서 Synced여야 합니다.',
@@ -158,4 +158,4 @@ export const operateStorageMessages: Messages = {
     en: 'The brick {path} on {host} is online and serves: there is nothing to replace.',
     ko: '{host}의 브릭 {path}이(가) 정상 서비스 중이라 교체할 것이 없습니다.',
   },
-};
+});

@@ -1,8 +1,8 @@
 // Messages of findings about hosts and about the cluster as a whole, by code.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const hostMessages: Messages = {
+export const hostMessages = defineMessages({
   ReadingLost: {
     en: '{service} on {host} could not be read: {error}',
     ko: '{host}의 {service} 상태를 읽지 못했습니다: {error}',
@@ -105,4 +105,4 @@ export const hostMessages: Messages = {
     en: 'the firewall table of {host} was flushed: databases and storage are open to the whole network',
     ko: '{host}의 방화벽 테이블이 지워졌습니다. 데이터베이스와 스토리지가 네트워크 전체에 열려 있습니다',
   },
-};
+});

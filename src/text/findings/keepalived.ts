@@ -1,8 +1,8 @@
 // Messages about keepalived and the virtual address by code: findings, and refusals of moving and repairing it.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const keepalivedMessages: Messages = {
+export const keepalivedMessages = defineMessages({
   VipAbsent: {
     en: 'Nobody holds the VIP {vip}',
     ko: 'VIP {vip}을(를) 가진 컨트롤러가 없습니다',
@@ -91,11 +91,11 @@ export const keepalivedMessages: Messages = {
     en: 'unicast_peer of {host} lacks {hosts}: while {host} holds the address, they take it as well',
     ko: '{host}의 unicast_peer에 {hosts}이(가) 없습니다. {host}이(가) VIP를 가진 동안 그쪽도 VIP를 올립니다',
   },
-};
+});
 
 // Messages of refusals and notes about moving and repairing the virtual address, by code: which condition, and what to do.
 
-export const moveVipMessages: Messages = {
+export const moveVipMessages = defineMessages({
   VipMoveNoOwner: {
     en: 'Nobody holds {vip}, so it cannot be moved. Use repair-vip.',
     ko: '{vip}을(를) 가진 컨트롤러가 없어 옮길 수 없습니다. repair-vip를 쓰십시오.',
@@ -164,4 +164,4 @@ export const moveVipMessages: Messages = {
     en: 'A machine outside of the cluster ({mac}) answers for {vip}. Find it and take the address away from it; nothing here can.',
     ko: '클러스터 밖의 서버({mac})가 {vip}에 응답합니다. 찾아서 주소를 제거하십시오. 여기서는 할 수 없습니다.',
   },
-};
+});

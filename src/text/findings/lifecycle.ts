@@ -1,8 +1,8 @@
 // Sentences about takeovers, adding and removing machines, upgrades and snapshots.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const lifecycleMessages: Messages = {
+export const lifecycleMessages = defineMessages({
   WorkUnfinished: {
     en: 'Something was begun and is not finished. Go on with it first: hpcha-tui {command}',
     ko: '시작한 뒤 끝나지 않은 작업이 있습니다. 먼저 이어서 실행하십시오: hpcha-tui {command}',
@@ -63,11 +63,11 @@ export const lifecycleMessages: Messages = {
     en: 'This plan has not been proven on real services. Rehearse it in a lab (hpcha-tui lab up), and have a backup.',
     ko: '이 계획은 실제 서비스에서 검증되지 않았습니다. 랩(hpcha-tui lab up)에서 먼저 연습하고 백업을 준비하십시오.',
   },
-};
+});
 
 // What is said before a takeover, by code.
 
-export const adoptMessages: Messages = {
+export const adoptMessages = defineMessages({
   ClusterOfOthers: {
     en: 'This cluster was not built by this program; setup and start would overwrite its settings. See what a takeover does: hpcha-tui adopt --dry-run',
     ko: '이 프로그램으로 구축한 클러스터가 아니므로 setup과 start는 기존 설정을 덮어쓰게 됩니다. 인수 계획 보기: hpcha-tui adopt --dry-run',
@@ -132,4 +132,4 @@ export const adoptMessages: Messages = {
     en: '/etc/hosts gives other addresses than the configuration, and its older lines win: {list}',
     ko: '/etc/hosts의 주소가 설정과 다르며 기존 줄이 우선합니다: {list}',
   },
-};
+});

@@ -1,8 +1,8 @@
 // Messages of the phases of setting up, by code: findings, refusals and notes.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const phaseMessages: Messages = {
+export const phaseMessages = defineMessages({
   ControllerUnseen: {
     en: '{host} could not be looked at ({why}). Nothing is set up around a controller that may be alive: make it reachable, then run this again.',
     ko: '{host}을(를) 확인할 수 없습니다({why}). 동작 중일지도 모르는 컨트롤러를 빼고 구성하지는 않습니다. 접속 가능하게 한 뒤 다시 실행하십시오.',
@@ -183,11 +183,11 @@ export const phaseMessages: Messages = {
     en: "{folder} holds no bundle, so packages come from the machines' own sources. Without the Internet, run hpcha-tui bundle first.",
     ko: '{folder}에 번들이 없어 각 서버의 저장소에서 패키지를 받습니다. 인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
   },
-};
+});
 
 // Messages of refusals and notes of the phases Redis, Slurm and keepalived, by code.
 
-export const phaseServiceMessages: Messages = {
+export const phaseServiceMessages = defineMessages({
   RedisMasterUndecided: {
     en: 'Redis on {host} ({address}) calls itself master, and it is not the only one. Let the sentinels settle it (look at status), then run this again.',
     ko: '{host}({address})의 Redis 외에도 자신을 마스터로 보고하는 노드가 있습니다. 센티널이 정리할 때까지 기다린 뒤(status로 확인) 다시 실행하십시오.',
@@ -288,11 +288,11 @@ export const phaseServiceMessages: Messages = {
     en: 'No controller was seen to have the web services, so nothing could give {user} a new password. Set them up or start them first: hpcha-tui start --phase 6.',
     ko: '웹 서비스가 있는 컨트롤러를 확인하지 못해 {user}의 비밀번호를 다시 발급할 수 없습니다. 먼저 hpcha-tui start --phase 6으로 구성하거나 시작하십시오.',
   },
-};
+});
 
 // Sentences about what is a site's own: its settings, files, users and GPUs.
 
-export const siteMessages: Messages = {
+export const siteMessages = defineMessages({
   SettingsByHand: {
     en: '{path} on {hosts} has settings that this program did not write, and they would be lost: {list}. Keep them: hpcha-tui config absorb',
     ko: '{hosts}의 {path}에 이 프로그램이 쓰지 않은 설정이 있으며 진행하면 사라집니다: {list}. 유지하려면: hpcha-tui config absorb',
@@ -341,4 +341,4 @@ export const siteMessages: Messages = {
     en: 'No controller that answers sends alerts. Write alerts.channels, then run phase 6.',
     ko: '응답하는 컨트롤러 중 알림을 보내는 곳이 없습니다. alerts.channels를 적고 6단계를 실행하십시오.',
   },
-};
+});

@@ -1,8 +1,8 @@
 // Messages of findings about redis, by code.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const redisMessages: Messages = {
+export const redisMessages = defineMessages({
   RedisNodeDown: {
     en: 'Redis on {host} (port {port}) is not running: {unit} is {state}',
     ko: '{host}의 Redis(포트 {port})가 실행 중이 아닙니다: {unit} 상태 {state}',
@@ -199,4 +199,4 @@ export const redisMessages: Messages = {
     en: '{sentinels} sentinels with a quorum of {quorum}: if the machine of the master dies, nobody can fail over, or one alone decides. Three with a quorum of 2 are the least',
     ko: '센티널 {sentinels}개, 쿼럼 {quorum}: 마스터 서버가 죽으면 페일오버가 되지 않거나 혼자 결정하게 됩니다. 최소 3개와 쿼럼 2가 필요합니다',
   },
-};
+});

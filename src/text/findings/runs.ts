@@ -1,8 +1,8 @@
 // Messages of findings about runs, tests and drills, by code.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const runMessages: Messages = {
+export const runMessages = defineMessages({
   UndoRunUnknown: {
     en: 'The journal of run {run} cannot be read on this machine: what it changed is not known.',
     ko: '이 서버에서 실행 {run}의 기록을 읽을 수 없어 무엇을 바꿨는지 알 수 없습니다.',
@@ -47,11 +47,11 @@ export const runMessages: Messages = {
     en: 'Line {line} of this journal is damaged, as a full disk leaves it: what it said is missing here.',
     ko: '이 저널의 {line}번째 줄이 손상되어(디스크가 가득 찼을 때 생깁니다) 그 내용은 빠져 있습니다.',
   },
-};
+});
 
 // Messages of findings about tests and drills, by code.
 
-export const drillMessages: Messages = {
+export const drillMessages = defineMessages({
   TestNotEnabled: {
     en: 'The configuration enables no {test} (for slurm: names no compute node; for backup: enables no mariadb); that test was not run. Enable it for the controllers and set it up first, if it should be tested.',
     ko: '설정에서 {test}을(를) 사용하지 않아 시험하지 않았습니다(slurm은 계산 노드, backup은 mariadb 필요). 시험하려면 먼저 컨트롤러에서 켜고 구성하십시오.',
@@ -144,4 +144,4 @@ export const drillMessages: Messages = {
     en: '{drill}: only this machine watched ({why}).',
     ko: '{drill}: 이 서버에서만 관찰했습니다({why}).',
   },
-};
+});

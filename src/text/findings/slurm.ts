@@ -1,8 +1,8 @@
 // Messages of findings about slurm, by code.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const slurmMessages: Messages = {
+export const slurmMessages = defineMessages({
   SlurmWithoutNodes: {
     en: 'slurmctld does not start without a compute node: name at least one under nodes.compute_nodes, or set slurm: false on every controller',
     ko: '계산 노드 없이는 slurmctld가 시작되지 않습니다. nodes.compute_nodes에 하나 이상 적거나 모든 컨트롤러에서 slurm: false로 하십시오',
@@ -159,4 +159,4 @@ export const slurmMessages: Messages = {
     en: 'slurmctld on {host} and the accounting database know the cluster by different ids; where that database was made anew, stop every slurmctld and remove {state}/clustername once',
     ko: '{host}의 slurmctld와 어카운팅 DB의 클러스터 ID가 다릅니다. DB를 새로 만들었다면 모든 slurmctld를 중지하고 {state}/clustername을 한 번 삭제하십시오',
   },
-};
+});

@@ -1,8 +1,8 @@
 // Messages of refusals about moving Redis and Slurm, by code: which condition is not met, and what to do.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const switchServiceMessages: Messages = {
+export const switchServiceMessages = defineMessages({
   RedisNoAgreedMaster: {
     en: 'Instances and sentinels do not agree on one Redis master (sentinels name {named}). Wait for the failover to end, then run this again.',
     ko: 'Redis 인스턴스와 센티널이 하나의 마스터에 동의하지 않습니다(센티널: {named}). 페일오버가 끝난 뒤 다시 실행하십시오.',
@@ -205,4 +205,4 @@ export const switchServiceMessages: Messages = {
     ko: 'Redis 마스터가 다른 컨트롤러로 옮겨집니다.',
   },
   PartMovesSlurm: {en: 'Control of Slurm moves to {to}.', ko: 'Slurm 제어가 {to}(으)로 옮겨집니다.'},
-};
+});

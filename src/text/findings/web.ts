@@ -1,8 +1,8 @@
 // Messages of findings about the web services, by code.
 
-import type {Messages} from '../../core/message.ts';
+import {defineMessages} from '../../core/message.ts';
 
-export const webMessages: Messages = {
+export const webMessages = defineMessages({
   WebServiceDown: {
     en: 'The web service {name} on {host} is {state}',
     ko: '{host}의 웹 서비스 {name}이(가) {state} 상태입니다',
@@ -59,4 +59,4 @@ export const webMessages: Messages = {
     en: 'The web services of {host} are gone with it',
     ko: '{host}와(과) 함께 그 웹 서비스도 사라졌습니다',
   },
-};
+});

@@ -21,7 +21,7 @@ const alert: Alert = {
   times: 1,
   from: 'ok',
   level: 'critical',
-  finding: {code: 'GaleraDown', level: 'critical', where: 'cluster', params: {}},
+  finding: {code: 'GaleraAllDown', level: 'critical', where: 'cluster', params: {count: 3, remedy: 'start'}},
   acknowledged: null,
 };
 const open = () => openMemory('my cluster/1', {XDG_STATE_HOME: folder});

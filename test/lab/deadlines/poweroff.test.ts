@@ -5,6 +5,7 @@ import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
 import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
+import {withHungSshd} from '../support/machines.ts';
 
 let world: DeployedLab;
 let watching: ScreenTest;
@@ -45,6 +46,14 @@ it('status --keep answers from what is watched, with its age, and never over a f
   expect([seen.verdict, seen.evidenceAgeMs]).toEqual(['warning', undefined]);
   await untilGreen(world.config, 60_000);
 }, 180_000);
+
+it('status judges a controller whose sshd hangs in 6 s', async () => {
+  const {code, status, tookMs} = await withHungSshd(world.lab, 'server2', () => statusOf(world.config));
+  expect(tookMs).toBeLessThan(6000);
+  // Its peers hear it, so it is no mystery.
+  expect(code).toBe(1);
+  expect(status.findings).toContainEqual(expect.objectContaining({code: 'ManagementPathLost', where: 'server2'}));
+});
 
 describe('after lab poweroff server3', () => {
   it('console and status show it in 6 s, judge each service’s loss, and find the VIP on exactly one of the others', async () => {

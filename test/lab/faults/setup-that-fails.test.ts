@@ -15,6 +15,7 @@ import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {applyContext} from '../support/acts.ts';
 import {cli, startCli, untilGreen} from '../support/cli.ts';
+import {withHungSshd} from '../support/machines.ts';
 
 const name = 'hpchabad';
 const hosts = ['server1', 'server2', 'server3'] as const;
@@ -181,25 +182,10 @@ describe('a host that does not let us in', () => {
     expect(result.stderr).toMatch(/refused/);
   });
 
-  it('host hung (sshd stopped by SIGSTOP): status judges it in 6 s, setup exits 69', async () => {
-    await lab.ssh('server2', 'systemctl kill --kill-whom=main -s STOP ssh');
-    try {
-      const status = await cli(['status', '--config', lab.config]);
-      expect(status.tookMs).toBeLessThan(6000);
-      // Its peers hear it, so it is no mystery.
-      expect(status.exitCode).toBe(1);
-      expect(status.stdout).toContain('server2');
-      const setup = await cli(['setup', '--yes', '--config', lab.config]);
-      expect(setup.exitCode).toBe(69);
-      expect(setup.stderr).toContain('server2');
-    } finally {
-      const machine = (await lab.status()).find((one) => one.name === 'server2');
-      // sshd answers nobody now, so it is woken from outside: its process is a child of the machine's PID 1.
-      execFileSync('sh', [
-        '-c',
-        `for p in $(cat /proc/${machine?.leader}/task/${machine?.leader}/children); do grep -qs '^Name:.sshd' /proc/$p/status && kill -CONT $p; done; true`,
-      ]);
-    }
+  it('host hung (sshd stopped by SIGSTOP): setup exits 69', async () => {
+    const setup = await withHungSshd(lab, 'server2', () => cli(['setup', '--yes', '--config', lab.config]));
+    expect(setup.exitCode).toBe(69);
+    expect(setup.stderr).toContain('server2');
   });
 });
 

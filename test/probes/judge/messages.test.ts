@@ -1,38 +1,24 @@
-// Every code that a judge can say has its sentence in both languages.
+// Every code has its sentence in both languages, and the compiler holds findings to it.
 
-import {readdirSync, readFileSync} from 'node:fs';
-import {join} from 'node:path';
-import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../../src/text/findings.ts';
+import {expect, it} from 'vitest';
+import {objection} from '../../../src/actions/compose.ts';
+import type {Finding} from '../../../src/core/finding.ts';
+import {catalogue, findingText} from '../../../src/text/findings.ts';
 
-const root = new URL('../../../src/probes/', import.meta.url).pathname;
+it.each(Object.entries(catalogue))('%s says something in English and Korean', (_code, {en, ko}) => {
+  expect(en).toMatch(/[a-z]/);
+  expect(ko).toMatch(/[가-힣]/);
+});
 
-/** Codes are CamelCase literals that stand as `code:` or as the first word of a finding's maker. */
-function codesIn(text: string): readonly string[] {
-  const makers =
-    /(?:code: (?:\w+ \? )?|(?:found|finding|say|make|of|groupFinding|clusterFinding)\()'([A-Z][a-z]\w+)'(?: : '([A-Z][a-z]\w+)')?/g;
-  return [...text.matchAll(makers)].flatMap(([, one, other]) => [one, other].filter((code) => code !== undefined));
-}
-
-describe('messages', () => {
-  const files = readdirSync(root, {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.ts'));
-  const codes = [...new Set(files.flatMap((name) => codesIn(readFileSync(join(root, name), 'utf8'))))].sort();
-
-  it('finds the codes at all', () => {
-    expect(codes).toEqual(
-      expect.arrayContaining([
-        'GaleraSplitBrain',
-        'GlusterVolumeBusy',
-        'GlusterVolumeUnseen',
-        'ReadingLost',
-        'DiskFull',
-      ]),
-    );
-    expect(codes.length).toBeGreaterThan(60);
-  });
-
-  it.each(codes)('%s says something in English and Korean', (code) => {
-    expect(catalogue[code]?.en ?? '').not.toBe('');
-    expect(catalogue[code]?.ko ?? '').toMatch(/[가-힣]/);
-  });
+it('the compiler refuses what would be shown with a hole, or as its code', () => {
+  const rest = {level: 'warning', where: 'server1'} as const;
+  const refused: readonly Finding[] = [
+    // @ts-expect-error: {state} has no value.
+    {...rest, code: 'GaleraNodeDown', params: {}},
+    // @ts-expect-error: nor has it by way of a maker.
+    objection('GaleraNodeDown', {}),
+    // @ts-expect-error: there is no such message.
+    {...rest, code: 'NoSuchCode', params: {}},
+  ];
+  expect(refused.map((finding) => /\{state\}|NoSuchCode/.test(findingText(finding)))).toEqual([true, true, true]);
 });

@@ -128,7 +128,7 @@ it('arms before it breaks, restores, and passes when all is green again', async 
 });
 
 it('breaks nothing while not everything is green', async () => {
-  const down: Finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server2', params: {}};
+  const down: Finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server2', params: {state: 'failed'}};
   const {report, scripts} = await carryOut({look: () => [down]});
   expect(report).toMatchObject({code: 'refused'});
   expect(scripts.join()).not.toContain('hpcha-drill-inject');
@@ -180,7 +180,13 @@ it('leaves it to the dead-man when the target never answers again, and does not 
 });
 
 it('fails when not everything is green again in the time that healing may take, and says what is wrong', async () => {
-  const down: Finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server3', service: 'mariadb', params: {}};
+  const down: Finding = {
+    code: 'GaleraNodeDown',
+    level: 'warning',
+    where: 'server3',
+    service: 'mariadb',
+    params: {state: 'failed'},
+  };
   const report = reported(await carryOut({look: (now) => (now === 'heal' ? [down] : [])}));
   expect(report.result).toBe('failed');
   expect(report.findings.filter(({code}) => code === 'DrillNotHealed')).toMatchObject([
@@ -206,7 +212,13 @@ it('does not take looks that all failed for healing', async () => {
 
 it('is not said to be unhealed because of what was mended in time', async () => {
   let looks = 0;
-  const down: Finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server3', service: 'mariadb', params: {}};
+  const down: Finding = {
+    code: 'GaleraNodeDown',
+    level: 'warning',
+    where: 'server3',
+    service: 'mariadb',
+    params: {state: 'failed'},
+  };
   const look = (now: DrillState | null): readonly Finding[] => {
     if (now === 'heal') looks += 1;
     return now === 'heal' && looks < 6 ? [down] : [];
@@ -222,7 +234,7 @@ const together: Finding = {
   level: 'warning',
   where: 'server2',
   service: 'redis',
-  params: {},
+  params: {count: 2, masters: '6379, 6380'},
 };
 
 it('counts as healed when only that is left which no service mends by itself, and says what is to be done', async () => {

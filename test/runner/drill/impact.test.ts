@@ -1,10 +1,11 @@
 // What is seen while a drill lasts: what ends it, what is only told, and a look that fails.
 
 import {expect, it} from 'vitest';
-import type {Finding} from '../../../src/core/finding.ts';
+import {asFinding, type Finding} from '../../../src/core/finding.ts';
 import {Impact} from '../../../src/runner/drill/cluster-checks.ts';
 
-const finding = (code: string, level: Finding['level']): Finding => ({code, level, where: 'server2', params: {}});
+const finding = (code: string, level: Finding['level']): Finding =>
+  asFinding({code, level, where: 'server2', params: {}});
 
 function harmOf(look: () => Promise<readonly Finding[]>) {
   const told: string[] = [];

@@ -24,7 +24,11 @@ const slow: Finding = {
   service: 'redis',
   params: {service: 'redis', drill: 'D08', measured: '24.0 s', predicted: '3.0 s'},
 };
-const overAim: Finding = {...slow, code: 'DrillRtoOverAim', params: {service: 'redis', drill: 'D08', aim: '4.0 s'}};
+const overAim: Finding = {
+  ...slow,
+  code: 'DrillRtoOverAim',
+  params: {service: 'redis', drill: 'D08', aim: '4.0 s', measured: '5.0 s'},
+};
 
 function report(over: Partial<DrillReport>): DrillReport {
   return {

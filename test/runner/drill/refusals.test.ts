@@ -2,6 +2,7 @@
 
 import {expect, it} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
+import {asFinding} from '../../../src/core/finding.ts';
 import type {PlanResult} from '../../../src/core/plan.ts';
 import {checkRefusals} from '../../../src/runner/drill/cluster-checks.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
@@ -29,7 +30,7 @@ async function findingsAfter(answer: PlanResult, seen: readonly string[] = ['Gal
 it('is content with a refusal, and names its reasons', async () => {
   const refused: PlanResult = {
     kind: 'refusal',
-    findings: [{code: 'GaleraFlagBehind', level: 'critical', where: 'server3', params: {}}],
+    findings: [asFinding({code: 'GaleraFlagBehind', level: 'critical', where: 'server3', params: {}})],
   };
   expect(await findingsAfter(refused)).toEqual({codes: [], told: 'bootstrap-galera: refused: GaleraFlagBehind'});
 });

@@ -1,6 +1,6 @@
 // Builds judgements for tests: a healthy cluster of any size, and faults put into it by name.
 
-import {type CellLevel, type Finding, rollUp, sortFindings} from '../../../src/core/finding.ts';
+import {asFinding, type CellLevel, type Finding, rollUp, sortFindings} from '../../../src/core/finding.ts';
 import {type HostName, type ServiceId, services} from '../../../src/core/service.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../../../src/core/verdict.ts';
 import {verbatim} from '../../../src/text/cells.ts';
@@ -117,6 +117,6 @@ function buildCell(service: ServiceId, host: HostName, index: number, options: J
 }
 
 /** A finding whose code has no message prints its code, which tests can look for. */
-export function buildFinding(code: string, more: Partial<Finding> = {}): Finding {
-  return {code, level: 'warning', where: 'server3', params: {}, ...more};
+export function buildFinding(code: string, more: Partial<Parameters<typeof asFinding>[0]> = {}): Finding {
+  return asFinding({code, level: 'warning', where: 'server3', params: {}, ...more});
 }

@@ -83,7 +83,7 @@ describe('metrics', () => {
   });
 
   it('give a finding one series, however often it was found', async () => {
-    const finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server3', params: {}} as const;
+    const finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server3', params: {state: 'failed'}} as const;
     const {text} = await metricsText(snapshot({judgement: {...judgement, findings: [finding, finding]}}), judgement.at);
     expect(linesOf(text, 'hpcha_finding')).toEqual([
       'hpcha_finding{code="GaleraNodeDown",where="server3",level="warning"} 1',

@@ -125,7 +125,12 @@ describe('job events', () => {
 });
 
 describe('alerts', () => {
-  const finding = (level: Finding['level']): Finding => ({code: 'GaleraNodeDown', level, where: 'server3', params: {}});
+  const finding = (level: Finding['level']): Finding => ({
+    code: 'GaleraNodeDown',
+    level,
+    where: 'server3',
+    params: {state: 'failed'},
+  });
 
   it('are raised, changed and ended, and info is none', () => {
     const raised = alertEvents([finding('warning')], new Map(), 1);

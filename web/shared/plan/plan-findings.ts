@@ -23,5 +23,5 @@ export function asFindings(findings: readonly BareFinding[], language: Language)
 
 function textOf({code, where, params}: BareFinding, language: Language): string {
   const known = Object.entries(params).map(([key, value]) => [key, value === null ? '' : String(value)]);
-  return findingText({code, level: 'info', where, params: Object.fromEntries(known)}, language);
+  return findingText({code, where, params: Object.fromEntries(known)}, language);
 }

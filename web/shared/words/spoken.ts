@@ -9,7 +9,7 @@ import type {FindingStatus} from '../api/status.ts';
 export function spokenFinding(language: Language, finding: FindingStatus): string {
   const {code, where, params} = finding;
   if (catalogue[code] === undefined || language === 'en') return finding.what;
-  return findingText({code, level: 'info', where, params}, language);
+  return findingText({code, where, params}, language);
 }
 
 export function spokenRule(language: Language, code: string): string | undefined {

@@ -2,7 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
-import type {Finding} from '../../../../src/core/finding.ts';
+import {asFinding, type Finding} from '../../../../src/core/finding.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../../../../src/core/verdict.ts';
 import {auditLine} from '../../../../src/runner/audit/chain.ts';
 import type {HostReader, Output} from '../../../../src/transport/host.ts';
@@ -115,12 +115,12 @@ export function judgementAt(moment: Moment, now: number): Judgement {
 
 function findingOf({service, remedy, evidence, ...rest}: StatusFile['findings'][number]): Finding {
   const [command = '', ...raw] = evidence.split('\n');
-  return {
+  return asFinding({
     ...rest,
     ...(service == null ? {} : {service}),
     ...(remedy === null ? {} : {remedy}),
     ...(evidence === '' ? {} : {evidence: {command, raw: raw.join('\n')}}),
-  };
+  });
 }
 
 /** Looks as the look helper carries them out: the queue, the journal, the audit journal. Of everything else there is nothing to see. */
