@@ -3,7 +3,6 @@
 import {randomBytes} from 'node:crypto';
 import {open, readFile, realpath, rename, rm} from 'node:fs/promises';
 import {basename, extname, resolve} from 'node:path';
-
 import {groupMessages} from '../config/fault-messages.ts';
 import {configFileName, findConfig} from '../config/find-config.ts';
 import {jsonSchema} from '../config/known-keys.ts';

@@ -253,7 +253,7 @@ function writersOf(snapshot: Snapshot, config: ClusterConfig): readonly HostName
 }
 
 function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
-  return asFinding({code, level: 'critical', where: 'cluster', service: 'mariadb', params});
+  return about(code, 'critical', params);
 }
 
 function argsOf({name}: Copy, database: string | undefined): readonly string[] {

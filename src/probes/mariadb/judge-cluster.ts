@@ -17,10 +17,11 @@ import {
 } from '../../cluster/mariadb.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
-import {asFinding, type Finding, type FindingCode, type FindingLevel, type FindingParams} from '../../core/finding.ts';
+import type {Finding, FindingCode, FindingLevel, FindingParams} from '../../core/finding.ts';
 import {type HostName, isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
+import {findingsBy, statusQuery} from './judge-node.ts';
 
 // What brings back a server that Galera voted out because its data differ: its mariadb is stopped and started, and takes the data anew.
 
@@ -182,25 +183,7 @@ function arbitratorFindings(input: JudgeInput, view: GaleraView, main: PrimaryVi
   return [found('GaleraEvenSize', 'info', 'cluster', {count: view.members.length}, `size ${main.size}`)];
 }
 
-function found<Code extends FindingCode>(
-  code: Code,
-  level: FindingLevel,
-  where: HostName | 'cluster',
-  params: FindingParams<Code>,
-  raw: string,
-  remedy?: string,
-): Finding {
-  const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw};
-  return asFinding({
-    code,
-    level,
-    where,
-    service: 'mariadb',
-    params,
-    evidence,
-    ...(remedy === undefined ? {} : {remedy}),
-  });
-}
+const found = findingsBy(statusQuery);
 
 export type ClusterVerdict = 'split' | 'non-primary' | 'all-down' | 'unobservable' | 'primary';
 
@@ -298,16 +281,7 @@ function clusterFinding<Code extends FindingCode>(
   raw: string,
   remedy?: string,
 ): Finding {
-  const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw};
-  return asFinding({
-    code,
-    level,
-    where: 'cluster',
-    service: 'mariadb',
-    params,
-    evidence,
-    ...(remedy === undefined ? {} : {remedy}),
-  });
+  return found(code, level, 'cluster', params, raw, remedy);
 }
 
 /** Whether any configured server is part of a Galera cluster, as far as anybody knows. */

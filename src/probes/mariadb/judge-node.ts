@@ -1,19 +1,49 @@
 // Judges one server by its own status fields, against the thresholds of docs/services.md#galera-thresholds.
 
 import {type GaleraView, galeraView, type Speaker, type Status} from '../../cluster/mariadb.ts';
-import {asFinding, type Finding, type FindingLevel, type Statement} from '../../core/finding.ts';
+import {
+  asFinding,
+  type Finding,
+  type FindingCode,
+  type FindingLevel,
+  type FindingParams,
+  type Statement,
+} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {confirmation, heldMs, type JudgeInput} from '../judge-kit.ts';
 
 // A finding about one member, with the status fields that show it as evidence.
 
+export const statusQuery = "SHOW GLOBAL STATUS LIKE 'wsrep_%'";
+
+/** A maker of findings whose evidence is what that command said. */
+export function findingsBy(command: string) {
+  return <Code extends FindingCode>(
+    code: Code,
+    level: FindingLevel,
+    where: Finding['where'],
+    params: FindingParams<Code>,
+    raw: string,
+    remedy?: string,
+  ): Finding =>
+    asFinding({
+      code,
+      level,
+      where,
+      service: 'mariadb',
+      params,
+      evidence: {command, raw},
+      ...(remedy === undefined ? {} : {remedy}),
+    });
+}
+
 export function nodeFinding(speaker: Speaker, level: FindingLevel, {code, params}: Statement): Finding {
   const raw = Object.entries(speaker.status)
     .filter(([name]) => /local_state|ready|connected|cluster_s|queue|evs_|desync/.test(name))
     .map(([name, value]) => `${name} ${value}`)
     .join('\n');
-  const evidence = {command: "SHOW GLOBAL STATUS LIKE 'wsrep_%'", raw, at: speaker.at};
+  const evidence = {command: statusQuery, raw, at: speaker.at};
   return asFinding({code, level, where: speaker.host, service: 'mariadb', params, evidence});
 }
 

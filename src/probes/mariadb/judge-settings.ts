@@ -8,6 +8,7 @@ import {asFinding, type Finding, type FindingCode, type FindingLevel, type Findi
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
+import {findingsBy} from './judge-node.ts';
 
 export function postureFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   return [
@@ -137,25 +138,7 @@ function groupFinding<Code extends FindingCode>(code: Code, level: FindingLevel,
   return asFinding({code, level, where: 'cluster', service: 'mariadb', params});
 }
 
-function found<Code extends FindingCode>(
-  code: Code,
-  level: FindingLevel,
-  where: HostName,
-  params: FindingParams<Code>,
-  raw: string,
-  remedy?: string,
-): Finding {
-  const evidence = {command: 'grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES', raw};
-  return asFinding({
-    code,
-    level,
-    where,
-    service: 'mariadb',
-    params,
-    evidence,
-    ...(remedy === undefined ? {} : {remedy}),
-  });
-}
+const found = findingsBy('grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES');
 
 /** Speakers whose last committed position is far behind the first: only comparable within one history. */
 export function commitSpread(speakers: readonly Speaker[]): bigint | null {

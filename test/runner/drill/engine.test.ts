@@ -179,15 +179,16 @@ it('leaves it to the dead-man when the target never answers again, and does not 
   expect(scripts).not.toContain('server3 hpcha-drill-clear');
 });
 
+const thirdDown: Finding = {
+  code: 'GaleraNodeDown',
+  level: 'warning',
+  where: 'server3',
+  service: 'mariadb',
+  params: {state: 'failed'},
+};
+
 it('fails when not everything is green again in the time that healing may take, and says what is wrong', async () => {
-  const down: Finding = {
-    code: 'GaleraNodeDown',
-    level: 'warning',
-    where: 'server3',
-    service: 'mariadb',
-    params: {state: 'failed'},
-  };
-  const report = reported(await carryOut({look: (now) => (now === 'heal' ? [down] : [])}));
+  const report = reported(await carryOut({look: (now) => (now === 'heal' ? [thirdDown] : [])}));
   expect(report.result).toBe('failed');
   expect(report.findings.filter(({code}) => code === 'DrillNotHealed')).toMatchObject([
     {
@@ -212,16 +213,9 @@ it('does not take looks that all failed for healing', async () => {
 
 it('is not said to be unhealed because of what was mended in time', async () => {
   let looks = 0;
-  const down: Finding = {
-    code: 'GaleraNodeDown',
-    level: 'warning',
-    where: 'server3',
-    service: 'mariadb',
-    params: {state: 'failed'},
-  };
   const look = (now: DrillState | null): readonly Finding[] => {
     if (now === 'heal') looks += 1;
-    return now === 'heal' && looks < 6 ? [down] : [];
+    return now === 'heal' && looks < 6 ? [thirdDown] : [];
   };
   const report = reported(await carryOut({look}));
   expect(codes(report)).not.toContain('DrillNotHealed');
