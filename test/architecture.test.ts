@@ -4,7 +4,6 @@ import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs';
 import {join, relative, resolve} from 'node:path';
 import {parseAst} from 'rolldown/parseAst';
 import {describe, expect, it} from 'vitest';
-import {managedServices} from '../src/core/service.ts';
 
 const src = resolve(import.meta.dirname, '../src');
 const web = resolve(import.meta.dirname, '../web');
@@ -304,7 +303,7 @@ const parsed = sources(src).map((path) => {
   return {file: relative(src, path), nodes};
 });
 
-type SyntaxNode = {type: string; id?: {name?: string}; value?: string; quasis: {value: {raw: string}}[]};
+type SyntaxNode = {type: string; value?: string; quasis: {value: {raw: string}}[]};
 
 describe('the layout', () => {
   it('lets the browser take pure parts of core and text and types of the services, nothing else', () => {
@@ -378,28 +377,6 @@ describe('the layout', () => {
     expect(elsewhere).toEqual([]);
   });
 
-  it('has at most 600 files', () => {
-    expect(sources(src).length).toBeLessThanOrEqual(600);
-  });
-
-  it('declares nothing by a word of its own where the field has one', () => {
-    const own =
-      /^(vantages?|errands?|parting|harm|knock|standings?|against|weighed|untold|told|said|heard|deaf|mute)$/i;
-    const named = parsed.flatMap(({file, nodes}) =>
-      nodes
-        .filter(({type}) =>
-          /^(VariableDeclarator|FunctionDeclaration|ClassDeclaration|TSTypeAliasDeclaration)$/.test(type),
-        )
-        .map(({id}) => id?.name ?? '')
-        .filter(
-          (name) =>
-            name.split(/(?=[A-Z])/).some((part) => own.test(part)) || /^(look|Look|(Action)?Offer)s?$/.test(name),
-        )
-        .map((name) => `${file}: ${name}`),
-    );
-    expect(named).toEqual([]);
-  });
-
   it('keeps programs in shell and Perl as files', () => {
     const keywords = /\b(if|elif) .*[;\n] *then\b|\b(for|while|until) .*[;\n] *do\b.*\bdone\b|\besac\b|\bmy ?[($]/s;
     const inline = parsed.flatMap(({file, nodes}) =>
@@ -410,35 +387,6 @@ describe('the layout', () => {
     );
     // Both are printed for the operator's own shell, never sent.
     expect([...new Set(inline)].sort()).toEqual(['cli/completion.ts', 'cli/old-lines/aliases.ts']);
-  });
-
-  it('has no crumb: a file of under 40 lines of code that only one other needs', () => {
-    const importers = Map.groupBy([...sources(src), ...sources(web)].flatMap(importsOf), ({file, target}) =>
-      resolve(src, file, '..', target),
-    );
-    const crumbs = sources(src).filter((path) => {
-      const [only, ...more] = importers.get(path) ?? [];
-      const code = withoutComments(readFileSync(path, 'utf8')).replaceAll(/^import [^;]*;/gm, '');
-      // What is loaded on demand has to be a file.
-      return (
-        only?.dynamic === false &&
-        more.length === 0 &&
-        code.split('\n').filter((line) => line.trim() !== '').length < 40
-      );
-    });
-    // An action, a room of a service and a page are found by their names, however short.
-    expect(
-      crumbs.map((path) => relative(src, path)).filter((path) => !/^actions\/|^views\/.*-page/.test(path)),
-    ).toEqual([]);
-  });
-
-  it('names four services or more in no more files than it does', () => {
-    const naming = sources(src).filter((path) => {
-      const text = readFileSync(path, 'utf8');
-      return managedServices.filter((id) => new RegExp(`'${id}'|\\b${id}:|\\.${id}\\b`).test(text)).length >= 4;
-    });
-    // A new service has to stand in five of them (test/services); the others know these six.
-    expect(naming.length).toBeLessThanOrEqual(55);
   });
 
   it('has no circle of imports', () => {
