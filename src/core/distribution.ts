@@ -16,6 +16,7 @@ export type PackageSet =
   | 'slurmController'
   | 'slurmCompute'
   | 'munge'
+  | 'slurmLease'
   | 'keepalived'
   | 'web'
   | 'history'
@@ -70,6 +71,8 @@ const packages: Distribution['packages'] = {
   ],
   slurmCompute: ['slurmd', 'slurm-client', 'munge'],
   munge: ['munge'],
+  // openssl issues the certificates with which the controllers authenticate to etcd and to each other.
+  slurmLease: ['etcd-server', 'etcd-client', 'openssl'],
 
   // ping: the address must be free before its first use; arping announces it again.
   keepalived: ['keepalived', 'iputils-arping', 'iputils-ping'],

@@ -7,11 +7,14 @@ import {checkTexts} from './phrases/checks.ts';
 import {commandLineTexts} from './phrases/command-line.ts';
 import {configurationFileTexts, configurationTexts} from './phrases/configuration.ts';
 import {errorTexts, loginTexts, oldLineTexts} from './phrases/errors.ts';
+import {galeraRecoveryTexts} from './phrases/galera-recovery.ts';
+import {glusterRepairTexts} from './phrases/gluster-repair.ts';
 import {adoptTexts, lifecycleTexts} from './phrases/lifecycle.ts';
 import {backupTexts, lossTexts, operationTexts} from './phrases/operations.ts';
 import {groundTexts, serviceTitleTexts} from './phrases/phases.ts';
 import {drillTexts, recordTexts, runTexts} from './phrases/runs.ts';
 import {packageTexts, siteTexts} from './phrases/site.ts';
+import {slurmLeaseTexts} from './phrases/slurm-lease.ts';
 
 const allTexts = () => ({
   ...errorTexts(),
@@ -36,6 +39,9 @@ const allTexts = () => ({
   ...siteTexts(),
   ...lifecycleTexts(),
   ...packageTexts(),
+  ...slurmLeaseTexts(),
+  ...glusterRepairTexts(),
+  ...galeraRecoveryTexts(),
 });
 
 export type PhraseId = keyof ReturnType<typeof allTexts>;

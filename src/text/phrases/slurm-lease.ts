@@ -1,0 +1,5 @@
+// Korean for the Slurm lease and the replicated Slurm state.
+
+import {definePhrases} from '../../core/message.ts';
+
+export const slurmLeaseTexts = definePhrases(() => ({}));
