@@ -120,3 +120,16 @@ export function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostN
 export function slurmClusterName(config: ClusterConfig): string {
   return (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
 }
+
+/** The hosts that vote on the Slurm lease and keep a replica of Slurm's state: every controller, and the witness. */
+export function leaseVoters(config: ClusterConfig): readonly ControllerConfig[] {
+  return config.nodes.controllers;
+}
+
+/**
+ * Whether a majority lease decides where slurmctld runs. A single slurmctld needs none, and two voters have no majority once one of
+ * them is down (docs/slurm-failover.md#two-controllers).
+ */
+export function hasSlurmLease(config: ClusterConfig): boolean {
+  return controllersOf(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
+}

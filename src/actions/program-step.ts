@@ -1,0 +1,28 @@
+// Installs the single executable on a controller. Several phases run it, and whichever comes first replaces the file.
+
+import {hasSlurmLease, leaseVoters, observersOf} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {Step} from '../core/plan.ts';
+import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
+import {check, step, timeouts} from './step.ts';
+import {program} from './web/paths.ts';
+
+/** The step leaves the restart marks of every long-running user of the executable on that host, in whichever phase it runs. */
+export function programStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  const isHere = ({hostname}: {readonly hostname: HostName}): boolean => hostname === on;
+  const voter = hasSlurmLease(config) ? leaseVoters(config).find(isHere) : undefined;
+  const marks = [
+    ...(observersOf(config).some(isHere) ? ['hpcha-web'] : []),
+    ...(voter === undefined ? [] : ['hpcha-slurm-store']),
+    ...(voter?.services.slurm === true ? ['slurmctld'] : []),
+  ];
+  return step({
+    stage,
+    on,
+    title: t('bring the program'),
+    operation: {kind: 'program', path: program, marks},
+    after: [check('path-exists', {path: program})],
+    timeoutMs: timeouts.transfer,
+  });
+}
