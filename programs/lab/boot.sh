@@ -11,7 +11,9 @@ if [ ! -e "$disk/identified" ]; then
   cp -a "$identity/." "$root/"
   for home in "$identity"/home/*; do user=${home##*/}; chroot "$root" chown -R "$user:$user" "/home/$user"; done
   { printf 'operator2:'; cat "$password"; } | chroot "$root" chpasswd
+  sync -f "$disk"
   : > "$disk/identified"
+  sync -f "$disk"
 fi
 exec "$@"
 

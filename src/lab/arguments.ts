@@ -102,7 +102,8 @@ function assertOperands(command: Command, args: readonly string[]): void {
   const operand = OPERAND[command];
   if (operand === undefined && args.length > 0) throw usage(`lab ${command} takes no word "${args[0]}"`);
   if (operand !== undefined && args.length === 0) throw usage(`lab ${command} needs a ${operand}`);
-  if (operand !== undefined && args.length > 1 && command !== 'ssh') throw usage(`lab ${command} takes one ${operand}`);
+  const takesSeveral = command === 'ssh' || command === 'poweroff';
+  if (operand !== undefined && args.length > 1 && !takesSeveral) throw usage(`lab ${command} takes one ${operand}`);
 }
 
 function scanWords(argv: readonly string[]): Scan {

@@ -13,6 +13,7 @@ import {attempt, findLeader, isRunning, lastLines, markOf, searchPath} from './h
 import {makeIdentity} from './identity.ts';
 import type {MachinePaths} from './naming.ts';
 import {plugIn} from './network.ts';
+import {syncDisk} from './page-cache.ts';
 import {clearRemains} from './power-off.ts';
 import type {MachineState} from './state.ts';
 import {waitUntil} from './wait-until.ts';
@@ -90,19 +91,23 @@ export async function powerOn(context: LabContext, name: string): Promise<void> 
   const mounted = hierarchies(await currentMounts());
   const groups = machineGroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
   await context.store.changeMachine(name, (old) => ({...withoutMarks(old), power: 'on', groups}));
-  await prepareDisk(context, machine, paths);
+  const isFirstBoot = await prepareDisk(context, machine, paths);
   const {index, traits = []} = context.store.get();
   await plugIn(index, machine, paths, {up: machine.link === 'up', address: !traits.includes('networkd')});
   await makeGroups(mounted, groups);
   await launch(context, name, paths, groups);
+  // What the first boot writes (machine ID, firewall rules) belongs to the installed system and must survive a power failure.
+  if (isFirstBoot) await syncDisk(machineOf(context, name), paths);
 }
 
-async function prepareDisk(context: LabContext, machine: MachineState, locations: MachinePaths): Promise<void> {
+/** Returns whether the disk is new. */
+async function prepareDisk(context: LabContext, machine: MachineState, locations: MachinePaths): Promise<boolean> {
   const {paths, signal} = context;
-  await makeDisk(locations, signal);
+  const isNew = await makeDisk(locations, signal);
   await checkDisk(locations, signal);
   await makeIdentity(paths, machine, locations, context.store.get().traits ?? []);
   await Promise.all([locations.disk, locations.root].map((dir) => mkdir(dir, {recursive: true})));
+  return isNew;
 }
 
 function nspawnArgv(context: LabContext, name: string, paths: MachinePaths): readonly string[] {

@@ -33,7 +33,7 @@ export const SUBCOMMANDS: Readonly<Record<Command, Subcommand>> = {
   status,
   config,
   ssh,
-  poweroff: (call) => onHost(call, 'poweroff', 'is without power'),
+  poweroff,
   poweron: (call) => onHost(call, 'poweron', 'is up'),
   cut: (call) => onHost(call, 'cut', 'is cut off'),
   mend: (call) => onHost(call, 'mend', 'is connected again'),
@@ -116,7 +116,16 @@ async function ssh(call: LabCall): Promise<number> {
   });
 }
 
-async function onHost(call: LabCall, action: 'poweroff' | 'poweron' | 'cut' | 'mend', done: string): Promise<number> {
+async function poweroff(call: LabCall): Promise<number> {
+  assertRootOnLinux();
+  const lab = await openLab(call.name, call.signal === undefined ? {} : {signal: call.signal});
+  const progress = progressOf(call);
+  await lab.poweroff(call.words);
+  progress(`${call.words.join(', ')}: powered off`);
+  return 0;
+}
+
+async function onHost(call: LabCall, action: 'poweron' | 'cut' | 'mend', done: string): Promise<number> {
   assertRootOnLinux();
   const lab = await openLab(call.name, call.signal === undefined ? {} : {signal: call.signal});
   const [host = ''] = call.words;

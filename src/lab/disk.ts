@@ -13,7 +13,7 @@ import {waitUntil} from './wait-until.ts';
 /** Size of a machine's disk in bytes; sparse, so it costs only what is written. */
 export const DISK_BYTES = 8 * 1024 ** 3;
 
-/** Barriers are off: power-off kills the machine, not this kernel, so nothing acknowledged is lost and fsync costs no host flush. */
+/** Barriers are off: what has reached the loop device survives a machine's power failure, so fsync needs no host flush. */
 export const DISK_OPTIONS = 'loop,noatime,barrier=0,noinit_itable,user_xattr,acl,discard';
 
 /** Makes the image unless it exists; a half-made one keeps another name. Returns whether it is new. */

@@ -5,7 +5,7 @@ import {isOn, type LabContext, labContext, locationsOf, machineOf, type Progress
 import {attempt, type Outcome} from './host-process.ts';
 import {portState, setPort} from './network.ts';
 import {type LabPaths, labRoot, withLock} from './paths.ts';
-import {powerOff} from './power-off.ts';
+import {powerOffAll} from './power-off.ts';
 import {restoreLab, saveLab} from './saves.ts';
 import type {LabState} from './state.ts';
 
@@ -26,8 +26,8 @@ export type Lab = {
   readonly config: string;
   readonly state: () => Promise<LabState>;
   readonly status: () => Promise<readonly MachineStatus[]>;
-  /** `onCut`: called in the moment in which the machine has vanished from the network. */
-  readonly poweroff: (host: string, onCut?: () => void) => Promise<void>;
+  /** A power failure: unsynced data is lost. `onCut` is called when the hosts have vanished from the network. */
+  readonly poweroff: (hosts: string | readonly string[], onCut?: () => void) => Promise<void>;
   readonly poweron: (host: string) => Promise<void>;
   readonly cut: (host: string) => Promise<void>;
   readonly mend: (host: string) => Promise<void>;
@@ -64,7 +64,7 @@ export async function openLab(name: string, options: OpenOptions = {}): Promise<
     config: paths.config,
     state: async () => (await labContext(root, name)).store.get(),
     status: async () => labStatus(await labContext(root, name)),
-    poweroff: (host, onCut) => locked((context) => powerOff(context, host, onCut)),
+    poweroff: (hosts, onCut) => locked((context) => powerOffAll(context, [hosts].flat(), onCut)),
     poweron: (host) => locked((context) => powerOn(context, host)),
     cut: (host) => locked((context) => setLink(context, host, 'cut')),
     mend: (host) => locked((context) => setLink(context, host, 'up')),

@@ -28,6 +28,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   unshare: 'util-linux',
   nsenter: 'util-linux',
   fstrim: 'util-linux',
+  perl: 'perl-base',
 };
 
 /** Bytes: base 0.4 GB, packages 0.2 GB, and about 1.5 GB for each deployed machine. */

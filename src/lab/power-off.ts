@@ -8,6 +8,7 @@ import {diskReleased, removeTree} from './disk.ts';
 import {assertRootOnLinux, restoreLimits} from './host-check.ts';
 import {findByArgument, findEntrants, findLeader, isRunning, signalProcess} from './host-process.ts';
 import {anySwitch, portState, removeSwitch, setPort, unplug} from './network.ts';
+import {dropPageCache} from './page-cache.ts';
 import {HOST_LOCK, type LabRoot, withLock} from './paths.ts';
 import type {MachineState} from './state.ts';
 import {waitUntil} from './wait-until.ts';
@@ -16,40 +17,46 @@ import {waitUntil} from './wait-until.ts';
 const SIGNAL_POWEROFF = 34 + 4;
 
 /**
- * Takes a machine's power away: first its cable, then PID 1. In the other order the dying kernel sends RSTs, and every failure
- * detector looks better than it is. Killing nspawn instead would leave the machine running.
- * `onCut` is called when its cable has just gone down: the moment from which failure detectors are measured. Before it lies the start of
- * a process, which on a busy machine takes longer than some of them.
+ * A power failure of several machines at the same moment. Data that they have not synced is lost.
+ * `onCut` is called when all cables are down, which is the moment from which failure detectors are measured.
  */
-export async function powerOff(context: LabContext, name: string, onCut = (): void => undefined): Promise<void> {
-  const machine = machineOf(context, name);
-  const paths = locationsOf(context, machine);
-  await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
-  const plugged = (await portState(context.store.get().index, paths)) === 'up';
-  if (plugged) await setPort(context.store.get().index, paths, 'down');
+export async function powerOffAll(
+  context: LabContext,
+  names: readonly string[],
+  onCut = (): void => undefined,
+): Promise<void> {
+  const machines = await disconnect(context, names);
   onCut();
-  await signalProcess(machine.leader, 'SIGKILL');
-  await clearRemains(context, name);
+  await Promise.all(machines.map((machine) => dropPageCache(machine, locationsOf(context, machine))));
+  await kill(context, machines);
 }
 
-/**
- * Takes the power of several machines away at the same moment: all cables first, then every PID 1 in one go, so that none of
- * them has the time to notice that another is gone.
- */
-export async function powerOffAll(context: LabContext, names: readonly string[]): Promise<void> {
+/** Stops machines at the same moment, as a power failure does, but everything that they wrote reaches their disks. */
+export async function haltAll(context: LabContext, names: readonly string[]): Promise<void> {
+  await kill(context, await disconnect(context, names));
+}
+
+/** The cables go first. Otherwise the kernel sends RSTs for the killed processes, and peers notice unrealistically soon. */
+async function disconnect(context: LabContext, names: readonly string[]): Promise<readonly MachineState[]> {
   const {index} = context.store.get();
-  const machines = names.map((name) => machineOf(context, name));
+  const machines = [...new Set(names)].map((name) => machineOf(context, name));
+  for (const {name} of machines) await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
   await Promise.all(
     machines.map(async (machine) => {
       const paths = locationsOf(context, machine);
       if ((await portState(index, paths)) === 'up') await setPort(index, paths, 'down');
     }),
   );
-  await Promise.all(machines.map((machine) => signalProcess(machine.leader, 'SIGKILL')));
-  await Promise.all(names.map((name) => powerOff(context, name)));
+  return machines;
 }
 
-/** Asks systemd to power off and waits; one that has not ended by then loses its power. Returns whether it ended by itself. */
+/** Kills PID 1, because killing nspawn would leave the machine running. */
+async function kill(context: LabContext, machines: readonly MachineState[]): Promise<void> {
+  await Promise.all(machines.map((machine) => signalProcess(machine.leader, 'SIGKILL')));
+  await Promise.all(machines.map((machine) => clearRemains(context, machine.name)));
+}
+
+/** Asks systemd to power off and waits; a machine that still runs after the timeout is halted. Returns whether it shut down in time. */
 export async function shutDown(context: LabContext, name: string, timeoutMs: number): Promise<boolean> {
   const machine = machineOf(context, name);
   await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
@@ -68,7 +75,7 @@ export async function shutDown(context: LabContext, name: string, timeoutMs: num
       orderly = false;
     }
   }
-  await powerOff(context, name);
+  await haltAll(context, [name]);
   return orderly;
 }
 

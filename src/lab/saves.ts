@@ -11,7 +11,7 @@ import {run} from './host-process.ts';
 import {switchNamespace} from './naming.ts';
 import {namespaceNames} from './network.ts';
 import {fileExists, isMissing} from './paths.ts';
-import {powerOffAll, shutDown} from './power-off.ts';
+import {haltAll, shutDown} from './power-off.ts';
 
 const COPY_MS = 600_000;
 const SHUTDOWN_MS = 60_000;
@@ -36,14 +36,14 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
 
 /**
  * Copies every machine's disk. Machines that run are stopped first and booted again afterwards. They stop all at the same moment,
- * like a building that loses its power: a green cluster then comes back green by itself (Galera finds its primary component in
+ * as in a power failure but without losing unsynced data: a green cluster then comes back green by itself (Galera finds its primary component in
  * gvwstate.dat, docs/services.md#galera-facts). With `orderly` they shut down instead; then Galera must be bootstrapped after each restore.
  * A save of the same tag is replaced only when the new one is complete.
  */
 export async function saveLab(context: LabContext, tag: string, orderly: boolean, progress: Progress): Promise<void> {
   assertTag(tag);
   const running = await runningNames(context);
-  await (orderly ? shutDownAll(context, running, progress) : powerOffAll(context, running));
+  await (orderly ? shutDownAll(context, running, progress) : haltAll(context, running));
   try {
     await copyOut(context, tag);
     progress(`saved as ${tag}`);
@@ -102,7 +102,7 @@ export async function restoreLab(context: LabContext, tag: string, progress: Pro
       hint: `first: hpcha-tui lab up --name ${lab}`,
     });
   const names = context.store.get().machines.map((machine) => machine.name);
-  await powerOffAll(context, names);
+  await haltAll(context, names);
   for (const machine of context.store.get().machines) await putBack(context, machine.name, source);
   progress(`disks of ${tag} are back`);
   await Promise.all(names.map((name) => context.store.changeMachine(name, (old) => ({...old, link: 'up'}))));

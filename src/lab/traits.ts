@@ -53,7 +53,7 @@ apt: {preserve_sources_list: true}
 
 /**
  * No manuals, as in Ubuntu's minimal images; no geo-replication, as in Gluster's own packages: glusterd would start Python again and again for it.
- * A lab's power cut loses nothing that was written, so dpkg need not wait for the disk.
+ * dpkg does not sync each file; the Runner syncs the file system after an installation.
  */
 const sparingDpkg = `force-unsafe-io
 path-exclude=/usr/share/doc/*/*

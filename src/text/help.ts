@@ -216,10 +216,10 @@ Real controllers with their real services, in namespaces of this Linux machine. 
   config [--format legacy]             print the path of its my_multihead_cluster.yaml
                                        (legacy: the same cluster as a file of the earlier scripts)
   ssh HOST [COMMAND...]                log in as root, or run a command
-  poweroff HOST                        power failure: the cable first, then PID 1
+  poweroff HOST...                     power failure of these hosts at the same moment; unsynced data is lost
   poweron HOST                         boot it again from its own disk
   cut HOST | mend HOST                 pull its cable | plug it in again
-  save TAG [--orderly]                 copy all disks; machines that run lose their power at the same moment and are booted again,
+  save TAG [--orderly]                 copy all disks; running hosts are halted at the same moment, lose no data and boot again,
                                        so that a green cluster comes back green by itself (--orderly: they shut down instead,
                                        and after each restore the database cluster has to be started: hpcha-tui start)
   restore TAG                          put the disks of a save back and boot
@@ -245,10 +245,10 @@ Exit codes: 0 done, 1 failed (status: something is not as it should be), 64 usag
   config [--format legacy]             my_multihead_cluster.yaml의 경로 출력
                                        (legacy: 같은 클러스터를 이전 스크립트의 형식으로 출력)
   ssh HOST [COMMAND...]                root로 로그인하거나 명령 실행
-  poweroff HOST                        정전: 케이블을 먼저 끊고 PID 1 종료
+  poweroff HOST...                     지정한 호스트의 동시 정전. 동기화하지 않은 데이터는 사라짐
   poweron HOST                         자기 디스크로 다시 부팅
   cut HOST | mend HOST                 케이블 분리 | 다시 연결
-  save TAG [--orderly]                 모든 디스크 복사. 실행 중인 서버는 동시에 전원을 끊었다가 다시 부팅하므로
+  save TAG [--orderly]                 모든 디스크 복사. 실행 중인 서버는 데이터 손실 없이 동시에 멈췄다가 다시 부팅하므로
                                        정상이던 클러스터는 스스로 정상으로 돌아옴(--orderly: 정상 종료하며,
                                        복원할 때마다 데이터베이스 클러스터를 시작해야 함: hpcha-tui start)
   restore TAG                          저장한 디스크를 복원하고 부팅

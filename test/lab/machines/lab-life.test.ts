@@ -1,5 +1,6 @@
 // A lab's whole life on this host: up, power, cables, copies, down; and what each of them promises.
 
+import {randomUUID} from 'node:crypto';
 import {readFileSync, statSync} from 'node:fs';
 import {connect, type Socket} from 'node:net';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
@@ -123,11 +124,19 @@ describe('power', () => {
     expect(Number(again.stdout.trim())).toBeGreaterThanOrEqual(2);
   });
 
-  it('off keeps what was written just before, as a disk does', async () => {
-    await lab.ssh('server2', 'echo kept > /data/kept && sync /data/kept');
-    await lab.poweroff('server2');
-    await lab.poweron('server2');
-    expect((await lab.ssh('server2', 'cat /data/kept')).stdout.trim()).toBe('kept');
+  // A plain `sync` anywhere on the host also writes out these machines' caches, so one attempt may lose nothing.
+  it('off of two hosts loses their unsynced data and keeps their fsynced data', {retry: 2}, async () => {
+    const hosts = ['server2', 'node001'];
+    const id = randomUUID();
+    const files = (kind: string): string => `/data/${kind}-${id} /etc/${kind}-${id}`;
+    const write = `echo kept | tee ${files('synced')} && sync ${files('synced')} /data /etc && echo cached | tee ${files('unsynced')}`;
+    for (const {exitCode, stderr} of await Promise.all(hosts.map((host) => lab.ssh(host, write))))
+      expect(exitCode, stderr).toBe(0);
+    await lab.poweroff(hosts);
+    for (const host of hosts) {
+      await lab.poweron(host);
+      expect((await lab.ssh(host, `cat ${files('synced')} ${files('unsynced')}`)).stdout).toBe('kept\nkept');
+    }
   });
 
   it('on for a machine that runs, and off for one that does not, change nothing', async () => {

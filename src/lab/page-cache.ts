@@ -1,0 +1,43 @@
+// What happens to a machine's unsynced data: a power failure drops it, a sync writes it to the machine's disk image.
+
+import {programText} from '../assets.ts';
+import {HpchaError} from '../core/error.ts';
+import {attempt, isRunning, lastLines, run} from './host-process.ts';
+import type {MachinePaths} from './naming.ts';
+import type {MachineState} from './state.ts';
+
+const EXIT_NO_DIRECTORY = 3;
+const EXIT_REFUSED = 77;
+
+/**
+ * Stops the file system that holds `directory` and discards what was not synced. Throws `refused`, and changes nothing,
+ * unless that file system is on a loop device backed by `image`. A directory that does not exist has nothing to lose.
+ */
+export async function dropUnsyncedData(directory: string, image: string): Promise<void> {
+  const {exitCode, stderr} = await attempt(['perl', '-e', programText('lab/drop-unsynced.pl'), directory, image]);
+  if (exitCode === 0 || exitCode === EXIT_NO_DIRECTORY) return;
+  throw new HpchaError({
+    code: exitCode === EXIT_REFUSED ? 'refused' : 'command',
+    where: image,
+    what: `unsynced data was not dropped: ${lastLines(stderr, 2)}`,
+  });
+}
+
+/** Must run before PID 1 is killed: the kernel writes everything out when the last process releases the mounts. */
+export async function dropPageCache(machine: MachineState, paths: MachinePaths): Promise<void> {
+  // Without PID 1 the launcher may not have mounted the disk yet.
+  if (!(await isRunning(machine.leader))) return;
+  const disk = await mountedDisk(machine, paths);
+  if (disk !== undefined) await dropUnsyncedData(disk, paths.image);
+}
+
+/** Syncs this machine's disk only. A plain `sync` would also write out every other machine's page cache. */
+export async function syncDisk(machine: MachineState, paths: MachinePaths): Promise<void> {
+  const disk = await mountedDisk(machine, paths);
+  if (disk !== undefined) await run(['sync', '--file-system', disk], {timeoutMs: 120_000});
+}
+
+/** The disk is mounted in the mount namespace of the machine's nspawn, which the host reaches through /proc. */
+async function mountedDisk({nspawn}: MachineState, paths: MachinePaths): Promise<string | undefined> {
+  return nspawn !== undefined && (await isRunning(nspawn)) ? `/proc/${nspawn.pid}/root${paths.disk}` : undefined;
+}
