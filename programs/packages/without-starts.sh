@@ -17,5 +17,8 @@ if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/pol
 (cd "$units" && find . \( -type f -o -type l ! -name '*.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)
 rm -rf "$units" "$policy" /run/hpcha/install.sh
 systemctl daemon-reload
+# dpkg syncs what it unpacks, but not what maintainer scripts write. After a power failure those files would be empty
+# in a package that counts as installed.
+sync -f /etc /usr /var/lib || code=1
 exit $code
 
