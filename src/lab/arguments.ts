@@ -3,6 +3,7 @@
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {labText} from '../text/help.ts';
+import {SCENARIO_NAMES} from './chaos/scenarios.ts';
 import {LIKES, type Like} from './foreign-cluster.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';
 import {parseTraits, TRAITS, type Trait} from './traits.ts';
@@ -19,6 +20,7 @@ export const COMMANDS = [
   'mend',
   'save',
   'restore',
+  'chaos',
   'down',
   'list',
 ] as const;
@@ -36,12 +38,25 @@ export type ParsedCall = {
   readonly traits?: readonly Trait[];
   readonly format?: Format;
   readonly like?: Like;
+  /** Every flag with a value, as it was given. */
+  readonly values: ReadonlyMap<string, string>;
   readonly flags: ReadonlySet<Flag>;
 };
 
-const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages'] as const;
+const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages', 'dry-run'] as const;
 export type Flag = (typeof FLAGS)[number];
-const VALUES = ['name', 'controllers', 'compute', 'release', 'traits', 'like', 'format', 'lang'] as const;
+const CHAOS_VALUES = ['seed', 'minutes', 'scenario', 'only', 'program'] as const;
+const VALUES = [
+  'name',
+  'controllers',
+  'compute',
+  'release',
+  'traits',
+  'like',
+  'format',
+  'lang',
+  ...CHAOS_VALUES,
+] as const;
 /** `legacy`: the file of the scripts that this program replaces. */
 const FORMATS = ['legacy'] as const;
 type Format = (typeof FORMATS)[number];
@@ -59,6 +74,7 @@ const ALLOWED: Readonly<Record<Command, readonly string[]>> = {
   mend: [],
   save: ['orderly'],
   restore: [],
+  chaos: [...CHAOS_VALUES, 'dry-run'],
   down: ['wipe'],
   list: ['json'],
 };
@@ -94,6 +110,7 @@ export function parseLabArguments(argv: readonly string[]): ParsedCall | {readon
     ...numberOf('controllers', scan.values),
     ...numberOf('compute', scan.values),
     ...choicesOf(scan.values),
+    values: scan.values,
     flags: scan.flags,
   };
 }
@@ -186,5 +203,6 @@ export function labHelp(language: Language): string {
   const traits = (Object.keys(TRAITS) as Trait[])
     .map((name) => `${' '.repeat(41)}${name.padEnd(11)} ${labText(language, `trait.${name}`)}`)
     .join('\n');
-  return labText(language, 'help', {releases: RELEASES.join(', '), release: DEFAULT_RELEASE, traits});
+  const scenarios = SCENARIO_NAMES.map((name) => `${' '.repeat(41)}${name}`).join('\n');
+  return labText(language, 'help', {releases: RELEASES.join(', '), release: DEFAULT_RELEASE, traits, scenarios});
 }

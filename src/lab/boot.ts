@@ -82,8 +82,11 @@ const BOOT_MS = 180_000;
 /** One try: shorter ones would be given up, on a busy host, just before sshd gets to answer. */
 const BANNER_MS = 5000;
 
-/** Boots a machine and waits until its sshd answers. One that runs already is left alone. */
-export async function powerOn(context: LabContext, name: string): Promise<void> {
+/**
+ * Boots a machine and waits until its sshd answers. A machine that already runs is left alone.
+ * With `awaitsUnits` it also waits, for up to a minute, until systemd has finished booting.
+ */
+export async function powerOn(context: LabContext, name: string, {awaitsUnits = true} = {}): Promise<void> {
   const machine = machineOf(context, name);
   if (await isOn(machine)) return;
   const paths = locationsOf(context, machine);
@@ -96,6 +99,7 @@ export async function powerOn(context: LabContext, name: string): Promise<void> 
   await plugIn(index, machine, paths, {up: machine.link === 'up', address: !traits.includes('networkd')});
   await makeGroups(mounted, groups);
   await launch(context, name, paths, groups);
+  if (awaitsUnits && machine.link === 'up') await settle(context, name);
   // What the first boot writes (machine ID, firewall rules) belongs to the installed system and must survive a power failure.
   if (isFirstBoot) await syncDisk(machineOf(context, name), paths);
 }
@@ -174,7 +178,6 @@ async function awaitBoot(context: LabContext, name: string, paths: MachinePaths,
     return sshBanner(machineOf(context, name).address, BANNER_MS);
   };
   await waitUntil(sshAnswers, {...wait, what: 'its sshd to answer', everyMs: 50});
-  await settle(context, name);
 }
 
 /**

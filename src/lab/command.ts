@@ -5,6 +5,7 @@ import {type HpchaError, toHpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {type Command, labHelp, type ParsedCall, parseLabArguments} from './arguments.ts';
 import {bringUp} from './bring-up.ts';
+import {chaos} from './chaos/command.ts';
 import {legacyConfig} from './cluster-yaml.ts';
 import {labContext, machineOf, type Progress, progressTo} from './context.ts';
 import {buildForeignCluster} from './foreign-cluster.ts';
@@ -39,6 +40,7 @@ export const SUBCOMMANDS: Readonly<Record<Command, Subcommand>> = {
   mend: (call) => onHost(call, 'mend', 'is connected again'),
   save: (call) => onTag(call, 'save'),
   restore: (call) => onTag(call, 'restore'),
+  chaos,
   down,
   list,
 };

@@ -98,7 +98,7 @@ export function sshArgv(paths: LabPaths, user: string, address: string): readonl
   ];
 }
 
-async function setLink(context: LabContext, host: string, link: 'up' | 'cut'): Promise<void> {
+export async function setLink(context: LabContext, host: string, link: 'up' | 'cut'): Promise<void> {
   const machine = machineOf(context, host);
   await context.store.changeMachine(host, (old) => ({...old, link}));
   if (await isOn(machine))

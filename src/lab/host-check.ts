@@ -14,7 +14,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   debootstrap: 'debootstrap',
   'systemd-nspawn': 'systemd-container',
   ip: 'iproute2',
-
+  nft: 'nftables',
   'apt-get': 'apt',
   losetup: 'mount',
   mount: 'mount',

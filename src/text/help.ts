@@ -223,6 +223,13 @@ Real controllers with their real services, in namespaces of this Linux machine. 
                                        so that a green cluster comes back green by itself (--orderly: they shut down instead,
                                        and after each restore the database cluster has to be started: hpcha-tui start)
   restore TAG                          put the disks of a save back and boot
+  chaos [--seed N] [--minutes M]       inject random faults into the deployed cluster under load, and check that nothing is lost
+                                       and that it recovers (10 minutes; exit code 1 on a violation)
+     [--scenario NAME]                 run one fixed scenario instead:
+{scenarios}
+     [--only 2,5-7]                    replay only these episodes of the seed
+     [--program PATH]                  watch and operate the cluster with another version of hpcha-tui
+     [--dry-run]                       print the episodes and change nothing
   down [--wipe]                        shut down and remove it from this machine; disks are kept unless --wipe
   list [--json]                        the labs of this machine
 
@@ -252,6 +259,13 @@ Exit codes: 0 done, 1 failed (status: something is not as it should be), 64 usag
                                        정상이던 클러스터는 스스로 정상으로 돌아옴(--orderly: 정상 종료하며,
                                        복원할 때마다 데이터베이스 클러스터를 시작해야 함: hpcha-tui start)
   restore TAG                          저장한 디스크를 복원하고 부팅
+  chaos [--seed N] [--minutes M]       배포된 클러스터에 부하를 걸고 무작위 장애를 주입한 뒤, 데이터 손실이 없고
+                                       복구되는지 검사(기본 10분. 위반이 있으면 종료 코드 1)
+     [--scenario NAME]                 대신 정해진 시나리오 하나를 실행:
+{scenarios}
+     [--only 2,5-7]                    해당 시드의 지정한 에피소드만 다시 실행
+     [--program PATH]                  다른 버전의 hpcha-tui로 클러스터를 감시하고 조작
+     [--dry-run]                       에피소드만 출력하고 아무것도 변경하지 않음
   down [--wipe]                        종료하고 이 서버에서 제거. --wipe가 없으면 디스크는 남김
   list [--json]                        이 서버의 lab 목록
 

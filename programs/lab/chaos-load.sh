@@ -1,0 +1,50 @@
+# The load of a chaos campaign on one machine. Runs under bash, for $EPOCHREALTIME.
+# usage: PREFIX DIRECTORY JOB-LOG USER OWN-SLURMCTLD KIND...
+# Prints one line per operation: KIND KEY START END EXIT-CODE OUTPUT.
+prefix=$1 directory=$2 job_log=$3 user=$4 own_slurmctld=$5; shift 5
+
+as_user() { setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
+
+submit() {
+  as_user timeout -k 1 15 sbatch --parsable --no-requeue --job-name "$1" --mem 16 --chdir / --output /dev/null $2 \
+    --wrap "echo $1 \$SLURM_JOB_ID \$(date +%s%3N) >> $job_log; sync $job_log"
+}
+
+operation() {
+  case $1 in
+    row) timeout -k 1 10 mariadb -e "INSERT INTO hpcha_chaos.written VALUES ('$2')" ;;
+    file) echo "$2" | as_user timeout -k 1 15 sh -c 'cat > "$1/$2" && sync "$1/$2" "$1"' sh "$directory" "$2" ;;
+    held-job) submit "$2" --hold ;;
+    short-job) submit "$2" ;;
+    # A standby refuses this query, and a native backup slurmctld answers it with an error.
+    active-probe) SLURM_CONF=/run/hpcha-chaos-slurm.conf as_user timeout -k 1 3 scontrol show partition > /dev/null ;;
+  esac
+}
+
+repeat() {
+  count=0
+  while :; do
+    count=$((count + 1))
+    key=$prefix-$1-$count
+    start=$EPOCHREALTIME
+    output=$(operation "$1" "$key" 2> /dev/null)
+    code=$?
+    echo "$1 $key $start $EPOCHREALTIME $code $output" || exit
+    sleep "$2"
+  done
+}
+
+{
+  printf 'SlurmctldHost=%s\nMessageTimeout=2\n' "$own_slurmctld"
+  grep -viE '^[[:space:]]*(SlurmctldHost|SlurmctldAddr|MessageTimeout)=' /etc/slurm/slurm.conf
+} > /run/hpcha-chaos-slurm.conf || exit
+for kind in "$@"; do
+  case $kind in
+    active-probe) repeat "$kind" 1 & ;;
+    row) repeat "$kind" 2 & ;;
+    short-job) repeat "$kind" 6 & ;;
+    *) repeat "$kind" 3 & ;;
+  esac
+done
+echo started
+wait

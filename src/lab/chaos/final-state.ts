@@ -1,0 +1,88 @@
+// Reads back what the load wrote, and releases a sample of the held jobs.
+
+import {
+  allHosts,
+  asUser,
+  attemptOn,
+  type Campaign,
+  failureOf,
+  holdsWithin,
+  JOB_LOG,
+  LOAD_USER,
+} from './campaign-context.ts';
+import {jobSample} from './checks/job-sample.ts';
+import type {FinalState, JobStart, QueuedJob, ReadBack} from './history.ts';
+
+const SAMPLE_MS = 120_000;
+
+async function readLines(
+  campaign: Campaign,
+  host: string,
+  argv: readonly string[],
+  seconds = 60,
+): Promise<ReadBack<string>> {
+  const outcome = await attemptOn(campaign, host, argv, seconds);
+  if (outcome.exitCode !== 0) return {host, error: failureOf(outcome)};
+  return {host, items: outcome.stdout.split('\n').filter((line) => line !== '')};
+}
+
+function mapFields<T>(read: ReadBack<string>, parse: (fields: readonly string[]) => T): ReadBack<T> {
+  return 'error' in read ? read : {host: read.host, items: read.items.map((line) => parse(line.split(' ')))};
+}
+
+export async function readQueue(campaign: Campaign): Promise<ReadBack<QueuedJob>> {
+  const squeue = ['squeue', '--noheader', '--user', LOAD_USER, '--states', 'all', '--format', '%A %j %T'];
+  const read = await readLines(campaign, campaign.nodes[0], squeue);
+  return mapFields(read, ([jobId, key = '', state = '']) => ({jobId: Number(jobId), key, state}));
+}
+
+function readJobStarts(campaign: Campaign): Promise<readonly ReadBack<JobStart>[]> {
+  return Promise.all(
+    campaign.nodes.map(async (node) =>
+      mapFields(await readLines(campaign, node, ['cat', JOB_LOG]), ([key = '', jobId, at]) => ({
+        key,
+        jobId: Number(jobId),
+        at: Number(at),
+      })),
+    ),
+  );
+}
+
+function readRows(campaign: Campaign, host: string): Promise<ReadBack<string>> {
+  const query = 'SET wsrep_sync_wait = 1; SELECT id FROM hpcha_chaos.written';
+  return readLines(campaign, host, ['mariadb', '--skip-column-names', '-e', query]);
+}
+
+/** A file counts only if its content is its name. A file that cannot be read is then missing from the result. */
+async function readFiles(campaign: Campaign, host: string): Promise<ReadBack<string>> {
+  const script = 'cd "$1" && ls > /dev/null && { grep -sH "" -- *; [ $? -le 2 ]; }';
+  const read = await readLines(campaign, host, ['sh', '-c', script, 'sh', campaign.sharedDirectory], 180);
+  if ('error' in read) return read;
+  const pairs = read.items.map((line) => line.split(':'));
+  return {host, items: pairs.flatMap(([name = '', content]) => (name === content ? [name] : []))};
+}
+
+async function runSample(campaign: Campaign, sample: readonly QueuedJob[]): Promise<void> {
+  if (sample.length === 0) return;
+  const ids = sample.map(({jobId}) => jobId).join(',');
+  campaign.log(`releasing ${sample.length} held jobs: ${ids}`);
+  const outcome = await attemptOn(campaign, campaign.nodes[0], asUser(['scontrol', 'release', ids]));
+  if (outcome.exitCode !== 0) campaign.log(`scontrol release: ${failureOf(outcome)}`);
+  const allStarted = async (): Promise<boolean> => {
+    const starts = (await readJobStarts(campaign)).flatMap((read) => ('items' in read ? read.items : []));
+    return sample.every((job) => starts.some(({key}) => key === job.key));
+  };
+  if (!(await holdsWithin(campaign, SAMPLE_MS, allStarted, 2000)))
+    campaign.log(`some released jobs did not start in ${SAMPLE_MS / 1000} s`);
+}
+
+export async function readFinalState(campaign: Campaign, loadStoppedAt: number): Promise<FinalState> {
+  const queue = await readQueue(campaign);
+  const released = 'items' in queue ? jobSample(campaign.history, queue.items) : [];
+  const [rows, files] = await Promise.all([
+    Promise.all(campaign.controllers.map((host) => readRows(campaign, host))),
+    Promise.all(allHosts(campaign).map((host) => readFiles(campaign, host))),
+    runSample(campaign, released),
+  ]);
+  return {loadStoppedAt, rows, files, queue, released, jobStarts: await readJobStarts(campaign)};
+}

@@ -1,0 +1,76 @@
+// Waits for the cluster to recover, and runs the one command that `status` names if it does not.
+
+import {remedyCommand} from '../../core/finding.ts';
+import {allHosts, type Campaign, holdsWithin} from './campaign-context.ts';
+import {USER_OPERATIONS} from './checks/verdict.ts';
+import {acknowledged, type Recovery} from './history.ts';
+import {loadKinds} from './load.ts';
+import {operate} from './operator.ts';
+import {isOk, problemsOf, type Status, type StatusWatch} from './status-watch.ts';
+
+const AUTOMATIC_MS = 240_000;
+const AFTER_COMMAND_MS = 120_000;
+/** Longer than the services need to notice a fault, and than Slurm needs to save its state. */
+const STABLE_MS = 10_000;
+
+/** What keeps the cluster from counting as recovered: findings, and users' operations that have not worked lately. */
+export function currentProblems(campaign: Campaign, watch: StatusWatch): readonly string[] {
+  const status = watch.latest();
+  const since = Date.now() - STABLE_MS;
+  if (status === undefined || (campaign.history.statuses.at(-1)?.at ?? 0) < since) return ['status prints nothing'];
+  const recent = acknowledged(campaign.history, ...USER_OPERATIONS).filter(({start}) => start >= since);
+  const failing = allHosts(campaign).flatMap((host) =>
+    USER_OPERATIONS.filter((kind) => loadKinds(campaign, host).includes(kind))
+      .filter((kind) => !recent.some((operation) => operation.host === host && operation.kind === kind))
+      .map((kind) => `${kind} operations fail on ${host}`),
+  );
+  const findings = problemsOf(status).map(({code, where, what}) => `${code} (${where}): ${what}`);
+  return [...(isOk(status) ? [] : [`verdict ${status.verdict}`, ...findings]), ...failing];
+}
+
+/** Returns the moment since which the cluster has been without problems, or undefined if it did not stay so in time. */
+export async function awaitStable(
+  campaign: Campaign,
+  watch: StatusWatch,
+  timeoutMs: number,
+): Promise<number | undefined> {
+  let lastProblemAt = Date.now();
+  const isStable = (): boolean => {
+    if (currentProblems(campaign, watch).length > 0) lastProblemAt = Date.now();
+    return Date.now() - lastProblemAt >= STABLE_MS;
+  };
+  return (await holdsWithin(campaign, timeoutMs + STABLE_MS, isStable)) ? lastProblemAt : undefined;
+}
+
+/** The first hpcha-tui command in the findings, which `status` lists worst first. */
+export function namedCommand(status: Status): readonly string[] | undefined {
+  return problemsOf(status)
+    .flatMap(({remedy}) => (remedy === null ? [] : [remedyCommand(remedy).split(' ')]))
+    .find(([program, command]) => program === 'hpcha-tui' && command !== 'status' && command !== 'runs')
+    ?.slice(1);
+}
+
+export async function awaitRecovery(
+  campaign: Campaign,
+  watch: StatusWatch,
+  {episode, allowsOperator}: {readonly episode: number; readonly allowsOperator: boolean},
+): Promise<Recovery> {
+  const start = Date.now();
+  let okSince = await awaitStable(campaign, watch, AUTOMATIC_MS);
+  const status = watch.latest();
+  const words = okSince === undefined && allowsOperator && status !== undefined ? namedCommand(status) : undefined;
+  if (words !== undefined) {
+    await operate(campaign, words);
+    okSince = await awaitStable(campaign, watch, AFTER_COMMAND_MS);
+  }
+  const command = words === undefined ? {} : {command: `hpcha-tui ${words.join(' ')}`};
+  if (okSince !== undefined) return {episode, ...command, recovered: true, tookMs: okSince - start};
+  const problems = currentProblems(campaign, watch);
+  return {
+    episode,
+    ...command,
+    recovered: false,
+    tookMs: Date.now() - start,
+    problems: problems.length > 0 ? problems : [`it did not stay ok for ${STABLE_MS / 1000} s`],
+  };
+}
