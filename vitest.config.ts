@@ -112,6 +112,11 @@ export default defineConfig({
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },
       {
+        // On the same cluster, last and alone: these faults stop it completely, and the checks depend on timing.
+        extends: true,
+        test: {name: 'chaos', include: ['test/lab/chaos/**/*.test.ts'], ...onLab, testTimeout: 1_800_000},
+      },
+      {
         // On bare machines.
         extends: true,
         test: {

@@ -20,7 +20,8 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const labProjects = long ? ['long'] : ['cluster', 'deadlines', 'machines', 'faults'];
+const onDeployedLab = ['cluster', 'deadlines', 'chaos'];
+const labProjects = long ? ['long'] : [...onDeployedLab, 'machines', 'faults'];
 const wanted = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
@@ -30,9 +31,9 @@ const secondTries = 6;
 /** Of each lane its own: `runs list` and the bound of 50 runs are about a whole state directory. */
 const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 
-/** `cluster` and `deadlines` share one deployment, which is taken down here and not by either. */
+/** Three projects share one deployment, which is taken down here and not by any of them. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
-  if (name === 'cluster' || name === 'deadlines') return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
+  if (onDeployedLab.includes(name)) return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
   return name === 'machines' || name === 'faults' ? {XDG_STATE_HOME: join(states, name)} : {};
 }
 
@@ -45,7 +46,10 @@ async function project(name: string, more: readonly string[] = []): Promise<void
   const report = await vitest(name, [], more, environmentOf(name));
   tally.passed += report.passed;
   times.push(...report.times);
-  if (report.failedFiles.length > 0 && report.failedFiles.length <= secondTries) toTryAgain.set(name, report);
+  // A campaign that lost data once has found a defect, even if a second run would pass.
+  const mayRetry = name !== 'chaos' && !report.failedFiles.includes('test/long/chaos.test.ts');
+  if (mayRetry && report.failedFiles.length > 0 && report.failedFiles.length <= secondTries)
+    toTryAgain.set(name, report);
   else tally.failed += report.failed;
   say(`tests: ${name}: done`);
 }
@@ -124,7 +128,7 @@ async function inLanes(): Promise<void> {
     await wipe(labName);
     await Promise.all([project('cluster'), screens]);
     await project('deadlines');
-    if (!toTryAgain.has('cluster') && !toTryAgain.has('deadlines')) await wipe(labName);
+    if (!wanted('chaos') && !onDeployedLab.some((name) => toTryAgain.has(name))) await wipe(labName);
   };
   const packages = async (): Promise<void> => {
     await screens;
@@ -132,6 +136,7 @@ async function inLanes(): Promise<void> {
       await project('package');
   };
   await Promise.all([onCluster(), onMachines.then(() => project('pure', ['--maxWorkers=100%'])), packages()]);
+  await onLab('chaos');
 }
 
 async function longRun(): Promise<void> {
