@@ -1,5 +1,6 @@
 // The composition root: this process's arguments, streams and signals to one command, and its exit code. It loads no more than that command needs.
 
+import {supervisorCommand} from './core/slurm-lease.ts';
 import {version} from './version.ts';
 
 const argv = process.argv.slice(2);
@@ -8,6 +9,10 @@ async function run(): Promise<number> {
   if (argv.length === 1 && argv[0] === 'version') {
     process.stdout.write(`${version}\n`);
     return 0;
+  }
+  if (argv[0] === supervisorCommand) {
+    // Connections and timers of the services would keep the process alive.
+    process.exit(await (await import('./supervisor/commands.ts')).runSupervisorCommand(argv.slice(1)));
   }
   const io = (await import('./cli/io.ts')).processIo();
   const keptExit = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;

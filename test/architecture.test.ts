@@ -95,6 +95,8 @@ const rooms: Readonly<Record<string, Room>> = {
     types: ['config'],
     packages: ['execa', 'diff', 'zod', 'env-paths'],
   },
+  // The services that run slurmctld under the lease, on the controllers.
+  supervisor: {rooms: ['core'], packages: ['execa']},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
@@ -364,7 +366,12 @@ describe('the layout', () => {
     [
       'a length before bytes',
       /readUInt32BE/,
-      ['transport/peer-protocol.ts', 'web/helpers/as/wire.ts', 'transport/host-keys.ts'],
+      [
+        'transport/peer-protocol.ts',
+        'web/helpers/as/wire.ts',
+        'transport/host-keys.ts',
+        'supervisor/state/job-state.ts',
+      ],
     ],
     ['which sentence a string was made from', /\bphrases\b[^'\n]*from '/, ['text/stored.ts']],
     ['who writes the heartbeat of Slurm', /heartbeat\??\.index\]/, ['cluster/slurm.ts', 'probes/slurm/', 'views/']],

@@ -199,7 +199,7 @@ function redisReturns(
 function failback({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);
   const stopped = !isRunning(seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
-  if (control.order[0] !== input.host || !stopped) return [];
+  if (control.isLeased || control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
 }
 

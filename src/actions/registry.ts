@@ -28,6 +28,8 @@ import {planMembers, readMembers} from './members/plan.ts';
 import {acknowledgeNeeds, guarded, planAcknowledge} from './past-runs.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {type PhaseRange, planSetup, setupNeeds} from './setup.ts';
+import {planAcknowledgeLostJobs} from './slurm/lease/acknowledge-lost-jobs.ts';
+import {planRestoreState} from './slurm/lease/restore-state.ts';
 import {
   planJob,
   planNodes,
@@ -78,6 +80,12 @@ const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' 
   'failover-vip': planner(failoverNeeds, readTarget, planFailover),
   'switch-redis': planner(switchNeeds, readTarget, planSwitchRedis),
   'takeover-slurm': planner(takeoverNeeds, readTarget, planTakeover),
+  'restore-slurm-state': planner(
+    ['reach', 'slurm'],
+    ({generation}) => (typeof generation === 'string' && generation !== '' ? {generation} : {}),
+    planRestoreState,
+  ),
+  'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: planner(maintenanceNeeds, readMaintenance, planMaintenance),
   'restart-galera': planner(restartGaleraNeeds, () => ({}), planRestartGalera),

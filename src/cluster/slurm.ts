@@ -4,6 +4,7 @@ import type {SlurmFacts} from '../core/facts/services.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {witnessOf} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
+import {type LeaseView, leaseView} from './slurm-lease.ts';
 
 export type SlurmHost = ServiceHost<'slurm'>;
 
@@ -22,7 +23,9 @@ export type SlurmView = {
   readonly running: readonly SlurmHost[];
   /** The newest heartbeat that anyone read, with its age on the clock that makes it youngest. */
   readonly heartbeat: Heartbeat | null;
-  /** Whom a heartbeat within SlurmctldTimeout names, if it is not known to be gone; of a single controller the one that runs. */
+  /** Null where Slurm's own backup controllers are in use. */
+  readonly lease: LeaseView | null;
+  /** Under the lease, the host of the active slurmctld. Otherwise whom a heartbeat within SlurmctldTimeout names, if it is not known to be gone; of a single controller the one that runs. */
   readonly inControl: SlurmHost | null;
 };
 
@@ -35,8 +38,10 @@ export function slurmView(given: Observed): SlurmView {
   const timeout = conf?.controllerTimeoutSeconds ?? given.config.slurm.controller_timeout;
   const running = hosts.filter((host) => host.facts !== null && isRunning(host.facts.slurmctld));
   const heartbeat = newestHeartbeat(hosts);
+  const lease = leaseView(hosts, given.config);
   return {
     hosts,
+    lease,
     order,
     isConfigured: conf != null,
     timeout,
@@ -44,8 +49,30 @@ export function slurmView(given: Observed): SlurmView {
     beat: Math.max(1, Math.min(Math.floor(timeout / 4), 30)),
     running,
     heartbeat,
-    inControl: inControlOf(given, {hosts, order, timeout, running, heartbeat}),
+    inControl:
+      lease === null
+        ? inControlOf(given, {hosts, order, timeout, running, heartbeat})
+        : activeHost(given, hosts, lease),
   };
+}
+
+/** Readings differ in age, so of two that say active the newer one counts. A holder that cannot be read is taken to serve. */
+function activeHost(given: Observed, hosts: readonly SlurmHost[], {holder}: LeaseView): SlurmHost | null {
+  const [active] = hosts
+    .filter(({facts}) => facts?.lease?.supervisor?.role === 'active')
+    .toSorted((a, b) => (b.at ?? 0) - (a.at ?? 0));
+  return active ?? hosts.find((host) => host.host === holder && mayBeAlive(given, host)) ?? null;
+}
+
+/** It could not be read, and its peers do not confirm that it is down. */
+export function mayBeAlive(given: Observed, host: SlurmHost): boolean {
+  return host.reading.kind === 'lost' && witnessOf(given, host.host).presence !== 'lost';
+}
+
+/** Its supervisor runs and would take the lease if it were free. */
+export function isLeaseStandby({facts}: Pick<SlurmHost, 'facts'>): boolean {
+  const supervisor = facts?.lease?.supervisor;
+  return facts !== null && canAuthenticate(facts) && supervisor?.role === 'standby' && supervisor.problem === null;
 }
 
 function newestHeartbeat(hosts: readonly SlurmHost[]): Heartbeat | null {

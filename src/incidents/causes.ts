@@ -54,10 +54,12 @@ const known: Readonly<Partial<Record<ServiceId, Consequences>>> = {
     disturbs: ['web', 'keepalived'],
   },
   slurm: {
-    causes: codes('SlurmMungeDown SlurmctldDown SlurmdbdDown SlurmctldNotAnswering'),
-    here: codes('SlurmctldLost SlurmctldUnasked'),
-    around: codes('SlurmAccountingDown SlurmAccountingQueue SlurmClusterUnread'),
-    outage: codes('SlurmNoController SlurmNobodyInControl'),
+    causes: codes('SlurmMungeDown SlurmctldDown SlurmdbdDown SlurmctldNotAnswering SlurmctldFailed'),
+    here: codes(
+      'SlurmctldLost SlurmctldUnasked SlurmLeaseVoterDown SlurmSupervisorUnresponsive SlurmReplicaIncomplete',
+    ),
+    around: codes('SlurmAccountingDown SlurmAccountingQueue SlurmClusterUnread SlurmJobsNotSaved'),
+    outage: codes('SlurmNoController SlurmNobodyInControl SlurmLeaseNoQuorum'),
     disturbs: ['web'],
   },
   keepalived: {
@@ -127,7 +129,7 @@ export const passingSeconds: ReadonlyMap<string, number> = new Map([
   ...lasting(
     25,
     `SlurmTakeoverUnderWay SlurmHeartbeatLate SlurmNobodyInControl SlurmControlUnknown SlurmControlDisputed SlurmStateDirDiverged
-    SlurmctldNotAnswering SlurmctldUnasked SlurmClusterUnread GlusterVolumeUnseen GlusterHealUnknown VipStaleNeighbour`,
+    SlurmLeaseVoterDown SlurmctldNotAnswering SlurmctldUnasked SlurmClusterUnread GlusterVolumeUnseen GlusterHealUnknown VipStaleNeighbour`,
   ),
 ]);
 

@@ -16,7 +16,7 @@ const prefix = 'generated.';
 const lengths: Readonly<Record<string, number>> = {munge: 96};
 const defaultLength = 32;
 /** Not random text but a key with its certificate (PEM), which every controller's own server certificate is signed with. */
-const authorityName = 'generated.web_ca';
+const authorityNames = ['generated.web_ca', 'generated.slurm_ca'];
 
 export type GeneratedSeen = {
   /** What the controllers keep, by full name (`generated.vrrp`). */
@@ -118,7 +118,7 @@ export async function provideGenerated(
 
 /** A fresh random value; a dry run uses one as a stand-in, which is forgotten with it. */
 export function makeSecret(name: string): Secret {
-  if (name === authorityName) return new Secret(makeAuthority(Date.now()).trim());
+  if (authorityNames.includes(name)) return new Secret(makeAuthority(Date.now()).trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }

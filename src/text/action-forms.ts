@@ -249,6 +249,35 @@ export const switchForms = [
     fields: [to],
   },
   {
+    id: 'restore-slurm-state',
+    title: {en: "restore Slurm's state", ko: 'Slurm 상태 복원'},
+    explain: {
+      en: 'Starts Slurm from an older generation of its state, when the last saved one is damaged. The plan says what will be lost.',
+      ko: '마지막으로 저장된 상태가 손상되었을 때 이전 세대의 상태로 Slurm을 시작합니다. 무엇이 유실되는지는 계획에 표시됩니다.',
+    },
+    danger: 'destructive',
+    services: ['slurm'],
+    fields: [
+      {
+        name: 'generation',
+        kind: 'text',
+        title: {en: 'generation (default: the save before the last)', ko: '세대(기본: 마지막 직전 저장)'},
+        required: false,
+      },
+    ],
+  },
+  {
+    id: 'acknowledge-lost-jobs',
+    title: {en: 'acknowledge lost jobs', ko: '유실 작업 확인 처리'},
+    explain: {
+      en: 'Lists the jobs that a failover or a restore lost, with their owners and scripts, and clears their findings.',
+      ko: '페일오버나 복원으로 유실된 작업을 소유자, 스크립트와 함께 표시하고 해당 진단 항목을 해제합니다.',
+    },
+    danger: 'safe',
+    services: ['slurm'],
+    fields: [],
+  },
+  {
     id: 'align-primary',
     title: {en: 'bring VIP and Slurm together', ko: 'VIP와 Slurm 제어 맞추기'},
     explain: {

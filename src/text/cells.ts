@@ -69,6 +69,8 @@ export const wordTexts = {
   'slurm.in-control': {en: 'in control', ko: '제어 중'},
   'slurm.up': {en: 'up', ko: '동작'},
   'slurm.standby': {en: 'standby', ko: '대기'},
+  'slurm.paused': {en: 'paused', ko: '일시 정지'},
+  'slurm.stopping': {en: 'stopping', ko: '중지 중'},
   'slurm.nobody': {en: 'nobody seen in control', ko: '제어 중인 컨트롤러가 확인되지 않음'},
   'slurm.controls': {en: '{host} in control', ko: '{host} 제어 중'},
   'slurm.standbys': {en: '{count} standby', ko: '대기 {count}'},

@@ -7,6 +7,7 @@ import {hostMessages} from './findings/host.ts';
 import {keepalivedMessages} from './findings/keepalived.ts';
 import {redisMessages} from './findings/redis.ts';
 import {slurmMessages} from './findings/slurm.ts';
+import {slurmLeaseMessages} from './findings/slurm-lease.ts';
 import {webMessages} from './findings/web.ts';
 import {rules} from './rules.ts';
 
@@ -204,7 +205,7 @@ const chapters: readonly (readonly [string, Messages])[] = [
   ['GlusterFS', glusterMessages],
   ['MariaDB Galera', galeraMessages],
   ['Redis', redisMessages],
-  ['Slurm', slurmMessages],
+  ['Slurm', {...slurmMessages, ...slurmLeaseMessages}],
   ['keepalived and the virtual address', keepalivedMessages],
   ['Web services', webMessages],
   ['Controllers and what spans services', hostMessages],

@@ -11,6 +11,7 @@ import {phaseMessages, phaseServiceMessages, siteMessages} from './findings/phas
 import {redisMessages} from './findings/redis.ts';
 import {drillMessages, runMessages} from './findings/runs.ts';
 import {slurmMessages} from './findings/slurm.ts';
+import {slurmLeaseMessages, slurmLeaseRefusals} from './findings/slurm-lease.ts';
 import {switchServiceMessages} from './findings/switch-service.ts';
 import {webMessages} from './findings/web.ts';
 
@@ -20,6 +21,8 @@ const messages = {
   ...galeraMessages,
   ...redisMessages,
   ...slurmMessages,
+  ...slurmLeaseMessages,
+  ...slurmLeaseRefusals,
   ...keepalivedMessages,
   ...webMessages,
   ...phaseMessages,

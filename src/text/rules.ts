@@ -5,6 +5,7 @@ import type {Language, Message} from '../core/message.ts';
 import {memberRules, postureRules} from './rules/cluster.ts';
 import {controlRules, webRules} from './rules/control.ts';
 import {galeraRules, glusterRules, redisRules, redisStateRules} from './rules/data-services.ts';
+import {slurmLeaseRules} from './rules/slurm-lease.ts';
 
 export const rules: Readonly<Record<string, Message>> = {
   ...galeraRules,
@@ -13,6 +14,7 @@ export const rules: Readonly<Record<string, Message>> = {
   ...memberRules,
   ...redisStateRules,
   ...controlRules,
+  ...slurmLeaseRules,
   ...postureRules,
   ...webRules,
 };

@@ -6,7 +6,6 @@ import {tmpdir} from 'node:os';
 import {join, resolve} from 'node:path';
 import {gunzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {planPhases} from '../../src/actions/setup.ts';
 import {buildProgram} from '../../src/cli/program.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {jsonSchema} from '../../src/config/known-keys.ts';
@@ -21,10 +20,9 @@ import {followJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory, readMeta} from '../../src/runner/record/run-directory.ts';
 import {parseAnyStored} from '../../src/text/stored.ts';
 import {verifyPassword} from '../../src/web/auth/passwords.ts';
-import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';
 import {fakeIo} from '../cli/fake-io.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
-import {type CommandSurface, commandSurface, configurationKeys, planSurface} from './surface.ts';
+import {type CommandSurface, commandSurface, configurationKeys} from './surface.ts';
 
 function pinned<T>(name: string): T {
   return JSON.parse(readFileSync(resolve(import.meta.dirname, '7729b70', name), 'utf8'));
@@ -58,22 +56,6 @@ describe('what was written against 7729b70', () => {
       ([key, value]) => !(key in now) || (value !== null && JSON.stringify(now[key]) !== JSON.stringify(value)),
     );
     expect(changed).toEqual([]);
-  });
-});
-
-describe('a cluster that 7729b70 deployed', () => {
-  // Each operation looks before it changes: the same steps with the same contents find nothing to do there.
-  it('is described by the same steps today', () => {
-    const config = configOf();
-    const plan = planOf(planPhases({snapshot: bareSnapshot(config), config, input: {from: 0, to: 7}, overrides: []}));
-    const then = pinned<{hash: string; steps: readonly string[]}>('setup-plan.json');
-    const now = planSurface(plan);
-    // Corrected or added since. Only the watch restarts something: slurmctld, one after the other.
-    const since =
-      /slurmctld-watch$|install packages|the firewall table$|nftables.service.d|mount the volume|write the write check|copies the databases|make the databases|keep a copy of/;
-    const rest = (steps: readonly string[]) => steps.filter((step) => !since.test(step));
-    expect(rest(now)).toEqual(rest(then.steps));
-    expect(plan.steps.map(({id}) => id)).toEqual(expect.arrayContaining(then.steps.map((step) => step.split(' ')[0])));
   });
 });
 

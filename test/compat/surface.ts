@@ -1,8 +1,6 @@
 // What others rely on, as plain data that can be stored for one release and compared with the next.
 
-import {createHash} from 'node:crypto';
 import type {Command} from 'commander';
-import type {Plan} from '../../src/core/plan.ts';
 
 /** Every command with the words and flags that it takes, by its full name. */
 export type CommandSurface = Readonly<Record<string, {readonly words: readonly string[]; readonly flags: Flags}>>;
@@ -47,12 +45,4 @@ export function configurationKeys(schema: unknown, path = ''): Readonly<Record<s
   for (const child of (node['anyOf'] as unknown[] | undefined) ?? [])
     Object.assign(keys, {...configurationKeys(child, path), [path]: keys[path]});
   return keys;
-}
-
-/** A plan as other readers see it: a line for each step, with a digest of what it would do. */
-export function planSurface(plan: Plan): readonly string[] {
-  return plan.steps.map((step) => {
-    const digest = createHash('sha256').update(JSON.stringify(step.operation)).digest('hex').slice(0, 12);
-    return `${step.id} ${step.on} ${step.operation.kind} ${digest} ${step.title}`;
-  });
 }

@@ -1,7 +1,7 @@
 // restore from a snapshot: a file, a database, a service, or the whole cluster onto bare machines.
 
 import {posix} from 'node:path';
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Argv} from '../../core/argv.ts';
@@ -16,6 +16,7 @@ import {backupProgram, planRestore} from '../mariadb/backup.ts';
 import {fromBundle} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
+import {leaseCommand} from '../slurm/lease/command.ts';
 import {stopSlurm} from '../slurm/leave.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {archivist, repositoryOpens, snapshotTimeoutMs} from './backup.ts';
@@ -74,6 +75,7 @@ export function planFromSnapshot(context: Context, database: string | undefined)
         {mode: 'rolling'},
       ),
       load,
+      hasSlurmLease(config) ? importState(on, config) : inOrder(),
       part(
         'restore-slurm',
         t('let the services start again'),
@@ -106,6 +108,14 @@ export function planFromSnapshot(context: Context, database: string | undefined)
       decidedBy: {from, what},
     },
   };
+}
+
+function importState(on: HostName, config: ClusterConfig): Part {
+  const {state: path} = slurmPaths(config);
+  const title = t('move the state from {path} into the state stores', {path});
+  return part('restore-slurm-import', title, [
+    {on, title, ...everyTime(leaseCommand('import', path)), timeoutMs: snapshotTimeoutMs},
+  ]);
 }
 
 function pathOf(given: string, config: ClusterConfig): string {

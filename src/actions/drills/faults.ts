@@ -9,6 +9,8 @@ import {quote} from '../../core/quoting.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {sentinelFile} from '../redis/deploy-files.ts';
+import {slurmControl} from '../slurm/control.ts';
+import {leaseCommand} from '../slurm/lease/command.ts';
 import type {Roles} from './catalogue.ts';
 
 export type DrillContext = {
@@ -137,9 +139,13 @@ export function fillDisk(directory: string, leaveMb: number): Fault {
 const sentinelFailover = (name: string): string =>
   `{ sed -n 's/^requirepass "\\([^\\\\]*\\)"$/AUTH \\1/p;t;s/^requirepass /AUTH /p' ${sentinelFile} | head -n 1; echo 'SENTINEL FAILOVER ${name}'; } | redis-cli -p 26379 | tail -n 1 | grep -qx OK`;
 
-export function switchOver({config, roles, target}: DrillContext): Fault {
+export function switchOver({snapshot, config, roles, target}: DrillContext): Fault {
   const prefix = config.slurm.prefix === undefined ? '' : `${config.slurm.prefix}/bin/`;
-  const takes = roles.slurmControl === target ? `${quote.shell(`${prefix}scontrol`)} takeover 1` : 'true';
+  const successor = controllersOf(config, 'slurm').find(({hostname}) => hostname !== target)?.hostname ?? '';
+  const move = slurmControl(snapshot, config).isLeased
+    ? leaseCommand('switchover', successor)
+    : [`${prefix}scontrol`, 'takeover', '1'];
+  const takes = roles.slurmControl === target ? move.map((word) => quote.shell(word)).join(' ') : 'true';
   const redis = config.redis.mode === 'sentinel' ? sentinelFailover(config.redis.sentinel.master_name) : 'true';
   return {
     inject: `set -e\necho injecting\n${redis}\n${takes}`,

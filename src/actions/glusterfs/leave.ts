@@ -40,8 +40,9 @@ export function stopGluster({snapshot, config, input}: ActionContext<StopInput>)
 /** Alone, it would take the state from under a controller that still writes it. */
 function stillUsed(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return controllersOf(config, 'slurm').flatMap(({hostname}): readonly Finding[] => {
-    const slurmctld = seenValue(readingOf(snapshot, 'slurm', hostname))?.slurmctld.active;
-    if (slurmctld !== 'active') return [];
+    const slurm = seenValue(readingOf(snapshot, 'slurm', hostname));
+    // Under the lease the state is not on the volume.
+    if (!isRunning(slurm?.slurmctld) || slurm?.lease !== undefined) return [];
     const params = {by: 'slurmctld', first: 'slurm'};
     return [
       {code: 'GlusterStillUsed', level: 'critical', where: hostname, service: 'glusterfs', params, remedy: 'stop'},

@@ -1,7 +1,7 @@
 // backup and restore of the databases, by copies on the controllers' own disks.
 
 import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -13,6 +13,7 @@ import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, unasked} from '../action.ts';
 import {render} from '../render.ts';
+import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check, checkOn, never, step} from '../step.ts';
 
@@ -76,6 +77,7 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
     at: at === false ? '02:30' : at,
     settings: settingsOf(config),
     state: relative(slurmPaths(config).state),
+    exportState: hasSlurmLease(config) ? leaseCommand('export').join(' ') : '',
   };
   const file = (location: string, template: string, mode: string) => ({
     path: location,

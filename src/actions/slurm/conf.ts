@@ -1,6 +1,6 @@
 // The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
 
-import {controllersOf, hasGpus, slurmClusterName} from '../../config/order.ts';
+import {controllersOf, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -10,7 +10,7 @@ import {includedPath} from '../../core/written-files.ts';
 import {hostnames} from '../compose.ts';
 import {allCan, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {accountingHosts, slurmPaths, stateSaveLocation} from './paths.ts';
 
 export type Tracking = 'cgroup' | 'linuxproc';
 
@@ -68,6 +68,8 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
     controllerTimeout: config.slurm.controller_timeout,
     slurmdTimeout: config.slurm.slurmd_timeout,
     places: slurmPaths(config),
+    leased: hasSlurmLease(config),
+    stateSaveLocation: stateSaveLocation(config),
     tracking: plugins[tracking],
     // Elsewhere a node that has less than the YAML says must not get jobs: slurmctld marks it invalid and says why.
     configOverrides: config.lab,

@@ -1,7 +1,8 @@
 // Who is in control of Slurm, by the heartbeat that all controllers read; and what speaks against a standby taking over.
 
-import {hostNamed, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
+import {hostNamed, isLeaseStandby, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {SlurmFacts} from '../../core/facts/services.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -16,6 +17,8 @@ export type SlurmNode = SlurmHost & {
 
 export type SlurmControl = {
   readonly nodes: readonly SlurmNode[];
+  /** Whether the deployed cluster runs under the lease, whatever its configuration would get. */
+  readonly isLeased: boolean;
   /** SlurmctldHost in the order of succession, by our names. */
   readonly order: readonly HostName[];
   /** Whom a fresh heartbeat names and whose slurmctld was seen to run; undefined: nobody that could be seen. */
@@ -29,6 +32,7 @@ export function slurmControl(snapshot: Snapshot, config: ClusterConfig): SlurmCo
   const {inControl} = view;
   return {
     nodes: view.hosts.map((host) => ({...host, why: whyUnseen(host)})),
+    isLeased: view.lease !== null,
     order: view.isConfigured ? view.order.map((name) => hostNamed(view.hosts, name)?.host ?? name) : [],
     inControl: inControl !== null && inControl.facts !== null ? inControl.host : undefined,
     writers: writersOf(view),
@@ -53,6 +57,8 @@ export function unresponsiveWriter(control: SlurmControl): HostName | undefined 
  * it is one that hangs: while it hands control over it goes on writing the heartbeat and what it knows (docs/decisions/0023).
  */
 export function unresponsiveControllers(control: SlurmControl): readonly HostName[] {
+  // Standbys under the lease have no slurmctld, and a supervisor stops one that hangs.
+  if (control.isLeased) return [];
   return control.nodes
     .filter(
       (node) =>
@@ -63,42 +69,63 @@ export function unresponsiveControllers(control: SlurmControl): readonly HostNam
 
 /** Every unmet condition: answers pings, the same state read there, the same configuration and key, a clock that agrees. */
 export function standbyBlockers(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
-  const blocker = <Code extends FindingCode>(code: Code, ...[params = {}]: FindingArgs<Code>): Finding =>
-    asFinding({
-      code,
-      level: 'critical',
-      where: host,
-      service: 'slurm',
-      params,
-    });
   const node = control.nodes.find((each) => each.host === host);
   if (node === undefined || !control.order.includes(host))
-    return [blocker('SlurmTargetUnknown', {names: control.order.join(', ')})];
-  if (node.facts === null) return [blocker('SlurmTargetUnseen', {why: node.why ?? '?'})];
+    return [blocker(host, 'SlurmTargetUnknown', {names: control.order.join(', ')})];
+  if (node.facts === null) return [blocker(host, 'SlurmTargetUnseen', {why: node.why ?? '?'})];
   const {facts} = node;
   const active = control.nodes.find((each) => each.host === control.inControl)?.facts ?? null;
-  const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
   const skew = Math.abs(seenValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
-  const pinged = pingedUp({hosts: control.nodes}, node) === true;
   const differs = (a: string | null | undefined, b: string | null | undefined): boolean =>
     a != null && b != null && a !== b;
+  return [
+    ...(control.isLeased ? leaseBlockers(node, facts) : backupBlockers(node, facts, control, snapshot)),
+    ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [blocker(host, 'SlurmTargetKey')] : []),
+    ...(differs(facts.configDigest, active?.configDigest) ? [blocker(host, 'SlurmTargetConfig')] : []),
+    ...(skew >= 1000 ? [blocker(host, 'SlurmTargetClock', {ms: Math.round(skew)})] : []),
+  ];
+}
+
+function blocker<Code extends FindingCode>(where: HostName, code: Code, ...[params = {}]: FindingArgs<Code>): Finding {
+  return asFinding({code, level: 'critical', where, service: 'slurm', params});
+}
+
+function leaseBlockers(node: SlurmNode, {slurmctld, lease}: SlurmFacts): readonly Finding[] {
+  const {host} = node;
+  if (!isRunning(slurmctld)) return [blocker(host, 'SlurmTargetStopped', {state: slurmctld.active})];
+  if (isLeaseStandby(node)) return [];
+  const {role = '?', problem} = lease?.supervisor ?? {};
+  const why = problem?.detail ?? (role === 'standby' ? 'munge' : t('the supervisor of slurmctld is {role}', {role}));
+  return [blocker(host, 'SlurmTargetNotReady', {why})];
+}
+
+function backupBlockers(
+  node: SlurmNode,
+  facts: SlurmFacts,
+  control: SlurmControl,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const {host} = node;
+  const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
+  const pinged = pingedUp({hosts: control.nodes}, node) === true;
   return [
     // The first one takes control by being started.
     ...(isRunning(facts.slurmctld) || host === control.order[0]
       ? []
-      : [blocker('SlurmTargetStopped', {state: facts.slurmctld.active})]),
-    ...(isRunning(facts.slurmctld) && !pinged ? [blocker('SlurmTargetSilent')] : []),
+      : [blocker(host, 'SlurmTargetStopped', {state: facts.slurmctld.active})]),
+    ...(isRunning(facts.slurmctld) && !pinged ? [blocker(host, 'SlurmTargetSilent')] : []),
     ...(facts.heartbeat === null
-      ? [blocker('SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
+      ? [blocker(host, 'SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
       : []),
     ...(facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs' && control.nodes.length > 1
-      ? [blocker('SlurmTargetState', {why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype})})]
+      ? [
+          blocker(host, 'SlurmTargetState', {
+            why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype}),
+          }),
+        ]
       : []),
     ...(mount?.mountAnswers === false
-      ? [blocker('SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
+      ? [blocker(host, 'SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
       : []),
-    ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [blocker('SlurmTargetKey')] : []),
-    ...(differs(facts.configDigest, active?.configDigest) ? [blocker('SlurmTargetConfig')] : []),
-    ...(skew >= 1000 ? [blocker('SlurmTargetClock', {ms: Math.round(skew)})] : []),
   ];
 }

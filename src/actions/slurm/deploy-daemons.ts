@@ -1,6 +1,6 @@
 // Starting and restarting Slurm's daemons in their order: accounting, the controller in front, its standbys, the nodes.
 
-import {controllersOf, slurmClusterName} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
@@ -12,6 +12,7 @@ import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
+import {supervisorIsReady} from './lease/command.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
 /** Creating the accounting tables on a slow disk takes a while the first time. */
@@ -83,14 +84,16 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
     const stage = index === 0 ? 'slurm-primary' : 'slurm-standbys';
     const start = startStep(stage, hostname, 'slurmctld', controllerGate(config, hostname), 60_000);
     const unmasked = index === 0 && first === 'needed' ? {masked: false as const} : {};
-    return [{...start, operation: {...start.operation, ...unmasked}, before: [mountedOn(config, hostname)]}];
+    const before = hasSlurmLease(config) ? [] : [mountedOn(config, hostname)];
+    return [{...start, operation: {...start.operation, ...unmasked}, before}];
   });
 }
 
 /** It answers as a controller, and somebody is in control. */
 function controllerGate(config: ClusterConfig, host: HostName): readonly Check[] {
   const {bin} = slurmPaths(config);
-  return [check('slurmctld-answers', {bin, host}), check('slurm-in-control', {bin})];
+  const isReady = hasSlurmLease(config) ? supervisorIsReady : check('slurmctld-answers', {bin, host});
+  return [isReady, check('slurm-in-control', {bin})];
 }
 
 export function nodeSteps(
@@ -179,7 +182,10 @@ export function firstController(snapshot: Snapshot, config: ClusterConfig): Firs
   const unit = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.slurmctld;
   // A takeover masks until the next boot; a lasting mask is somebody's own decision.
   if (unit?.enabled !== 'masked-runtime') return 'free';
-  const {inControl} = slurmControl(snapshot, config);
+  const {inControl, isLeased} = slurmControl(snapshot, config);
+  // Under the lease no takeover masks anything, and the mask of one from before the lease has lost its reason.
+  if (isLeased) return 'free';
+  if (hasSlurmLease(config)) return 'needed';
   return inControl === undefined || inControl === first.hostname ? 'needed' : 'away';
 }
 

@@ -1,27 +1,30 @@
 // The files of Slurm on one machine: slurm.conf, units, logs, and what keeps two slurmctld from being in control at once.
 
-import {controllersOf, slurmClusterName} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
-import {step, writeStep} from '../step.ts';
+import {step, succeeds, writeStep} from '../step.ts';
 import {withOptions} from './conf.ts';
+import {fenceRules, leaseUnitData} from './lease/deploy-lease.ts';
 import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
 
-// What keeps two slurmctld from being in control at once: a gate before the first one starts, and a watch that ends one that hangs.
+// Two controllers cannot have a lease. There, a gate before the first slurmctld and a watch beside each keep one in control.
 
 const scripts = '/usr/local/lib/hpcha';
 const watchUnit = 'hpcha-slurmctld-watch.service';
+const retryUnit = 'hpcha-slurmctld-retry.service';
 
 /** Without standbys nobody takes over, and neither is needed. */
 export function isGuarded(config: ClusterConfig): boolean {
-  return controllersOf(config, 'slurm').length > 1;
+  return controllersOf(config, 'slurm').length > 1 && !hasSlurmLease(config);
 }
 
 /**
@@ -166,21 +169,31 @@ export function unitSteps(
   const paths = slurmPaths(config);
   const system = '/etc/systemd/system';
   const own = paths.prefix === null ? [] : ownUnitSteps(stage, on, paths, daemon);
-  const retry =
-    daemon === 'slurmctld'
-      ? [
-          writeStep(
-            stage,
-            on,
-            `${system}/hpcha-slurmctld-retry.service`,
-            render('slurm/slurmctld-retry.service', {}),
-            [],
-          ),
-        ]
-      : [];
   const path = `${system}/${daemon}.service.d/hpcha.conf`;
   const dropIn = writeStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
-  return [...own, ...retry, ...(daemon === 'slurmctld' ? guardSteps(stage, on, snapshot, config) : []), dropIn];
+  if (daemon === 'slurmd' && hasSlurmLease(config))
+    return [...own, writeStep(stage, on, leasePaths.fenceRules, fenceRules(config), [daemon]), dropIn];
+  if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...own, dropIn];
+  const retry = writeStep(stage, on, `${system}/${retryUnit}`, render('slurm/slurmctld-retry.service', {}), []);
+  return [...own, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
+}
+
+/** After the move to the lease. They stopped together with the slurmctld that they guarded. */
+export function removeGuardsStep(stage: string, on: HostName): Step {
+  const files = [
+    ...[watchUnit, retryUnit].map((unit) => `/etc/systemd/system/${unit}`),
+    ...['slurmctld-gate', 'slurmctld-watch'].map((name) => `${scripts}/${name}`),
+  ];
+  return step({
+    stage,
+    on,
+    title: t('delete the scripts that guarded the backup controllers'),
+    operation: {
+      kind: 'exec',
+      argv: ['sh', '-c', 'rm -f "$@" && systemctl daemon-reload', 'hpcha-guards', ...files],
+      unless: succeeds(['sh', '-c', '[ -z "$(ls -d "$@" 2>/dev/null)" ]', 'hpcha-guards', ...files]),
+    },
+  });
 }
 
 /**
@@ -208,6 +221,7 @@ function ownUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon: Da
 }
 
 function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Content {
+  if (daemon === 'slurmctld' && hasSlurmLease(config)) return render('slurm/supervisor-unit.conf', leaseUnitData);
   if (daemon === 'slurmctld') {
     return render('slurm/slurmctld-unit.conf', {
       mountPoint: config.storage.gluster.mount_point,
@@ -215,8 +229,10 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
       gate: gateCommand(on, config),
     });
   }
-  // A job's folder and output may lie on the volume. A node whose mount failed still takes jobs that need none.
-  return render('slurm/daemon-unit.conf', {after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target'});
+  return render('slurm/daemon-unit.conf', {
+    after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target',
+    fenceRules: daemon === 'slurmd' && hasSlurmLease(config) ? leasePaths.fenceRules : '',
+  });
 }
 
 function prefixUnit(paths: SlurmPaths, daemon: Daemon): Content {

@@ -1,6 +1,6 @@
 // Phase 4: Slurm with several controllers on shared state, accounting on Galera, compute nodes over ssh.
 
-import {controllersOf, isSameMachine, slurmClusterName} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease, isSameMachine, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -10,10 +10,11 @@ import {isUnusableInSlurm} from '../../core/quoting.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {hostnames} from '../compose.ts';
+import {hostnames, inOrder, insertBefore, type Part} from '../compose.ts';
 import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {packageStep, step} from '../step.ts';
@@ -36,8 +37,19 @@ import {
   stateSteps,
   staysAway,
 } from './deploy-daemons.ts';
-import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
+import {
+  accountingFile,
+  configurationSteps,
+  type Daemon,
+  groundSteps,
+  isGuarded,
+  removeGuardsStep,
+  unitSteps,
+  unmaskSteps,
+} from './deploy-files.ts';
 import {associationSteps, gpuNotes, gpuSteps, lacksGpus, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
+import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
+import {forgetTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
 // What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.
@@ -59,15 +71,17 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
 function onController(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
   const base = {level: 'critical', where: host, service: 'slurm'} as const;
   const findings: Finding[] = [];
-  const name = surveyOf(snapshot, host)?.slurmClusterName ?? null;
+  const conf = seenValue(readingOf(snapshot, 'slurm', host))?.conf;
+  const savedAt = conf?.stateSaveLocation ?? null;
+  const isLeased = savedAt === leasePaths.liveState;
+  const name = surveyOf(snapshot, host)?.slurmClusterName ?? (isLeased ? conf?.clusterName : null) ?? null;
   const wanted = slurmClusterName(config);
   if (name !== null && name.toLowerCase() !== wanted) {
     // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/services.md#slurm-control).
     findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
   }
-  const savedAt = seenValue(readingOf(snapshot, 'slurm', host))?.conf?.stateSaveLocation ?? null;
   const {state, prefix} = slurmPaths(config);
-  if (savedAt !== null && savedAt !== state) {
+  if (savedAt !== null && savedAt !== state && !isLeased) {
     // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
     findings.push({...base, code: 'SlurmStateElsewhere', params: {found: savedAt, wanted: state}});
   }
@@ -150,7 +164,6 @@ const stages: readonly Stage[] = [
   {id: 'slurm-try', title: t('Slurm: try the settings'), mode: 'parallel'},
   {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'},
   {id: 'slurm-accounting', title: t('Slurm: accounting daemons'), mode: 'rolling'},
   {id: 'slurm-cluster', title: t('Slurm: register the cluster'), mode: 'parallel'},
   {id: 'slurm-primary', title: t('Slurm: the first controller'), mode: 'parallel'},
@@ -183,13 +196,11 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
   const first = firstController(snapshot, config);
-  return {
-    kind: 'part',
+  const common: Part = {
     stages,
     steps: [
       ...fileSteps(snapshot, config, nodes),
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
-      ...stateSteps(config),
       ...accountingSteps(config),
       ...associationSteps('slurm-cluster', config),
       ...gpuSteps(snapshot, config, nodes),
@@ -200,10 +211,25 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         nodes.filter((node) => !lacksGpus(snapshot, node)),
       ),
       ...restartSteps(config, nodes, first),
+      ...(hasSlurmLease(config) ? hostnames(controllersOf(config, 'slurm')) : []).map((on) =>
+        removeGuardsStep('slurm-standbys', on),
+      ),
     ],
+  };
+  const withState = insertBefore(common, /^slurm-accounting/, statePart(snapshot, config));
+  return {
+    kind: 'part',
+    ...insertBefore(withState, /^slurm-ground/, stateOutOfStores(snapshot, config)),
     notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...staysAway(snapshot, config)],
     decidedBy: {munge: munge.kind, tracking, nodes: foldHosts(hostnames(nodes))},
   };
+}
+
+/** Where the state lives: in the state stores under the lease, and else in a directory on the volume. */
+function statePart(snapshot: Snapshot, config: ClusterConfig): Part {
+  if (hasSlurmLease(config))
+    return inOrder(leaseServices(config), stateIntoStores(config), forgetTerms(snapshot, config));
+  return {stages: [{id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'}], steps: stateSteps(config)};
 }
 
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
@@ -234,6 +260,8 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   ];
   return [
     ...trySteps('slurm-try', texts.slurm, snapshot, config),
+    // Before the units that run the supervisor.
+    ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
       const both = nodes.some((node) => isSameMachine(node, controller));
@@ -268,6 +296,7 @@ function notes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const found: Finding[] = [];
   const dbds = accountingHosts(config).length;
   if (config.slurm.accounting && dbds === 0) found.push({...base, code: 'SlurmNoAccounting'});
+  if (isGuarded(config)) found.push({...base, code: 'SlurmTwoControllers'});
   if (dbds === 1) found.push({...base, code: 'SlurmOneAccountingHost'});
   if (config.slurm.process_tracking === 'cgroup' && cannotConfine(snapshot, config))
     found.push({...base, code: 'SlurmJobsNotConfined'});

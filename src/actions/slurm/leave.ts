@@ -16,6 +16,7 @@ import {databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
+import {supervisorIsReady} from './lease/command.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 import {nodeOperation} from './slurm-work.ts';
 import {nextStandby} from './takeover-slurm.ts';
@@ -24,17 +25,21 @@ const controllers: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm contr
 const nodes: Stage = {id: 'stop-slurmd', title: t('stop slurmd on controllers that run jobs'), mode: 'rolling'};
 const accounting: Stage = {id: 'stop-slurmdbd', title: t('stop accounting'), mode: 'rolling'};
 
-export function stopSlurm({config}: ActionContext<StopInput>): StopPart {
+export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPart {
+  const {isLeased, inControl} = slurmControl(snapshot, config);
+  // Under the lease the active one stops last, or a standby would take over for a moment.
+  const stopsLast = (host: HostName): number => Number(isLeased && host === inControl);
   const hosts = controllersOf(config, 'slurm')
     .map(({hostname}) => hostname)
-    .reverse();
+    .toReversed()
+    .toSorted((a, b) => stopsLast(a) - stopsLast(b));
   const computing = config.nodes.controllers
     .map(({hostname}) => hostname)
     .filter((host) => isComputeNode(config, host));
   return {
     stages: [controllers, nodes, accounting],
     steps: [
-      ...unitStops({stage: controllers, unit: 'hpcha-slurmctld-retry.service', hosts}),
+      ...(isLeased ? [] : unitStops({stage: controllers, unit: 'hpcha-slurmctld-retry.service', hosts})),
       ...unitStops({stage: controllers, unit: 'slurmctld.service', hosts}),
       // Their jobs go on: only the daemon ends, so that the volume can be unmounted where none of them uses it.
       ...unitStops({stage: nodes, unit: 'slurmd.service', hosts: computing}),
@@ -122,19 +127,19 @@ function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
   ];
 }
 
-export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer): readonly Step[] {
+export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer, isLeased = false): readonly Step[] {
   const {bin} = slurmPaths(config);
   const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
   // Without its database slurmdbd goes on trying and answers nobody yet.
   const runs = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
   const controller = back('return-slurm', on, 'slurmctld.service', [
-    check('slurmctld-answers', {bin, host: on}),
+    isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
     check('slurm-in-control', {bin}),
   ]);
   const mounted = check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
   return [
     ...(dbd ? [back('return-accounting', on, 'slurmdbd.service', runs)] : []),
-    {...controller, before: [mounted]},
+    {...controller, before: isLeased ? [] : [mounted]},
   ];
 }
 
@@ -146,6 +151,7 @@ export const slurmDrain: Drain = {
       {id: 'return-accounting', title: t('bring its accounting back'), mode: 'rolling', group: 'accounting'},
       {id: 'return-slurm', title: t('bring it back into Slurm'), mode: 'rolling', group: 'slurm'},
     ],
-    steps: (on, config, snapshot) => returnSlurm(on, config, databasePeer(on, config, snapshot)),
+    steps: (on, config, snapshot) =>
+      returnSlurm(on, config, databasePeer(on, config, snapshot), slurmControl(snapshot, config).isLeased),
   },
 };

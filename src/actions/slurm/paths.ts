@@ -1,7 +1,8 @@
 // Where Slurm's programs and files are: the distribution's packages or an existing installation under slurm.prefix.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {slurmFolder} from '../../core/written-files.ts';
 
 /** Debian's and Ubuntu's packages make `slurm` with this number, so that it is the same on all machines; ours does too. */
@@ -14,6 +15,7 @@ export type SlurmPaths = {
   /** With a trailing slash, or '' where the search path has them. */
   readonly bin: string;
   readonly sbin: string;
+  /** The state directory on the volume. Under the lease it is only the place through which a state is imported and exported. */
   readonly state: string;
   readonly spool: string;
   readonly logs: string;
@@ -30,6 +32,10 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
     spool: '/var/lib/slurm/slurmd',
     logs: '/var/log/slurm',
   };
+}
+
+export function stateSaveLocation(config: ClusterConfig): string {
+  return hasSlurmLease(config) ? leasePaths.liveState : slurmPaths(config).state;
 }
 
 /**

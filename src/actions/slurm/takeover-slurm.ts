@@ -22,6 +22,8 @@ import {
   unresponsiveControllers,
   unresponsiveWriter,
 } from './control.ts';
+import {supervisorIsActive} from './lease/command.ts';
+import {switchoverStep} from './lease/switchover.ts';
 import {slurmPaths} from './paths.ts';
 
 // Steps that give control of Slurm to a standby: the takeover itself, and the proof that it is there and kept everything.
@@ -40,11 +42,6 @@ const jobsFile = '/run/hpcha/slurm-jobs-before';
 export function takeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
   const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
-  const [first] = control.order;
-  const yields = control.inControl === first && first !== undefined && to !== first ? [first] : [];
-  const others = control.nodes.filter(
-    ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
-  );
   const count = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
   const queueSurvives = [
     `${bin}squeue --noheader --all --states=all --array --format=%i | sort > ${jobsFile}.now || exit 1`,
@@ -61,6 +58,30 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       title: t('count the jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
     }),
+    ...(control.isLeased ? [switchoverStep('slurm-takeover', to, config)] : backupTakeoverSteps(to, control, config)),
+    step({
+      stage: 'slurm-kept',
+      on: to,
+      title: t('submit a held job and cancel it'),
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', queueSurvives, 'hpcha-slurm-kept']}},
+      after: [
+        control.isLeased ? supervisorIsActive(to) : check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index}),
+      ],
+      timeoutMs: 60_000,
+    }),
+  ];
+}
+
+/** With Slurm's own backup controllers. */
+function backupTakeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
+  const {bin, state} = slurmPaths(config);
+  const index = control.order.indexOf(to);
+  const [first] = control.order;
+  const yields = control.inControl === first && first !== undefined && to !== first ? [first] : [];
+  const others = control.nodes.filter(
+    ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
+  );
+  return [
     ...unresponsiveControllers(control)
       .filter((host) => host !== control.inControl && host !== to)
       .map((host) => endStep(host, config)),
@@ -91,14 +112,6 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
         timeoutMs: 60_000,
       }),
     ),
-    step({
-      stage: 'slurm-kept',
-      on: to,
-      title: t('submit a held job and cancel it'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', queueSurvives, 'hpcha-slurm-kept']}},
-      after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index})],
-      timeoutMs: 60_000,
-    }),
   ];
 }
 
@@ -235,7 +248,7 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
   const to = input.to ?? (ends.length > 0 ? control.inControl : successorOf(control, snapshot));
   const blockers = [
     ...controlBlockers(control),
-    ...splitBrainBlockers(context),
+    ...(control.isLeased ? [] : splitBrainBlockers(context)),
     ...targetBlockers(to, control, snapshot, ends),
   ];
   if (to === undefined || blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence};
@@ -273,7 +286,9 @@ function notesOf(to: HostName, control: SlurmControl): readonly Finding[] {
   const {inControl, order, writers} = control;
   return [
     ...(unresponsive === undefined ? [] : [writesUnresponsive(unresponsive, writers)]),
-    ...(inControl !== undefined && inControl === order[0] && to !== inControl ? [staysAway(inControl, to)] : []),
+    ...(!control.isLeased && inControl !== undefined && inControl === order[0] && to !== inControl
+      ? [staysAway(inControl, to)]
+      : []),
   ];
 }
 
@@ -354,7 +369,14 @@ function splitBrainBlockers({snapshot, config}: TakeoverContext): readonly Findi
 
 function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
   return {
-    head: ['', t('controller'), t('place'), 'slurmctld', t('heartbeat'), t('against it')],
+    head: [
+      '',
+      t('controller'),
+      t('place'),
+      'slurmctld',
+      control.isLeased ? t('supervisor') : t('heartbeat'),
+      t('against it'),
+    ],
     rows: control.order.map((host, index) => {
       const facts = control.nodes.find((node) => node.host === host)?.facts ?? null;
       const heartbeat = facts?.heartbeat ?? null;
@@ -364,7 +386,7 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
         String(index),
         facts === null ? t('NOT SEEN') : facts.slurmctld.active,
         heartbeat === null
-          ? '-'
+          ? (facts?.lease?.supervisor?.role ?? '-')
           : t('by {index}, {seconds} s ago', {index: heartbeat.index, seconds: Math.round(heartbeat.ageSeconds)}),
         host === control.inControl
           ? t('in control')

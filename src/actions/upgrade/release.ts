@@ -1,6 +1,6 @@
 // The way to a distribution's next release. Everything stops: two series of slurmctld cannot share a state, nor all of MariaDB a cluster.
 
-import {controllerNamed, controllersOf, slurmClusterName} from '../../config/order.ts';
+import {controllerNamed, controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import {shownVersion, slurmSeries, slurmSuccessors, type Versions} from '../../core/capabilities.ts';
@@ -34,6 +34,7 @@ import {copyTimeoutMs, upToDate} from '../mariadb/backup.ts';
 import {distributionOn, plannedHosts, platformNotes, surveyOf} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {goneSettings} from '../slurm/deploy-site.ts';
+import {emptyStores} from '../slurm/lease/move-state.ts';
 import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 import {check, converge, type StepSpec, shellProgram, timeouts} from '../step.ts';
 import {planStop} from '../stop.ts';
@@ -303,6 +304,12 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
     part('upgrade-tables', t('upgrade the system tables'), tables, {mode: 'rolling'}),
     slurmStep(t('put the old state and accounting aside'), 'empty'),
   );
+  if (emptyQueue && hasSlurmLease(config))
+    whole = insertBefore(
+      whole,
+      /^slurm-(accounting|primary)/,
+      emptyStores(marked.filter((on) => on === keeperOf(config))),
+    );
   if (accountingHosts(config).length > 0)
     whole = insertBefore(whole, /^slurm-primary/, slurmStep(t('bring accounts and QOS back'), 'import'));
   const release = part(

@@ -5,6 +5,7 @@ import type {Instant} from '../reading.ts';
 import type {HostName} from '../service.ts';
 import type {Usage} from '../slurm-job.ts';
 import type {UnitFacts} from './host.ts';
+import type {SlurmLeaseFacts} from './slurm-lease.ts';
 
 export type GrastateFacts = {
   readonly uuid: string;
@@ -307,6 +308,8 @@ export type SlurmFacts = {
   } | null;
   /** Why there is no heartbeat: the file system did not answer, refused, or gave less than 16 bytes. null with a null heartbeat: no such file. */
   readonly heartbeatError: Text | null;
+  /** Only where slurm.conf puts the state under the lease. There is no heartbeat then. */
+  readonly lease?: SlurmLeaseFacts;
   /** `scontrol ping` as this controller sees it; null when it did not answer. */
   readonly ping: readonly {readonly role: string; readonly host: HostName; readonly up: boolean}[] | null;
   /** What else went wrong while asking, part by part, for the pane. */

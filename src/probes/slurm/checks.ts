@@ -8,6 +8,7 @@ import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
+import {slurmLeaseChecks} from './lease-checks.ts';
 import {parsePing} from './read.ts';
 
 type Args = Check['args'];
@@ -136,6 +137,7 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
 }
 
 export const slurmChecks: CheckGroup = {
+  ...slurmLeaseChecks,
   'munge-works': mungeWorks,
   'munge-key-is-ours': mungeKeyIsOurs,
   'slurmdbd-runs': slurmdbdRuns,

@@ -4,6 +4,7 @@ import {slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {includedPath, slurmFolder} from '../../core/written-files.ts';
 import {grepTargets} from '../option-files.ts';
 import {defineCommand} from '../read-kit.ts';
@@ -123,6 +124,13 @@ export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
   return defineCommand('slurm-heartbeat', argv, {privileged: true, answers: [0, 1], timeoutMs: 3500});
 }
 
+/** Exit code 2: a service has published no status. Anybody may read the files. */
+export const slurmLeaseCommand: ReadCommand = defineCommand(
+  'slurm-lease',
+  ['grep', '-Hs', '', '/proc/uptime', leasePaths.supervisorStatus, leasePaths.storeStatus],
+  {answers: [0, 2]},
+);
+
 export const slurmClockCommand: ReadCommand = defineCommand('slurm-clock', ['date', '+%s.%N']);
 
 /** Nodes grouped by state and reason: as many lines as there are groups, whatever the number of nodes. */
@@ -216,6 +224,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmMountsCommand,
     slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
     slurmClockCommand,
+    slurmLeaseCommand,
     slurmctldFilesCommand,
     slurmNodesCommand(slurm),
     slurmPartitionsCommand(slurm),

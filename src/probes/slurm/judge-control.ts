@@ -1,10 +1,10 @@
 // Judges who is in control of Slurm (one, nobody, a takeover under way, two at once) and the shared state directory under it.
 
-import {witnessOf} from '../../cluster/presence.ts';
 import {
   hasStandbys,
   hostNamed,
   isGone,
+  mayBeAlive,
   pingedUp,
   type SlurmHost,
   type SlurmView,
@@ -15,10 +15,12 @@ import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {heldMs, type JudgeInput} from '../judge-kit.ts';
+import {judgeLeaseControl} from './judge-lease.ts';
 
 export function judgeControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
   const absent = judgeAbsence(input, view);
   if (absent.length > 0) return absent;
+  if (view.lease !== null) return [...judgeLeaseControl(input, view, view.lease), ...judgeDispute(input, view)];
   if (!hasStandbys(view)) return [];
   return [...judgeDualControl(input, view), ...judgeDispute(input, view), ...judgeHeartbeat(input, view)];
 }
@@ -41,10 +43,6 @@ function judgeAbsence(input: JudgeInput, view: SlurmView): readonly Finding[] {
       remedy: 'start',
     },
   ];
-}
-
-function mayBeAlive(input: JudgeInput, host: SlurmHost): boolean {
-  return host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost';
 }
 
 function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] {
@@ -190,6 +188,7 @@ export function heartbeatEvidence(view: SlurmView): NonNullable<Finding['evidenc
 // Judges the shared state directory: on Gluster, the same for everybody, readable (L06, docs/services.md#posture-lints).
 
 export function judgeStateDir(input: JudgeInput, view: SlurmView): readonly Finding[] {
+  if (view.lease !== null) return judgeSameLocation(view);
   if (!hasStandbys(view)) return [];
   return [
     ...view.hosts.flatMap((host) => judgeLocation(view, host)),

@@ -29,7 +29,7 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
     const evidence = unitEvidence(facts.slurmctld);
     const params = {state: facts.slurmctld.active};
     if (!isSpare) found.push({...base, code: 'SlurmctldDown', level: 'warning', params, evidence, remedy: 'start'});
-  } else if (pingedUp(view, host) !== true && !provesItself(view, host)) found.push(notAnswering(view, host));
+  } else if (isUnresponsive(view, host)) found.push(notAnswering(view, host));
   if (!canAuthenticate(facts)) {
     const level = view.inControl?.host === host.host || !hasStandbys(view) ? 'critical' : 'warning';
     const evidence = unitEvidence(facts.munge);
@@ -61,6 +61,12 @@ function givesUp(where: HostName, {fatal = '', conf}: SlurmFacts): Finding {
   return /to recover|incompatible version|'-i'/.test(fatal)
     ? {...base, code: 'SlurmStateUnreadable'}
     : {...base, code: 'SlurmctldGivesUp'};
+}
+
+/** Under the lease only the active controller has a slurmctld, and its supervisor says that it runs. */
+function isUnresponsive(view: SlurmView, host: SlurmHost): boolean {
+  if (view.lease === null) return pingedUp(view, host) !== true && !provesItself(view, host);
+  return view.inControl === host && pingedUp(view, host) === false;
 }
 
 /** A heartbeat that goes on being written is better proof than a ping, which may have waited for another controller in vain. */

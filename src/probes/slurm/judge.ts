@@ -3,6 +3,7 @@
 import {
   canAuthenticate,
   hasStandbys,
+  isLeaseStandby,
   pingedUp,
   type SlurmHost,
   type SlurmView,
@@ -17,6 +18,7 @@ import {joined, word} from '../../text/cells.ts';
 import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
 import {judgeControl, judgeStateDir} from './judge-control.ts';
 import {judgeAccounting, judgeDaemons, queueLimit} from './judge-daemons.ts';
+import {judgeLeaseHealth} from './judge-lease.ts';
 
 // Judges the compute nodes and partitions by slurmctld's summary (docs/services.md#slurm-control).
 
@@ -159,6 +161,7 @@ function findingsOf(input: JudgeInput, view: SlurmView, control: readonly Findin
     ...control,
     ...judgeStateDir(input, view),
     ...judgeDaemons(view),
+    ...(view.lease === null ? [] : judgeLeaseHealth(input, view, view.lease)),
     ...judgeTakeoverTime(view),
     ...judgeAccounting(input, view),
     ...(cluster === undefined ? judgeUnreadCluster(input, view, control) : judgeNodes(cluster)),
@@ -185,12 +188,19 @@ function wordOf(view: SlurmView, host: SlurmHost): Message {
   const unit = host.facts?.slurmctld;
   if (unit === undefined || !isRunning(unit)) return word(unit?.active === 'activating' ? 'starting' : 'down');
   if (view.inControl?.host === host.host) return word('slurm.in-control');
+  if (view.lease !== null) {
+    const role = host.facts?.lease?.supervisor?.role;
+    return word(
+      role === undefined ? 'no-answer' : role === 'starting' ? role : `slurm.${role === 'active' ? 'stopping' : role}`,
+    );
+  }
   if (pingedUp(view, host) !== true) return word('no-answer');
   return word(hasStandbys(view) && view.inControl === null ? 'slurm.up' : 'slurm.standby');
 }
 
 /** A standby that could take over now: it runs, answers, and reads the shared state. */
 function isReady(view: SlurmView, host: SlurmHost): boolean {
+  if (view.lease !== null) return isLeaseStandby(host);
   const {facts} = host;
   return (
     facts !== null &&
@@ -211,7 +221,20 @@ function isReady(view: SlurmView, host: SlurmHost): boolean {
 function toleranceOf(view: SlurmView, control: readonly Finding[]): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   if (view.inControl === null || control.some((finding) => finding.level === 'critical')) return 0;
-  return view.hosts.filter((host) => isReady(view, host)).length;
+  const standbys = view.hosts.filter((host) => isReady(view, host)).length;
+  if (view.lease === null) return standbys;
+  const {voting, needed} = view.lease.votes;
+  return Math.max(0, Math.min(standbys, voting - needed));
+}
+
+/** Under the lease, the status of the active supervisor takes the place of Slurm's heartbeat in the JSON and the metrics. */
+function signOfLife(
+  view: SlurmView,
+  heartbeat: SlurmView['heartbeat'],
+): {readonly index: number; readonly ageSeconds: number} | null {
+  const supervisor = view.inControl?.facts?.lease?.supervisor;
+  if (view.inControl === null || supervisor == null) return heartbeat;
+  return {index: view.order.indexOf(view.inControl.host), ageSeconds: supervisor.ageSeconds};
 }
 
 function factsOf(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts {
@@ -221,8 +244,8 @@ function factsOf(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts
     munge: facts.munge.active,
     answers: pingedUp(view, host),
     inControl: view.inControl === null ? null : view.inControl.host === host.host,
-    heartbeatIndex: facts.heartbeat?.index ?? null,
-    heartbeatAgeSeconds: facts.heartbeat?.ageSeconds ?? null,
+    heartbeatIndex: signOfLife(view, facts.heartbeat)?.index ?? null,
+    heartbeatAgeSeconds: signOfLife(view, facts.heartbeat)?.ageSeconds ?? null,
     stateDir: facts.stateLocation?.path ?? null,
     stateDirType: facts.stateLocation?.fstype ?? null,
     version: facts.version,
@@ -250,8 +273,9 @@ function clusterFacts(input: JudgeInput): CellFacts {
   );
   return {
     inControl: view.inControl?.host ?? null,
-    heartbeatAgeSeconds: view.heartbeat?.ageSeconds ?? null,
+    heartbeatAgeSeconds: signOfLife(view, view.heartbeat)?.ageSeconds ?? null,
     controllerTimeoutSeconds: view.timeout,
+    ...(view.lease && {leaseHolder: view.lease.holder}),
     nodesTotal: cluster?.nodesTotal ?? null,
     nodesDown: cluster?.nodesDown ?? null,
     ...Object.fromEntries(byState),

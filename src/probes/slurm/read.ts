@@ -8,6 +8,7 @@ import type {UnitFacts} from '../../core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {concat, type Text} from '../../core/message.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {canonical, withAliases} from '../host-names.ts';
@@ -25,6 +26,7 @@ import {
   slurmctldLogCommand,
   slurmHeartbeatCommand,
   slurmKeyDigestCommand,
+  slurmLeaseCommand,
   slurmMountsCommand,
   slurmOwnPingCommand,
   slurmPingCommand,
@@ -34,6 +36,7 @@ import {
   slurmVersionCommand,
 } from './commands.ts';
 import {parseSlurmConf, wholeSlurmConf} from './conf.ts';
+import {parseLeaseStatus} from './read-lease.ts';
 
 // Reads what one controller tells of Slurm:  `scontrol ping`, the heartbeat's bytes, the mount table.
 
@@ -147,8 +150,17 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const state = conf?.stateSaveLocation ?? null;
     const fstype = answers.part(commands.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
     const waits = answers.part(commands.files, (output) => parseWaits(output.stdout));
-    const [heartbeat, pinged] = await Promise.all([readHeartbeat(reader, state, signal), pinging]);
+    const isLeased = state === leasePaths.liveState;
+    const [heartbeat, pinged] = await Promise.all([
+      isLeased ? noHeartbeat : readHeartbeat(reader, state, signal),
+      pinging,
+    ]);
+    // Read last: the ping may have waited for seconds, and a failover takes no longer.
+    const lease = isLeased
+      ? parseLeaseStatus((await reader.read(slurmLeaseCommand, signal)).stdout, reader.host)
+      : null;
     const isCutOff =
+      !isLeased &&
       can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
       pinged.part(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingCutOff);
     const pings = isCutOff
@@ -166,6 +178,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),
       ...heartbeat,
+      ...(lease === null ? {} : {lease}),
       ping:
         pings?.flatMap((ping) => {
           if (!ping.host.includes(',')) return [{...ping, host: nameOf(ping.host)}];
@@ -312,6 +325,8 @@ function digestOf(output: Output, where: string): string {
 }
 
 type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError'>;
+
+const noHeartbeat: HeartbeatFacts = {heartbeat: null, heartbeatError: null};
 
 /**
  * slurmctld writes the time and the index one after the other and replaces the file by unlink and link (heartbeat.c): for a moment

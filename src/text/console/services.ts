@@ -125,6 +125,10 @@ export const serviceTexts = {
   'slurm.conf-digest': {en: 'slurm.conf', ko: 'slurm.conf'},
   'slurm.control': {en: 'who is in control', ko: '제어권'},
   'slurm.by-heartbeat': {en: 'by the heartbeat', ko: '하트비트 기준'},
+  'slurm.by-lease': {en: 'active slurmctld', ko: '활성 slurmctld'},
+  'slurm.supervisor': {en: 'supervisor', ko: '슈퍼바이저'},
+  'slurm.votes': {en: 'votes in etcd', ko: 'etcd 투표 참여'},
+  'slurm.generation': {en: 'newest generation here', ko: '보관 중인 최신 세대'},
   'slurm.takeover': {en: 'a backup takes over in', ko: '예비가 이어받기까지'},
   'slurm.takeover-in': {en: '{left} s of {timeout} s without a beat', ko: '하트비트 없이 {timeout}초 중 {left}초 남음'},
   'slurm.takeover-now': {
@@ -269,6 +273,7 @@ export const factTexts = {
   'fact.slurm.heartbeatIndex': {en: 'heartbeat by index', ko: '하트비트 번호'},
   'fact.slurm.heartbeatAgeSeconds': {en: 'heartbeat age', ko: '하트비트 경과'},
   'fact.slurm.controllerTimeoutSeconds': {en: 'takeover after', ko: '승계 시간'},
+  'fact.slurm.leaseHolder': {en: 'lease holder', ko: '리스 보유 호스트'},
   'fact.slurm.nodesTotal': {en: 'nodes', ko: '노드'},
   'fact.slurm.nodesDown': {en: 'nodes down', ko: '다운 노드'},
 

@@ -12,8 +12,8 @@ export const slurmMessages = defineMessages({
     ko: '어느 컨트롤러에서도 slurmctld가 실행되지 않습니다',
   },
   SlurmNobodyInControl: {
-    en: 'Nobody is in control of Slurm: the last heartbeat, by {controller}, is {age} s old (SlurmctldTimeout {timeout} s)',
-    ko: 'Slurm을 제어하는 컨트롤러가 없습니다: {controller}의 마지막 하트비트가 {age}초 전입니다 (SlurmctldTimeout {timeout}초)',
+    en: 'No slurmctld is active, so Slurm accepts no commands',
+    ko: '활성 slurmctld가 없어 Slurm이 명령을 받지 않습니다',
   },
   SlurmTakeoverUnderWay: {
     en: '{controller} was in control and is gone; a standby takes over in about {left} s',
@@ -40,8 +40,8 @@ export const slurmMessages = defineMessages({
     ko: '두 컨트롤러가 {seconds}초 안에 Slurm 하트비트를 번갈아 씁니다: {controllers}. 둘 다 제어 중이며 작업을 잃고 있습니다. 응답하지 않는 쪽을 끝내십시오: takeover-slurm',
   },
   SlurmControlDisputed: {
-    en: 'The heartbeat names {heartbeat}, but slurmdbd knows {registered} as the controller in control. If that stays so, changes of users and limits do not reach {heartbeat}: restart slurmctld there',
-    ko: '하트비트는 {heartbeat}을(를) 가리키지만 slurmdbd는 {registered}이(가) 제어한다고 알고 있습니다. 계속되면 사용자와 제한 변경이 {heartbeat}에 전달되지 않으니 그곳의 slurmctld를 재시작하십시오',
+    en: 'slurmctld is active on {heartbeat}, but slurmdbd knows {registered} as the controller in control. If that stays so, changes of users and limits do not reach {heartbeat}: restart slurmctld there',
+    ko: 'slurmctld는 {heartbeat}에서 활성 상태이지만 slurmdbd는 {registered}이(가) 제어한다고 알고 있습니다. 계속되면 사용자와 제한 변경이 {heartbeat}에 전달되지 않으니 그곳의 slurmctld를 재시작하십시오',
   },
   SlurmStateDirDiverged: {
     en: 'The controllers do not read the same Slurm state: if that stays so, a takeover loses jobs',

@@ -72,8 +72,8 @@ export const memberRules: Messages = {
     ko: '제어 중인 컨트롤러가 있는데 노드와 작업을 조회하지 못하면 확인 불가.',
   },
   SlurmBackupInControl: {
-    en: 'A fresh heartbeat comes from another than the first SlurmctldHost: information.',
-    ko: '최신 하트비트가 첫 번째 SlurmctldHost가 아닌 곳에서 오면 정보.',
+    en: 'The active slurmctld is not on the first SlurmctldHost: information.',
+    ko: '활성 slurmctld가 첫 번째 SlurmctldHost가 아닌 곳에 있으면 정보.',
   },
   SlurmNodesDrained: {
     en: 'Nodes are drained on purpose, for another reason than "Kill task failed": information.',

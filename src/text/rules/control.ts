@@ -8,12 +8,12 @@ export const controlRules: Messages = {
     ko: '모든 컨트롤러를 확인(또는 중단이 확인)했고 slurmctld가 어디에도 없으면 심각.',
   },
   SlurmNobodyInControl: {
-    en: 'The newest heartbeat is older than SlurmctldTimeout: critical.',
-    ko: '최신 하트비트가 SlurmctldTimeout보다 오래되면 심각.',
+    en: 'No supervisor has an active slurmctld or, without the lease, the newest heartbeat is older than SlurmctldTimeout: critical.',
+    ko: '활성 slurmctld를 가진 슈퍼바이저가 없거나, 리스가 없는 경우 최신 하트비트가 SlurmctldTimeout보다 오래되면 심각.',
   },
   SlurmTakeoverUnderWay: {
-    en: 'The heartbeat is still fresh and its writer is gone: critical until a standby has taken over.',
-    ko: '하트비트는 아직 유효하나 쓴 컨트롤러가 사라짐. 예비가 이어받을 때까지 심각.',
+    en: 'The lease or the heartbeat is still valid, and its host is down: critical until a standby has taken over.',
+    ko: '리스 또는 하트비트는 아직 유효하나 해당 호스트가 다운됨. 예비가 이어받을 때까지 심각.',
   },
   SlurmHeartbeatLate: {
     en: 'The heartbeat is older than two beats and a second: warning.',

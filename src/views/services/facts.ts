@@ -99,6 +99,7 @@ const order: Readonly<Partial<Record<ServiceId, readonly Entry[]>>> = {
     ['heartbeatIndex', 'count'],
     ['heartbeatAgeSeconds', 'age'],
     ['controllerTimeoutSeconds', 'seconds'],
+    'leaseHolder',
     ['nodesTotal', 'count'],
     ['nodesDown', 'count'],
     ['jobsRunning', 'count'],

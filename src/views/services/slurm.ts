@@ -196,19 +196,34 @@ function controllerRows(context: SectionContext): readonly HostRow<'slurm'>[] {
       return text(rank === 0 ? style.text('slurm.primary') : style.text('slurm.backup', {rank}));
     }),
     row('slurmctld', title('slurmctld'), (facts) => unit(facts.slurmctld, style)),
-    row('ping', style.text('slurm.ping'), (_facts, host) => {
+    row('ping', style.text('slurm.ping'), ({lease}, host) => {
+      // A standby under the lease has no slurmctld that could respond.
+      if (lease?.supervisor?.role === 'standby') return orDash(null, style);
       const answers = cells?.[host]?.facts['answers'];
       return yesNo(typeof answers === 'boolean' ? answers : null, style, false);
     }),
     row('slurmdbd', title('slurmdbd'), (facts) => unit(facts.slurmdbd, style)),
     row('munge', title('munge'), (facts) => unit(facts.munge, style)),
-    row('beat', style.text('slurm.beat'), ({heartbeat, heartbeatError, conf}) => {
+    row('beat', style.text('slurm.beat'), ({heartbeat, heartbeatError, conf, lease}) => {
+      if (lease !== undefined) return null;
       if (heartbeat === null)
         return heartbeatError === null ? orDash(null, style) : text(style.read(heartbeatError), 'warning');
       const by = conf?.controllers[heartbeat.index] ?? `#${heartbeat.index}`;
       return text(style.text('slurm.beat-by', {host: by, age: formatAge(heartbeat.ageSeconds * 1000)}));
     }),
-    row('state-dir', style.text('slurm.state-dir'), ({stateLocation}) => {
+    row('supervisor', style.text('slurm.supervisor'), ({lease}) => {
+      if (lease === undefined) return null;
+      const {role, problem} = lease.supervisor ?? {};
+      return orDash(role, style, problem === null ? 'plain' : 'warning');
+    }),
+    row('vote', style.text('slurm.votes'), ({lease}, host) =>
+      lease === undefined ? null : yesNo(lease.store?.votingHosts.includes(host) ?? false, style, false),
+    ),
+    row('generation', style.text('slurm.generation'), ({lease}) =>
+      lease === undefined ? null : orDash(lease.store?.generations[0]?.name, style),
+    ),
+    row('state-dir', style.text('slurm.state-dir'), ({stateLocation, lease}) => {
+      if (lease !== undefined) return null;
       const shared = stateLocation?.fstype === 'fuse.glusterfs';
       return orDash(stateLocation?.fstype, style, shared ? 'plain' : 'warning');
     }),
@@ -238,12 +253,13 @@ function controlLines(context: SectionContext): readonly Line[] {
   if (facts === undefined) return [];
   const [age, timeout] = [numberOf(facts['heartbeatAgeSeconds']), numberOf(facts['controllerTimeoutSeconds'])];
   const holder = facts['inControl'];
+  const isLeased = 'leaseHolder' in facts;
   const who: Titled = {
     id: 'holder',
-    title: style.text('slurm.by-heartbeat'),
+    title: style.text(isLeased ? 'slurm.by-lease' : 'slurm.by-heartbeat'),
     value: typeof holder === 'string' ? text(holder, 'strong') : nobodyText(context, age),
   };
-  if (age === null || timeout === null) return titledLines(context, [who]);
+  if (isLeased || age === null || timeout === null) return titledLines(context, [who]);
   const left = Math.max(0, Math.round(timeout - age));
   const over = age > timeout;
   // A countdown that begins anew with every beat would only flicker: it is shown once beats are missing.

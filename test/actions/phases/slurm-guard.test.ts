@@ -210,20 +210,20 @@ describe('the watch beside a slurmctld', () => {
   });
 });
 
-describe('phase 4', () => {
-  const config = configOf();
+describe('phase 4 on two controllers', () => {
+  const config = configOf(2);
   const steps = partOf(slurmPhase.plan(bareSnapshot(config), config)).steps;
   const dropIn = '/etc/systemd/system/slurmctld.service.d/hpcha.conf';
 
   it('puts the gate before the first slurmctld alone: only that one takes control by being started', () => {
     expect(fileOn(steps, 'server1', dropIn)).toContain(
-      'ExecStartPre=/bin/sh /usr/local/lib/hpcha/slurmctld-gate /mnt/glusterfs/slurm/state 8 1:10.0.0.102 2:10.0.0.103\n',
+      'ExecStartPre=/bin/sh /usr/local/lib/hpcha/slurmctld-gate /mnt/glusterfs/slurm/state 8 1:10.0.0.102\n',
     );
     expect(fileOn(steps, 'server2', dropIn)).not.toContain('slurmctld-gate');
   });
 
   it('has every slurmctld watched under its own number', () => {
-    for (const [index, host] of ['server1', 'server2', 'server3'].entries()) {
+    for (const [index, host] of ['server1', 'server2'].entries()) {
       expect(fileOn(steps, host, dropIn)).toContain('Wants=hpcha-slurmctld-watch.service\n');
       const unit = fileOn(steps, host, '/etc/systemd/system/hpcha-slurmctld-watch.service');
       expect(unit).toContain(`slurmctld-watch /mnt/glusterfs/slurm/state ${index}\n`);

@@ -9,6 +9,7 @@ import {fileOn, partOf, refusedCodes, slurm} from '../support/parts.ts';
 
 const config = configOf();
 const bare = bareSnapshot(config);
+const two = configOf(2);
 const conf = '/etc/slurm/slurm.conf';
 const keyFile = '/etc/munge/munge.key';
 
@@ -37,14 +38,15 @@ test('slurm.conf is the same on every machine and names the controllers in order
     'SlurmctldHost=server2(10.0.0.102)',
     'SlurmctldHost=server3(10.0.0.103)',
   ]);
-  expect(text).toContain('StateSaveLocation=/mnt/glusterfs/slurm/state\n');
+  expect(text).toContain('StateSaveLocation=/var/lib/hpcha-slurm/state\n');
   expect(text).toContain('SlurmctldTimeout=8\n');
 });
 
-test('slurmctld is started only where the shared mount is Gluster, and its unit demands the same', () => {
-  const {steps} = partOf(slurmPhase.plan(bare, config));
+test('with two controllers, slurmctld is started only where the shared mount is Gluster, and its unit demands the same', () => {
+  const {steps} = partOf(slurmPhase.plan(bareSnapshot(two), two));
+  expect(fileOn(steps, 'server1', conf)).toContain('StateSaveLocation=/mnt/glusterfs/slurm/state\n');
   const starts = steps.filter(({operation}) => operation.kind === 'unit' && operation.unit === 'slurmctld.service');
-  expect(starts.map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);
+  expect(starts.map(({on}) => on)).toEqual(['server1', 'server2']);
   for (const {before} of starts) {
     expect(before.map(({name, args}) => `${name} ${String(args['fstype'])}`)).toEqual(['mounted fuse.glusterfs']);
   }
@@ -164,7 +166,7 @@ test('only a lab overrides what the nodes really have', () => {
   expect(fileOn(partOf(slurmPhase.plan(bareSnapshot(lab), lab)).steps, 'server1', conf)).toContain('config_overrides');
 });
 
-test('an installation under slurm.prefix gets units of its own and no packages but munge', () => {
+test('an installation under slurm.prefix gets units of its own and no packages of Slurm', () => {
   const own = configOf(3, {slurm: {db_password: 'p-slurm', prefix: '/usr/local/slurm'}});
   const installed = bareSnapshot(own);
   const address = (host: string) => (host === 'node001' ? '10.0.0.201' : `10.0.0.10${host.at(-1) ?? ''}`);
@@ -176,7 +178,7 @@ test('an installation under slurm.prefix gets units of its own and no packages b
   );
   const {steps} = partOf(slurmPhase.plan(withReadings(installed, 'survey', there), own));
   const names = steps.flatMap(({operation}) => (operation.kind === 'package' ? operation.names : []));
-  expect(new Set(names)).toEqual(new Set(['munge']));
+  expect(new Set(names)).toEqual(new Set(['munge', 'etcd-server', 'etcd-client', 'openssl']));
   expect(fileOn(steps, 'server1', '/usr/local/lib/systemd/system/slurmctld.service')).toContain(
     'ExecStart=/usr/local/slurm/sbin/slurmctld -D -f /usr/local/slurm/etc/slurm.conf\n',
   );
@@ -218,11 +220,15 @@ describe('the first controller after a takeover, masked until it is called back'
     );
 
   test('stays away while another has control, and the plan says how to call it back', () => {
-    const part = partOf(slurmPhase.plan(after('active'), config));
-    expect(daemons(part.steps)).toEqual(['unit server2', 'unit server3', 'restart server3', 'restart server2']);
+    const part = partOf(slurmPhase.plan(after('active'), two));
+    expect(daemons(part.steps)).toEqual(['unit server2', 'restart server2']);
     expect(part.notes).toEqual([
       {code: 'SlurmFirstStaysAway', level: 'warning', where: 'server1', service: 'slurm', params: {to: 'server2'}},
     ]);
+  });
+
+  test('is unmasked when the cluster moves to the lease, where a start takes nothing back', () => {
+    expect(daemons(partOf(slurmPhase.plan(after('active'), config)).steps)[0]).toBe('unit server1 unmasked');
   });
 
   test('is unmasked where it has control all the same, as after a takeover that failed', () => {

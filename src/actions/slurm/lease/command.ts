@@ -1,0 +1,23 @@
+// How plans call the supervisor's commands on a controller, and the checks that they wait for.
+
+import type {Argv} from '../../../core/argv.ts';
+import type {Check} from '../../../core/operation.ts';
+import type {HostName} from '../../../core/service.ts';
+import {supervisorCommand} from '../../../core/slurm-lease.ts';
+import {check} from '../../step.ts';
+import {program} from '../../web/paths.ts';
+
+export function leaseCommand(...args: readonly string[]): Argv {
+  return [program, supervisorCommand, ...args];
+}
+
+export function commandSucceeds(argv: Argv): Check {
+  return check('command-succeeds', {argv});
+}
+
+/** The supervisor on the step's host, or on `on`, is active or ready to take over. */
+export const supervisorIsReady: Check = check('slurm-supervisor-is', {roles: ['active', 'standby']});
+
+export function supervisorIsActive(on: HostName): Check {
+  return {...check('slurm-supervisor-is', {roles: ['active']}), on};
+}

@@ -1,0 +1,158 @@
+// Deploys what the Slurm lease needs on every voter: certificates, etcd and the state store (docs/slurm-failover.md).
+
+import {controllersOf, leaseVoters} from '../../../config/order.ts';
+import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
+import {script} from '../../../core/argv.ts';
+import type {Step} from '../../../core/plan.ts';
+import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
+import type {Snapshot} from '../../../core/snapshot.ts';
+import {t} from '../../../text/phrases.ts';
+import {inOrder, type Part, part} from '../../compose.ts';
+import {distributionOn} from '../../platform.ts';
+import {programStep} from '../../program-step.ts';
+import {render} from '../../render.ts';
+import {check, converge, packageStep, type StepSpec, shellProgram, step, succeeds} from '../../step.ts';
+import {directory, filesStep} from '../../web/deploy-files.ts';
+import {system} from '../../web/paths.ts';
+import {slurmPaths} from '../paths.ts';
+import {commandSucceeds, leaseCommand} from './command.ts';
+
+const marks = {etcd: 'hpcha-etcd', store: 'hpcha-slurm-store'} as const;
+
+/** What the templates of the lease's units refer to. */
+export const leaseUnitData = {
+  paths: leasePaths,
+  ports: leasePorts,
+  units: leaseUnits,
+  command: leaseCommand().join(' '),
+} as const;
+
+function settingsOf(config: ClusterConfig, {hostname}: ControllerConfig): SupervisorSettings {
+  const {etc, sbin, bin, logs} = slurmPaths(config);
+  return {
+    host: hostname,
+    voters: leaseVoters(config).map((voter) => ({
+      host: voter.hostname,
+      address: voter.ip_address,
+      runsSlurmctld: voter.services.slurm,
+    })),
+    controllerTimeoutSeconds: config.slurm.controller_timeout,
+    slurmConf: `${etc}/slurm.conf`,
+    slurmctld: `${sbin}slurmctld`,
+    bin,
+    logDirectory: logs,
+  };
+}
+
+export function leaseFileSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const nodeAddresses = config.nodes.compute_nodes.map(({ip_address}) => `${ip_address}\n`).join('');
+  const authority = `${leasePaths.settingsDirectory}/ca.pem`;
+  return leaseVoters(config).flatMap((voter) => {
+    const {hostname: on, ip_address: address} = voter;
+    const readers = [marks.store, ...(voter.services.slurm ? ['slurmctld'] : [])];
+    const unit = (name: string, template: string, mark: string) => ({
+      path: `${system}/${name}`,
+      content: render(template, {...leaseUnitData, host: on, address}),
+      mode: '0644',
+      marks: [mark],
+    });
+    const settings = `${JSON.stringify(settingsOf(config, voter), null, 2)}\n`;
+    return [
+      packageStep(stage, on, [...(distributionOn(snapshot, on)?.packages.slurmLease ?? [])]),
+      programStep(stage, on, config),
+      directory(stage, on, leasePaths.settingsDirectory, '0755'),
+      filesStep(stage, on, t('write the settings and units of the Slurm lease'), [
+        {path: leasePaths.settings, content: [settings], mode: '0644', marks: readers},
+        {path: leasePaths.nodeAddresses, content: [nodeAddresses], mode: '0644', marks: []},
+        {path: authority, content: [{secret: 'generated.slurm_ca'}, '\n'], mode: '0600', marks: []},
+        unit(leaseUnits.etcd, 'slurm/etcd.service', marks.etcd),
+        unit(leaseUnits.store, 'slurm/store.service', marks.store),
+      ]),
+      step({
+        stage,
+        on,
+        title: t('issue the certificate for the Slurm lease'),
+        operation: {
+          ...converge('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, authority),
+          marks: [marks.etcd, ...readers],
+        },
+      }),
+    ];
+  });
+}
+
+/** etcd and the stores on all voters. Members that have data start first, so that a new voter joins them and founds nothing. */
+export function leaseServices(config: ClusterConfig): Part {
+  const voters = leaseVoters(config);
+  const onEach = (spec: (voter: ControllerConfig) => Omit<StepSpec, 'stage' | 'on'>) =>
+    voters.map((voter) => ({on: voter.hostname, ...spec(voter)}));
+  const membership = ({ip_address}: ControllerConfig): readonly string[] => [
+    ...[leasePaths.etcdData, leasePaths.settingsDirectory, `${leasePorts.etcdClient}`, `${leasePorts.etcdPeer}`],
+    ip_address,
+    ...voters.map((voter) => `${voter.hostname}=${voter.ip_address}`),
+  ];
+  const isStoreReady = check('slurm-store-ready');
+  const services = [
+    {unit: leaseUnits.etcd, mark: marks.etcd},
+    {unit: leaseUnits.store, mark: marks.store},
+  ];
+  const isRunningOrNew = '[ ! -d "$1/data/member" ] || systemctl is-active --quiet "$2"';
+  return inOrder(
+    part(
+      'slurm-lease-resume',
+      t('Slurm: start the existing members of etcd'),
+      onEach(() => ({
+        title: t('start {unit}', {unit: 'etcd'}),
+        operation: {
+          kind: 'exec',
+          argv: ['systemctl', 'start', leaseUnits.etcd],
+          unless: succeeds(script('hpcha-etcd', isRunningOrNew, leasePaths.etcdData, leaseUnits.etcd)),
+        },
+      })),
+    ),
+    part(
+      'slurm-lease-members',
+      t('Slurm: the members of etcd'),
+      onEach((voter) => ({
+        title: t('make this host a member of etcd'),
+        operation: {
+          kind: 'exec',
+          argv: shellProgram('slurm/etcd-member', 'join', ...membership(voter)),
+          unless: succeeds(shellProgram('slurm/etcd-member', 'check', ...membership(voter))),
+        },
+        after: [commandSucceeds(['test', '-f', `${leasePaths.etcdData}/cluster.env`])],
+        timeoutMs: 240_000,
+      })),
+      {mode: 'rolling'},
+    ),
+    part(
+      'slurm-lease-start',
+      t('Slurm: etcd and the state stores'),
+      services.flatMap(({unit, mark}) =>
+        onEach(() => ({
+          title: t('start {unit}', {unit}),
+          operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+        })),
+      ),
+    ),
+    part(
+      'slurm-lease-restart',
+      t('Slurm: restart etcd and the state stores where they changed'),
+      voters.flatMap(({hostname: on}) =>
+        services.map(({unit, mark}) => ({
+          on,
+          title: t('restart {unit} if its configuration has changed', {unit}),
+          operation: {kind: 'restart', unit, mark, how: 'restart'} as const,
+          after: unit === leaseUnits.store ? [isStoreReady] : [],
+        })),
+      ),
+      {mode: 'rolling'},
+    ),
+  );
+}
+
+/** The rules are loaded whenever slurmd starts. */
+export function fenceRules(config: ClusterConfig): ReturnType<typeof render> {
+  const controllers = controllersOf(config, 'slurm').map(({ip_address}) => ip_address);
+  return render('slurm/fence.nft', {controllers, port: leasePorts.fence});
+}

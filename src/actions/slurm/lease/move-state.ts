@@ -1,0 +1,130 @@
+// Moves Slurm's state from the shared volume into the state stores, and back where a cluster no longer has three voters.
+
+import {slurmView} from '../../../cluster/slurm.ts';
+import {controllersOf, hasSlurmLease, leaseVoters} from '../../../config/order.ts';
+import type {ClusterConfig} from '../../../config/schema.ts';
+import {type Argv, script} from '../../../core/argv.ts';
+import {hostsAtOnce} from '../../../core/many.ts';
+import type {Check} from '../../../core/operation.ts';
+import {leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
+import type {Snapshot} from '../../../core/snapshot.ts';
+import {t} from '../../../text/phrases.ts';
+import {hostnames, inOrder, once, type Part, part} from '../../compose.ts';
+import {plannedComputeNodes} from '../../platform.ts';
+import {checkOn, converge, succeeds, timeouts} from '../../step.ts';
+import {unitStops} from '../../unit-steps.ts';
+import {slurmPaths} from '../paths.ts';
+import {commandSucceeds, leaseCommand} from './command.ts';
+
+const hasNoSlurmctld: Argv = ['sh', '-c', '! pgrep -x slurmctld'];
+
+function volumeIsMounted(config: ClusterConfig, on: string): Check {
+  return checkOn(on, 'mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
+}
+
+/**
+ * Until etcd names a state no supervisor starts a slurmctld, so one that runs then is a native one. It saves its state when it stops,
+ * and the running jobs do not notice. On a new cluster the shared directory does not exist, and the first state is empty.
+ */
+export function stateIntoStores(config: ClusterConfig): Part {
+  const hosts = hostnames(controllersOf(config, 'slurm'));
+  const hasState = leaseCommand('has-state');
+  const isDone = script('hpcha-native-slurmctld', '! pgrep -x slurmctld || "$@"', ...hasState);
+  return inOrder(
+    part(
+      'slurm-state-stop',
+      t('Slurm: stop controllers that run without the lease'),
+      hosts.toReversed().map((on) => ({
+        on,
+        title: t('stop a slurmctld that runs without the lease'),
+        operation: {
+          kind: 'exec',
+          // Fails with 70 where etcd does not respond: that is no proof that this slurmctld is a native one.
+          argv: script('hpcha-native-slurmctld', '"$@"; [ $? -eq 1 ] && systemctl stop slurmctld.service', ...hasState),
+          unless: succeeds(isDone),
+        },
+      })),
+      {mode: 'rolling'},
+    ),
+    part(
+      'slurm-state',
+      t('Slurm: the first saved state'),
+      hosts.slice(0, 1).map((on) => ({
+        on,
+        title: t('move the state from {path} into the state stores', {path: slurmPaths(config).state}),
+        operation: {
+          kind: 'exec',
+          argv: leaseCommand('initialize', slurmPaths(config).state),
+          unless: succeeds(hasState),
+        },
+        before: [volumeIsMounted(config, on)],
+        timeoutMs: timeouts.transfer,
+      })),
+    ),
+  );
+}
+
+/** For an upgrade to a Slurm that cannot read the old state. `hosts`: the one that does it, or none where it is done. */
+export function emptyStores(hosts: readonly string[]): Part {
+  const title = t('start Slurm with an empty queue');
+  const operation = once('slurm-empty-queue', leaseCommand('empty-queue'));
+  return part(
+    'upgrade-empty-stores',
+    title,
+    hosts.map((on) => ({on, title, operation})),
+  );
+}
+
+/** Controllers that were rebuilt count their terms from the start, and compute nodes that kept running would drop them. */
+export function forgetTerms(snapshot: Snapshot, config: ClusterConfig): Part {
+  const isNewLease = slurmView({snapshot, config}).lease === null;
+  const hasNoTerms = script('hpcha-fence', '! nft list table inet hpcha_fence | grep -q elements');
+  return part(
+    'slurm-state-fence',
+    t('Slurm: reset the fence on compute nodes'),
+    (isNewLease ? plannedComputeNodes(snapshot, config) : []).map(({hostname: on}) => ({
+      on,
+      title: t('forget the terms of earlier controllers'),
+      operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: succeeds(hasNoTerms)},
+    })),
+    {atOnce: hostsAtOnce},
+  );
+}
+
+/** Runs before slurm.conf changes, so that a run which fails in between is planned again in the same way. */
+export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Part {
+  if (hasSlurmLease(config) || slurmView({snapshot, config}).lease === null) return inOrder();
+  const hosts = hostnames(controllersOf(config, 'slurm'));
+  const {state} = slurmPaths(config);
+  const stage = {id: 'slurm-leave-stop', title: t('stop the Slurm controllers'), mode: 'rolling'} as const;
+  const voters = hostnames(leaseVoters(config));
+  return inOrder(
+    {stages: [stage], steps: unitStops({stage, unit: 'slurmctld.service', hosts: voters.toReversed()})},
+    part(
+      'slurm-leave-export',
+      t('Slurm: shared state'),
+      hosts.slice(0, 1).map((on) => ({
+        on,
+        title: t('move the state from the state stores to {path}', {path: state}),
+        operation: {kind: 'exec', argv: leaseCommand('export', state), unless: succeeds(['test', '-d', state])},
+        before: [volumeIsMounted(config, on), commandSucceeds(hasNoSlurmctld)],
+        timeoutMs: timeouts.transfer,
+      })),
+    ),
+    part(
+      'slurm-leave-lease',
+      t('switch off etcd and the state store'),
+      voters.map((on) => ({
+        on,
+        title: t('switch off etcd and the state store'),
+        operation: converge(
+          'slurm/leave-lease',
+          'leave',
+          leasePaths.data,
+          leasePaths.etcdData,
+          ...Object.values(leaseUnits),
+        ),
+      })),
+    ),
+  );
+}

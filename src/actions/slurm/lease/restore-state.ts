@@ -1,0 +1,70 @@
+// restore-slurm-state: continues from an older generation where the last saved one is damaged, or where etcd has forgotten it.
+
+import {slurmView} from '../../../cluster/slurm.ts';
+import {generationsOnDisks} from '../../../cluster/slurm-lease.ts';
+import {timeText} from '../../../core/facts/slurm-lease.ts';
+import type {Finding} from '../../../core/finding.ts';
+import type {PlanResult} from '../../../core/plan.ts';
+import {t} from '../../../text/phrases.ts';
+import type {ActionContext} from '../../action.ts';
+import {everyTime, objection, part} from '../../compose.ts';
+import {check, timeouts} from '../../step.ts';
+import {slurmPaths} from '../paths.ts';
+import {leaseCommand} from './command.ts';
+
+/** Without a name: the newest generation that is not the save which fails. */
+export type RestoreStateInput = {readonly generation?: string};
+
+export function planRestoreState({snapshot, config, input}: ActionContext<RestoreStateInput>): PlanResult {
+  const {lease, inControl} = slurmView({snapshot, config});
+  if (lease === null) return {kind: 'refusal', findings: [objection('SlurmWithoutLease', {})]};
+  const {head} = lease;
+  const generations = generationsOnDisks(lease);
+  const evidence = {
+    head: [t('generation'), t('saved at'), t('next job ID'), t('on the disk of')],
+    rows: generations.map(({name, savedAt, nextJobId, hosts}) => [
+      name,
+      timeText(savedAt),
+      `${nextJobId}`,
+      hosts.join(', '),
+    ]),
+  };
+  const chosen = generations.find(({name, savedAt}) =>
+    input.generation === undefined ? savedAt !== head?.savedAt : name === input.generation,
+  );
+  const on = chosen?.hosts[0];
+  const blockers: readonly Finding[] = [
+    ...(lease.hasQuorum ? [] : [objection('SlurmLeaseNoQuorum', lease.votes)]),
+    ...(inControl !== null && input.generation === undefined ? [objection('SlurmStateInUse', {}, inControl.host)] : []),
+    ...(chosen === undefined ? [objection('SlurmNoSuchGeneration', {name: input.generation ?? '-'})] : []),
+  ];
+  if (chosen === undefined || on === undefined || blockers.length > 0)
+    return {kind: 'refusal', findings: blockers, evidence};
+  const time = timeText(chosen.savedAt);
+  const title = t("restore Slurm's state as of {time} (generation {name})", {time, name: chosen.name});
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'restore-slurm-state',
+      title,
+      danger: 'destructive',
+      target: config.cluster.name,
+      ...part('slurm-restore-state', title, [
+        {
+          on,
+          title,
+          ...everyTime(leaseCommand('restore', chosen.name)),
+          after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
+          timeoutMs: timeouts.transfer,
+        },
+      ]),
+      mayLose: t(
+        'Jobs submitted after {time} (from ID {id} on) leave the queue and are killed if they run. Jobs that started after that time may run again. The replaced state is kept.',
+        {time, id: chosen.nextJobId},
+      ),
+      notes: [],
+      evidence,
+      decidedBy: {generation: chosen.name},
+    },
+  };
+}

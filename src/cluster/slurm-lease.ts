@@ -1,0 +1,54 @@
+// The Slurm lease as all controllers together describe it: who votes, who holds it, and which generations of the state exist.
+
+import {leaseVoters} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {GenerationSummary, LostJobsReport, StoreStatus} from '../core/facts/slurm-lease.ts';
+import {type HostName, majorityOf} from '../core/service.ts';
+import type {ServiceHost} from './service-hosts.ts';
+
+export type LeaseView = {
+  /** The state stores that were read. A witness is known only through them. */
+  readonly stores: readonly (StoreStatus & {readonly host: HostName})[];
+  /** Some store that was read reaches a majority of etcd. */
+  readonly hasQuorum: boolean;
+  /** The voters whose state store responds and whose etcd member is part of the majority. */
+  readonly votingHosts: readonly HostName[];
+  readonly votes: {readonly voting: number; readonly needed: number; readonly total: number};
+  readonly holder: HostName | null;
+  readonly head: GenerationSummary | null;
+  readonly lostJobs: readonly LostJobsReport[];
+};
+
+/** Null for a cluster with Slurm's own backup controllers, or with a single controller. */
+export function leaseView(hosts: readonly ServiceHost<'slurm'>[], config: ClusterConfig): LeaseView | null {
+  if (hosts.every(({facts}) => facts?.lease === undefined)) return null;
+  const stores = hosts
+    .toSorted((a, b) => (b.at ?? 0) - (a.at ?? 0))
+    .flatMap(({host, facts}) => (facts?.lease?.store == null ? [] : [{...facts.lease.store, host}]));
+  const informed = stores.filter(({quorumError}) => quorumError === null);
+  const votingHosts = [...new Set(stores.flatMap((store) => store.votingHosts))];
+  const total = leaseVoters(config).length;
+  return {
+    stores: stores.toSorted((a, b) => a.host.localeCompare(b.host)),
+    hasQuorum: informed.length > 0,
+    votingHosts,
+    votes: {voting: votingHosts.length, needed: majorityOf(total), total},
+    holder: informed[0]?.leaseHolder ?? null,
+    head: informed.flatMap(({head}) => head ?? []).toSorted(byNewest)[0] ?? null,
+    lostJobs: (informed[0] ?? stores[0])?.lostJobs ?? [],
+  };
+}
+
+function byNewest(a: GenerationSummary, b: GenerationSummary): number {
+  return b.name.localeCompare(a.name, 'en', {numeric: true});
+}
+
+/** Newest first, each with the hosts that have it. */
+export function generationsOnDisks({
+  stores,
+}: LeaseView): readonly (GenerationSummary & {readonly hosts: readonly HostName[]})[] {
+  const all = stores.flatMap(({host, generations}) => generations.map((generation) => ({host, generation})));
+  return [...Map.groupBy(all, ({generation}) => generation.name).values()]
+    .flatMap((same) => same.slice(0, 1).map(({generation}) => ({...generation, hosts: same.map(({host}) => host)})))
+    .toSorted(byNewest);
+}

@@ -1,0 +1,69 @@
+// What the supervisor and the state store of one controller publish about themselves (docs/formats.md#slurm-state).
+
+export const supervisorRoles = ['standby', 'starting', 'active', 'paused', 'stopping'] as const;
+export type SupervisorRole = (typeof supervisorRoles)[number];
+
+/**
+ * `quorum`: etcd does not respond with a majority. `host`: this host cannot run slurmctld. `state`: the last saved state cannot be
+ * read. `start`: slurmctld did not start. `save`: the state cannot be saved or replicated.
+ */
+export const supervisorProblems = ['quorum', 'host', 'state', 'start', 'save'] as const;
+export type SupervisorProblem = {readonly kind: (typeof supervisorProblems)[number]; readonly detail: string};
+
+export type SupervisorStatus = {readonly role: SupervisorRole; readonly problem: SupervisorProblem | null};
+
+export type GenerationSummary = {
+  /** `TERM-SEQUENCE`. */
+  readonly name: string;
+  /** When slurmctld wrote its job_state, in seconds since 1970. */
+  readonly savedAt: number;
+  readonly nextJobId: number;
+};
+
+export type LostJob = {
+  readonly id: number;
+  /** From the job's environment; null where that does not name one. */
+  readonly user: string | null;
+  readonly name: string | null;
+};
+
+/** Jobs that Slurm acknowledged and no longer knows. */
+export type LostJobsReport = {
+  readonly cause: 'failover' | 'restore';
+  /** Seconds since 1970. */
+  readonly at: number;
+  /** The host that keeps the scripts, and the directory there with one subdirectory for each job. */
+  readonly host: string;
+  readonly directory: string;
+  readonly count: number;
+  /** The first of them; `directory` has all. */
+  readonly jobs: readonly LostJob[];
+};
+
+export type StoreStatus = {
+  /** The voters, this one included, whose state store responds and whose etcd member is part of a majority. */
+  readonly votingHosts: readonly string[];
+  /** Why no etcd member responded with a majority. While it is set, the values below are the last that were read. */
+  readonly quorumError: string | null;
+  readonly leaseHolder: string | null;
+  /** The last saved generation; null where etcd names none. */
+  readonly head: GenerationSummary | null;
+  /** Why this host has no complete replica of the last saved generation. */
+  readonly replicaError: string | null;
+  /** The generations on this host's disk, newest first. */
+  readonly generations: readonly GenerationSummary[];
+  readonly lostJobs: readonly LostJobsReport[];
+  /** True while the disk is so full that the reserved space is in use. */
+  readonly usesReserve: boolean;
+};
+
+/** A status is null where its service has not published one in the last seconds. */
+export type SlurmLeaseFacts = {
+  readonly supervisor: (SupervisorStatus & {readonly ageSeconds: number}) | null;
+  readonly store: StoreStatus | null;
+};
+
+/** `2026-12-26 07:30:00 UTC`, for the times above. */
+export function timeText(seconds: number): string {
+  return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+}

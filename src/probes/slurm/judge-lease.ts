@@ -1,0 +1,127 @@
+// Judges a Slurm that runs under the lease: its majority, its active controller, its saved state, and jobs that it lost.
+
+import {witnessOf} from '../../cluster/presence.ts';
+import {isGone, mayBeAlive, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
+import type {LeaseView} from '../../cluster/slurm-lease.ts';
+import {leaseVoters} from '../../config/order.ts';
+import {type LostJobsReport, timeText} from '../../core/facts/slurm-lease.ts';
+import type {Finding} from '../../core/finding.ts';
+import {isRunning} from '../../core/service.ts';
+import {leaseSeconds} from '../../core/slurm-lease.ts';
+import type {JudgeInput} from '../judge-kit.ts';
+
+const service = 'slurm';
+const onCluster = {service, where: 'cluster'} as const;
+
+/** Whether some slurmctld serves, and if not, why. */
+export function judgeLeaseControl(input: JudgeInput, view: SlurmView, lease: LeaseView): readonly Finding[] {
+  const evidence = leaseEvidence(view);
+  const isServing = view.inControl !== null;
+  const problems = view.hosts.flatMap((host) => judgeSupervisor(host, isServing));
+  const findings = [...problems, ...judgeActiveHost(input, view, lease, problems.length > 0)];
+  return findings.map((finding) => ({...finding, evidence}));
+}
+
+function judgeActiveHost(
+  input: JudgeInput,
+  view: SlurmView,
+  lease: LeaseView,
+  isExplained: boolean,
+): readonly Finding[] {
+  const [primary = '?'] = view.order;
+  if (view.inControl !== null) {
+    const params = {controller: view.inControl.host, primary};
+    return params.controller === primary ? [] : [{...onCluster, code: 'SlurmBackupInControl', level: 'info', params}];
+  }
+  if (!lease.hasQuorum) {
+    // The controllers that were read may be the minority, while the unreachable ones serve.
+    const level = view.hosts.some((host) => mayBeAlive(input, host)) ? 'unknown' : 'critical';
+    return [{...onCluster, code: 'SlurmLeaseNoQuorum', level, params: lease.votes, remedy: 'start'}];
+  }
+  const holder = view.hosts.find(({host}) => host === lease.holder);
+  if (holder !== undefined && isGone(input, holder)) {
+    const params = {controller: holder.host, left: leaseSeconds(view.timeout)};
+    return [{...onCluster, code: 'SlurmTakeoverUnderWay', level: 'critical', params}];
+  }
+  return isExplained && view.hosts.some(({facts}) => facts?.lease?.supervisor?.problem?.kind === 'state')
+    ? []
+    : [{...onCluster, code: 'SlurmNobodyInControl', level: 'critical', params: {}}];
+}
+
+function judgeSupervisor({host: where, facts}: SlurmHost, isServing: boolean): readonly Finding[] {
+  const {problem = null, role} = facts?.lease?.supervisor ?? {};
+  // A missing majority is reported once for the cluster, or for the voter that is cut off.
+  if (problem === null || problem.kind === 'quorum') return [];
+  const level = isServing && role === 'standby' ? 'warning' : 'critical';
+  const base = {service, where, level, params: {detail: problem.detail}} as const;
+  const restore = isServing ? {} : {remedy: 'restore-slurm-state'};
+  if (problem.kind === 'save') return [{...base, code: 'SlurmStateNotSaved'}];
+  const isAboutState = problem.kind === 'state' || /to recover|state file|job_state|'-i'/.test(problem.detail);
+  return [isAboutState ? {...base, code: 'SlurmStateDamaged', ...restore} : {...base, code: 'SlurmctldFailed'}];
+}
+
+/** What weakens the lease or the replicas while Slurm serves, and the jobs that were lost. */
+export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: LeaseView): readonly Finding[] {
+  const evidence = leaseEvidence(view);
+  const base = {service, level: 'warning', evidence} as const;
+  // A voter that is down altogether has its own finding.
+  const absentVoters = leaseVoters(input.config)
+    .map(({hostname}) => hostname)
+    .filter((host) => !lease.votingHosts.includes(host) && witnessOf(input, host).presence !== 'lost');
+  const silentSupervisors = view.hosts.filter(
+    ({facts}) => isRunning(facts?.slurmctld) && facts?.lease?.supervisor === null,
+  );
+  return [
+    ...(lease.hasQuorum ? absentVoters : []).map(
+      (where): Finding => ({...base, code: 'SlurmLeaseVoterDown', where, params: {}, remedy: 'start'}),
+    ),
+    ...silentSupervisors.map(
+      ({host}): Finding => ({...base, code: 'SlurmSupervisorUnresponsive', where: host, params: {}}),
+    ),
+    ...lease.stores.flatMap(({host: where, replicaError: detail, usesReserve}): readonly Finding[] => [
+      ...(detail === null ? [] : [{...base, code: 'SlurmReplicaIncomplete', where, params: {detail}} as const]),
+      ...(usesReserve ? [{...base, code: 'SlurmDiskReserveInUse', where, params: {}} as const] : []),
+    ]),
+    ...lease.lostJobs.map(judgeLostJobs),
+  ];
+}
+
+const maxNamedJobs = 5;
+
+/** Slurm acknowledges a job up to 5 s before it saves it, so a failover that loses those has worked as well as it can. */
+function judgeLostJobs({cause, at, host, directory, count, jobs}: LostJobsReport): Finding {
+  const named = jobs.slice(0, maxNamedJobs).map(({id, user}) => `${id} (${user ?? '?'})`);
+  const raw = jobs
+    .map(({id, user, name}) => `${id} ${user ?? '?'} ${name ?? '?'} ${directory}/${id}/script`)
+    .join('\n');
+  const common = {
+    service,
+    where: 'cluster',
+    params: {
+      // It tells the reports of several failovers apart.
+      name: `${jobs[0]?.id}`,
+      count,
+      time: timeText(at),
+      jobs: `${named.join(', ')}${count > named.length ? ', …' : ''}`,
+      scripts: `${host}:${directory}`,
+    },
+    evidence: {command: `ls ${directory} on ${host}`, raw},
+    remedy: 'acknowledge-lost-jobs',
+  } as const;
+  return cause === 'failover'
+    ? {...common, code: 'SlurmJobsNotSaved', level: 'info'}
+    : {...common, code: 'SlurmQueueShrank', level: 'critical'};
+}
+
+function leaseEvidence({hosts}: SlurmView): NonNullable<Finding['evidence']> {
+  const lines = hosts.flatMap(({host, facts}) => {
+    if (facts?.lease === undefined) return [];
+    const {supervisor, store} = facts.lease;
+    const etcd = store === null ? 'no status' : (store.quorumError ?? `holder ${store.leaseHolder ?? 'none'}`);
+    return [
+      `${host}: supervisor: ${supervisor?.role ?? 'no status'} ${supervisor?.problem?.detail ?? ''}`.trimEnd(),
+      `${host}: store: ${etcd}; voting: ${store?.votingHosts.join(' ') || 'none'}`,
+    ];
+  });
+  return {command: 'cat /run/hpcha-slurm/*.json', raw: lines.join('\n')};
+}

@@ -1,0 +1,40 @@
+// The slurm.conf that slurmctld itself reads: the cluster's file with this host as the only SlurmctldHost.
+//
+// On any host but the first of the list, slurmctld would start as a backup controller and wait. Clients and slurmd keep the whole list.
+
+import {readFile, rename, writeFile} from 'node:fs/promises';
+import {dirname} from 'node:path';
+import {slurmLines} from '../../core/slurm-conf.ts';
+import type {SupervisorSettings} from '../../core/slurm-lease.ts';
+import {unlessMissing} from '../files.ts';
+import {ownAddress} from '../runtime.ts';
+
+/** It is in the directory of slurm.conf, because Slurm looks for its other files beside it. */
+export function daemonConfPath({slurmConf}: SupervisorSettings): string {
+  return `${dirname(slurmConf)}/slurmctld-active.conf`;
+}
+
+/** NO_CONF_HASH keeps slurmctld from reporting that every node has a different slurm.conf. */
+export function daemonConfText(slurmConf: string, host: string, address: string): string {
+  const debugFlags = slurmLines(slurmConf)
+    .flat()
+    .findLast(([key]) => key.toLowerCase() === 'debugflags')?.[1];
+  return [
+    '# Generated from slurm.conf by the supervisor of slurmctld. Changes here are overwritten.',
+    `SlurmctldHost=${host}(${address})`,
+    ...slurmConf.split('\n').filter((line) => !/^\s*(SlurmctldHost|DebugFlags)\s*=/i.test(line)),
+    `DebugFlags=${debugFlags ? `${debugFlags},` : ''}NO_CONF_HASH`,
+    '',
+  ].join('\n');
+}
+
+/** Writes the file where it is out of date, and returns its text. */
+export async function refreshDaemonConf(settings: SupervisorSettings): Promise<string> {
+  const path = daemonConfPath(settings);
+  const text = daemonConfText(await readFile(settings.slurmConf, 'utf8'), settings.host, ownAddress(settings));
+  if ((await unlessMissing(readFile(path, 'utf8'))) !== text) {
+    await writeFile(`${path}.new`, text, {mode: 0o644});
+    await rename(`${path}.new`, path);
+  }
+  return text;
+}

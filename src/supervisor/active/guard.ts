@@ -1,0 +1,133 @@
+// Guards a slurmctld that has started: opens its gate while it may serve, saves its state, and stops it when the term ends.
+
+import {stat} from 'node:fs/promises';
+import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
+import {readLeaseRecords} from '../lease/records.ts';
+import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
+import {refreshDaemonConf} from './daemon-conf.ts';
+import type {NetworkGate} from './network-gate.ts';
+import {decideServing, type ServeDecision} from './serve-decision.ts';
+import type {Slurmctld} from './slurmctld.ts';
+import type {StateSaver} from './state-saver.ts';
+import type {TermContext} from './term.ts';
+
+export type GuardContext = TermContext & {
+  readonly daemon: Slurmctld;
+  readonly gate: NetworkGate;
+  readonly saver: StateSaver;
+};
+
+const saveEveryMs = 200;
+const gateRefreshMs = 700;
+
+/** slurmctld saves its state first when it stops. After that it may wait for slurmdbd, which is worth little time in a failover. */
+const stopPatienceMs = {orderly: 30_000, failover: 5000};
+
+/** Resolves to what ended the term, after slurmctld has stopped; null where an operator did. */
+export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
+  const {settings, etcd, lease, daemon, gate, saver, stop, report} = context;
+  const ended = new AbortController();
+  let saveError: string | null = null;
+  let respondedAt = performance.now();
+  let isHandoverRequested = false;
+  let confChangedAt = 0;
+
+  async function repeat(duty: string, everyMs: number, work: () => Promise<void>): Promise<void> {
+    const logFailure = createChangeLogger();
+    while (!ended.signal.aborted) {
+      logFailure(
+        await work().then(
+          () => null,
+          (thrown: unknown) => `cannot ${duty}: ${errorText(thrown)}`,
+        ),
+      );
+      await pause(everyMs, ended.signal);
+    }
+  }
+
+  const saving = repeat('save the state', saveEveryMs, async () => {
+    try {
+      await saver.save();
+      saveError = null;
+    } catch (thrown) {
+      saveError = errorText(thrown);
+      throw thrown;
+    }
+  });
+  void repeat('ping slurmctld', 3000, async () => {
+    await daemon.ping();
+    respondedAt = performance.now();
+  });
+  void repeat('check for a switchover', 500, async () => {
+    const {successor} = await readLeaseRecords(etcd);
+    isHandoverRequested = successor !== null && successor !== settings.host;
+  });
+  // An edit of slurm.conf has to be in the daemon's own file before `scontrol reconfigure` arrives.
+  void repeat('update the configuration of slurmctld', 100, async () => {
+    const {ctimeMs} = await stat(settings.slurmConf);
+    if (ctimeMs !== confChangedAt) await refreshDaemonConf(settings);
+    confChangedAt = ctimeMs;
+  });
+  void repeat('announce the term to the compute nodes', 60_000, gate.announceTerm);
+
+  const decide = (): ServeDecision =>
+    decideServing({
+      hasLeaseExpired: lease.ended.aborted,
+      leaseRemainingMs: lease.remainingMs(),
+      renewalError: lease.renewalError,
+      saveDelayMs: saver.delayMs(),
+      saveError,
+      unsavedJobMs: saver.unsavedJobMs(),
+      unresponsiveMs: performance.now() - respondedAt,
+      maxUnresponsiveMs: Math.max(30, 4 * settings.controllerTimeoutSeconds) * 1000,
+    });
+
+  async function guard(): Promise<SupervisorProblem | null> {
+    const logChange = createChangeLogger();
+    let isPaused = false;
+    let gateRefreshedAt = Number.NEGATIVE_INFINITY;
+    for (;;) {
+      if (daemon.exited.aborted) return {kind: 'start', detail: daemon.exitReason()};
+      const {kind, problem} = decide();
+      if (kind === 'resign') return problem;
+      if (stop.aborted || isHandoverRequested) return null;
+      const shouldPause = kind === 'pause';
+      // Behind a closed gate slurmctld would go on scheduling, and would mark the nodes that it cannot reach as down.
+      if (shouldPause && !isPaused) daemon.signal('SIGSTOP');
+      if (shouldPause !== isPaused || performance.now() - gateRefreshedAt > gateRefreshMs) {
+        gateRefreshedAt = performance.now();
+        await gate.openFor(shouldPause ? 0 : lease.remainingMs());
+      }
+      if (isPaused && !shouldPause) daemon.signal('SIGCONT');
+      if (shouldPause) respondedAt = performance.now();
+      isPaused = shouldPause;
+      logChange(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld is active');
+      report({role: isPaused ? 'paused' : 'active', problem});
+      await pause(100, lease.ended);
+    }
+  }
+
+  try {
+    const problem = await guard();
+    report({role: 'stopping', problem});
+    log(`stopping slurmctld: ${problem?.detail ?? 'requested by an operator'}`);
+    // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
+    if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openFor(lease.remainingMs()));
+    else await gate.openFor(0);
+    const isFinal = await daemon.stop(problem === null ? stopPatienceMs.orderly : stopPatienceMs.failover);
+    ended.abort();
+    await saving;
+    await saveFinalState(saver, isFinal);
+    return problem;
+  } finally {
+    ended.abort();
+  }
+}
+
+async function saveFinalState(saver: StateSaver, isFinal: boolean): Promise<void> {
+  try {
+    await saver.save({thorough: true, isFinal});
+  } catch (thrown) {
+    log(`the final state was not committed, so a successor finds it only while this host is up: ${errorText(thrown)}`);
+  }
+}

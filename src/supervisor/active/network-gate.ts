@@ -1,0 +1,82 @@
+// The nftables table that decides whether this host's slurmctld can talk to clients and compute nodes.
+//
+// The gate is a set element with a timeout, so the kernel closes it even if the supervisor hangs. A paused virtual machine has a paused
+// kernel too. For that case each connection to slurmd carries the term, and compute nodes drop a term lower than one they have seen.
+
+import {readFile} from 'node:fs/promises';
+import {connect} from 'node:net';
+import {execa} from 'execa';
+import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
+import {mapConcurrently} from '../files.ts';
+
+export type SlurmAccount = {readonly uid: number; readonly gid: number};
+
+const table = 'inet hpcha_slurm';
+const supervisorMark = '0x68706368';
+
+/** Compute nodes compare 15 bits. Beyond that all terms are equal, which fences nothing and blocks nothing. */
+const maxToken = 0x7fff;
+
+/** The supervisor's own queries run as root with Slurm's group. They pass a closed gate, so that it can inspect what was loaded. */
+export function gateRules(term: number, {uid, gid}: SlurmAccount): string {
+  const stamp = `tcp flags & (syn | ack) == syn tcp urgptr set ${Math.min(term, maxToken)}`;
+  return `table ${table}
+delete table ${table}
+table ${table} {
+  set open { type inet_proto; flags timeout; }
+  chain input {
+    type filter hook input priority -10; policy accept;
+    tcp dport 6817 ct mark != ${supervisorMark} meta l4proto != @open reject with tcp reset
+  }
+  chain output {
+    type filter hook output priority -10; policy accept;
+    oifname "lo" tcp dport 6817 meta skuid 0 meta skgid ${gid} ct mark set ${supervisorMark}
+    tcp sport 6817 tcp flags & rst == 0 ct mark != ${supervisorMark} meta l4proto != @open drop
+    tcp dport 6818 meta skuid ${uid} meta l4proto != @open drop
+    tcp dport 6818 meta skuid ${uid} ${stamp}
+    tcp dport ${leasePorts.fence} meta skuid 0 ${stamp}
+  }
+}
+`;
+}
+
+export type NetworkGate = {
+  /** Zero or less closes it. */
+  openFor(ms: number): Promise<void>;
+  /** Sends the term to every compute node. slurmctld itself contacts most nodes of a large cluster only through other nodes. */
+  announceTerm(): Promise<void>;
+};
+
+/** Installs the gate, closed. */
+export async function installGate(term: number, account: SlurmAccount): Promise<NetworkGate> {
+  const rules = gateRules(term, account);
+  await nft(rules);
+  return {
+    async openFor(ms) {
+      const element = ms >= 1 ? `add element ${table} open { tcp timeout ${Math.floor(ms)}ms }\n` : '';
+      try {
+        await nft(`flush set ${table} open\n${element}`);
+      } catch {
+        // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, this fails as well.
+        await nft(rules + element);
+      }
+    },
+    async announceTerm() {
+      const addresses = (await readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
+      await mapConcurrently(addresses, 256, knock);
+    },
+  };
+}
+
+async function nft(commands: string): Promise<void> {
+  await execa('nft', ['-f', '-'], {input: commands, timeout: 10_000});
+}
+
+/** The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result. */
+function knock(address: string): Promise<void> {
+  return new Promise((resolve) => {
+    const socket = connect({host: address, port: leasePorts.fence, timeout: 200});
+    for (const event of ['connect', 'timeout', 'error']) socket.on(event, () => socket.destroy());
+    socket.on('close', () => resolve());
+  });
+}

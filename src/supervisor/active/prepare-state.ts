@@ -1,0 +1,72 @@
+// Builds the state directory from which a new term starts.
+//
+// Invariant: slurmctld starts only in a directory that was just made from the verified packs of the last saved generation, or from
+// a newer tail of the same term. Whatever an earlier term left on this host is never used.
+
+import {readFile, rename, rm, stat, writeFile} from 'node:fs/promises';
+import {unlessMissing} from '../files.ts';
+import {errorText, log} from '../runtime.ts';
+import type {JobPack} from '../state/capture.ts';
+import {type Generation, generationName} from '../state/generation.ts';
+import {type JobIdRange, skipJobIds} from '../state/job-ids.ts';
+import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts';
+import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
+import {unpackGeneration} from '../state/unpack.ts';
+import type {Replicas} from '../store/replicas.ts';
+
+export type PreparedState = {
+  readonly source: Generation;
+  readonly jobPacks: readonly JobPack[];
+  /** What slurmctld must report once it has read job_state; null on a cluster that has no state yet. */
+  readonly nextJobId: number | null;
+  /** Jobs that were submitted after job_state was written. slurmctld deletes their directories when it starts. */
+  readonly unsavedJobs: JobFiles;
+  readonly accountedUntil: number;
+};
+
+export async function prepareState(
+  replicas: Replicas,
+  head: Generation,
+  directory: string,
+  jobIds: JobIdRange,
+): Promise<PreparedState> {
+  await retireState(directory);
+  const tail = await replicas.newestTail(head);
+  if (tail !== undefined) {
+    try {
+      return await prepareFrom(replicas, tail, directory, jobIds);
+    } catch (thrown) {
+      log(`generation ${generationName(tail)} was never committed and is incomplete: ${errorText(thrown)}`);
+      await rm(directory, {recursive: true, force: true});
+    }
+  }
+  return prepareFrom(replicas, head, directory, jobIds);
+}
+
+/** Keeps the directory as `*.previous` for diagnosis, so that a slurmctld started by hand cannot find it. */
+export async function retireState(directory: string): Promise<void> {
+  if ((await unlessMissing(stat(directory))) === null) return;
+  await rm(`${directory}.previous`, {recursive: true, force: true});
+  await rename(directory, `${directory}.previous`);
+}
+
+async function prepareFrom(
+  replicas: Replicas,
+  source: Generation,
+  directory: string,
+  jobIds: JobIdRange,
+): Promise<PreparedState> {
+  const jobPacks = await unpackGeneration(source, replicas.loadPack, directory);
+  if (source.statePack === null) return {source, jobPacks, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
+
+  const jobState = await readFile(`${directory}/job_state`);
+  const saved = readJobStateHeader(jobState).nextJobId;
+  const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
+  await writeFile(`${directory}/job_state`, withNextJobId(jobState, nextJobId));
+
+  const isUnsaved = (id: number): boolean => id >= saved && id < saved + jobIds.skipped;
+  const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
+  const unsavedJobs = await readJobs(packs, replicas.loadPack, isUnsaved);
+  const accountedUntil = [...unsavedJobs.keys()].reduce((until, id) => Math.max(until, id + 1), source.nextJobId);
+  return {source, jobPacks, nextJobId, unsavedJobs, accountedUntil};
+}

@@ -1,0 +1,87 @@
+// The slurmctld process, and the queries with which the supervisor inspects it.
+
+import {spawn} from 'node:child_process';
+import {createInterface} from 'node:readline';
+import {execa} from 'execa';
+import type {SupervisorSettings} from '../../core/slurm-lease.ts';
+import {daemonConfPath} from './daemon-conf.ts';
+import type {SlurmAccount} from './network-gate.ts';
+
+export type Slurmctld = {
+  /** Aborts when the process has exited. */
+  readonly exited: AbortSignal;
+  /** How it exited, with its last fatal message. */
+  exitReason(): string;
+  signal(name: NodeJS.Signals): void;
+  /** Resolves to whether it saved its state and exited in order. It is killed after `patienceMs`. */
+  stop(patienceMs: number): Promise<boolean>;
+  /** Slurm's clients wait a whole second after a refused connection, so the start is followed with this. */
+  isListening(): Promise<boolean>;
+  /** The job ID that it will issue next. Rejects where it does not respond. */
+  nextJobId(): Promise<number>;
+  knownJobIds(): Promise<ReadonlySet<number>>;
+  /** Rejects where it does not respond. */
+  ping(): Promise<void>;
+};
+
+export async function readSlurmAccount(): Promise<SlurmAccount> {
+  const [, , uid, gid] = (await execa('getent', ['passwd', 'slurm'])).stdout.split(':');
+  return {uid: Number(uid), gid: Number(gid)};
+}
+
+/** Options from /etc/default/slurmctld are left out on purpose: `-c` and `-i` discard the state. */
+export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccount): Slurmctld {
+  const conf = daemonConfPath(settings);
+  const child = spawn(settings.slurmctld, ['-D', '-f', conf], {
+    cwd: settings.logDirectory,
+    env: {PATH: process.env['PATH'], SLURM_CONF: conf},
+    stdio: ['ignore', 'inherit', 'pipe'],
+  });
+  const exit = new AbortController();
+  let lastFatal = '';
+  createInterface({input: child.stderr}).on('line', (line) => {
+    process.stderr.write(`${line}\n`);
+    if (line.includes('fatal: ')) lastFatal = line.slice(line.indexOf('fatal: ')).slice(0, 300);
+  });
+  const exited = new Promise<void>((resolve) => {
+    child.on('error', (error) => {
+      lastFatal = error.message;
+      resolve();
+    });
+    child.on('exit', () => resolve());
+  }).then(() => exit.abort());
+
+  async function query(program: string, ...args: readonly string[]): Promise<string> {
+    const options = {gid: account.gid, env: {SLURM_CONF: conf}, timeout: 20_000, cancelSignal: exit.signal};
+    return (await execa(`${settings.bin}${program}`, args, options)).stdout;
+  }
+
+  return {
+    exited: exit.signal,
+    exitReason: () => `slurmctld exited (${child.signalCode ?? `code ${child.exitCode}`}) ${lastFatal}`.trimEnd(),
+    signal: (name) => void child.kill(name),
+    async stop(patienceMs) {
+      const wasRunning = !exit.signal.aborted;
+      child.kill('SIGCONT');
+      child.kill('SIGTERM');
+      const timer = setTimeout(() => child.kill('SIGKILL'), patienceMs);
+      await exited;
+      clearTimeout(timer);
+      return wasRunning && child.exitCode === 0;
+    },
+    isListening: async () => (await execa('ss', ['-Hltn', 'sport = :6817'])).stdout !== '',
+    async nextJobId() {
+      const id = /^NEXT_JOB_ID\s*= (\d+)$/m.exec(await query('scontrol', 'show', 'config'))?.[1];
+      if (id === undefined) throw new Error('scontrol show config printed no NEXT_JOB_ID');
+      return Number(id);
+    },
+    async knownJobIds() {
+      const listed = await query('squeue', '--noheader', '--all', '--states=all', '--format=%A %F');
+      return new Set(listed.split(/\s+/).map(Number));
+    },
+    async ping() {
+      const output = await query('scontrol', 'ping');
+      if (!/ is UP/.test(output)) throw new Error(output);
+    },
+  };
+}

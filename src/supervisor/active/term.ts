@@ -1,0 +1,113 @@
+// One term: from taking the lease, through starting and guarding slurmctld, to its final save.
+
+import {execa} from 'execa';
+import type {SupervisorProblem, SupervisorStatus} from '../../core/facts/slurm-lease.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
+import type {ClusterAccess} from '../cluster-access.ts';
+import type {Put} from '../lease/etcd.ts';
+import type {HeldLease} from '../lease/held-lease.ts';
+import {lostJobsPut} from '../lease/records.ts';
+import {errorText, log, pause} from '../runtime.ts';
+import {generationName} from '../state/generation.ts';
+import {jobIdRangeOf} from '../state/job-ids.ts';
+import {keepLostJobs} from '../state/lost-jobs.ts';
+import {refreshDaemonConf} from './daemon-conf.ts';
+import {serveUntilEnd} from './guard.ts';
+import {installGate} from './network-gate.ts';
+import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
+import {readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
+import {StateSaver} from './state-saver.ts';
+
+export type TermContext = ClusterAccess & {
+  readonly lease: HeldLease;
+  /** Aborts when systemd stops the supervisor. */
+  readonly stop: AbortSignal;
+  readonly report: (status: SupervisorStatus) => void;
+};
+
+/** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
+const startTimeoutMs = 300_000;
+
+/** Resolves to what ended the term; null where an operator did. The caller releases the lease. */
+export async function runTerm(context: TermContext): Promise<SupervisorProblem | null> {
+  const {settings, replicas, lease} = context;
+  const head = lease.inheritedHead;
+  if (head === null) return {kind: 'state', detail: 'etcd names no saved state'};
+  let failure: SupervisorProblem['kind'] = 'host';
+  let daemon: Slurmctld | undefined;
+  const forward = (name: NodeJS.Signals): void => daemon?.signal(name);
+  try {
+    const [conf, account] = await Promise.all([refreshDaemonConf(settings), readSlurmAccount()]);
+
+    failure = 'state';
+    const prepared = await prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf));
+
+    failure = 'start';
+    const term = prepared.source.term + 1;
+    log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
+    await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
+    const gate = await installGate(term, account);
+    daemon = startSlurmctld(settings, account);
+    await confirmLoadedState(context, daemon, prepared);
+    const lostJobs = await reportLostJobs(context, daemon, prepared);
+
+    failure = 'save';
+    const saver = new StateSaver(replicas, lease, leasePaths.liveState, prepared);
+    await saver.beginTerm(lostJobs);
+
+    failure = 'host';
+    await gate.announceTerm();
+    process.on('SIGHUP', forward).on('SIGUSR2', forward);
+    return await serveUntilEnd({...context, daemon, gate, saver});
+  } catch (thrown) {
+    return context.stop.aborted ? null : {kind: failure, detail: errorText(thrown)};
+  } finally {
+    process.off('SIGHUP', forward).off('SIGUSR2', forward);
+    await daemon?.stop(0);
+    await lease.release();
+    await retireState(leasePaths.liveState);
+  }
+}
+
+/**
+ * slurmctld treats a job_state that it cannot open as no state, and exits on one that it cannot read to the end. So if it responds
+ * and continues with the job ID from that file, it has loaded the whole queue. Until then the gate is closed.
+ */
+async function confirmLoadedState(
+  {lease, stop}: TermContext,
+  daemon: Slurmctld,
+  {nextJobId: expected}: PreparedState,
+): Promise<void> {
+  const interrupted = AbortSignal.any([stop, lease.ended, daemon.exited, AbortSignal.timeout(startTimeoutMs)]);
+  while (!(await daemon.isListening())) {
+    await pause(50, interrupted);
+    if (interrupted.aborted) break;
+  }
+  let lastError = 'slurmctld does not listen';
+  while (!interrupted.aborted) {
+    const [result] = await Promise.allSettled([daemon.nextJobId()]);
+    if (result.status === 'fulfilled') {
+      if (expected === null || result.value >= expected) return;
+      throw new Error(`slurmctld did not load job_state: its next job ID is ${result.value}, not ${expected}`);
+    }
+    lastError = errorText(result.reason);
+    await pause(200, interrupted);
+  }
+  throw new Error(daemon.exited.aborted ? daemon.exitReason() : `the start did not finish: ${lastError}`);
+}
+
+async function reportLostJobs(
+  {settings, replicas}: TermContext,
+  daemon: Slurmctld,
+  {source, unsavedJobs}: PreparedState,
+): Promise<readonly Put[]> {
+  if (unsavedJobs.size === 0) return [];
+  // slurmctld writes the header before it locks the queue, so job_state may hold a few jobs more than the header says.
+  const known = await daemon.knownJobIds();
+  const lost = new Map([...unsavedJobs].filter(([id]) => !known.has(id)));
+  const directory = replicas.local.lostJobsDirectory;
+  const report = await keepLostJobs(lost, {cause: 'failover', host: settings.host, directory});
+  if (report === null) return [];
+  log(`${source.host} accepted jobs that it did not save: ${[...lost.keys()].join(' ')}; see ${directory}`);
+  return [lostJobsPut(source.termId, report)];
+}

@@ -1,0 +1,113 @@
+// The lease while this process holds it.
+//
+// Invariant: the head in etcd changes only in a transaction that checks the holder and the head's previous revision. A replaced holder
+// therefore cannot save anything, however long it was frozen and whatever its clock says. The timers here decide only how soon it stops.
+
+import {randomUUID} from 'node:crypto';
+import {errorText, log, pause} from '../runtime.ts';
+import type {Generation} from '../state/generation.ts';
+import type {Etcd, Put} from './etcd.ts';
+import {type ControlRecords, controlPrefix, controlRecordsOf, type Holder, headKey, holderKey} from './records.ts';
+
+const renewEveryMs = 700;
+
+/** etcd checks for expired leases twice a second, and we stop trusting ours that much earlier. */
+const safetyMarginMs = 500;
+
+export class HeldLease {
+  readonly holder: Holder;
+  /** The last saved generation at the moment when the lease was taken. */
+  readonly inheritedHead: Generation | null;
+  /** Why the last renewal failed; null after one that succeeded. */
+  renewalError: string | null = null;
+  readonly #etcd: Etcd;
+  readonly #leaseId: string;
+  readonly #trustMs: number;
+  readonly #ended = new AbortController();
+  #renewedAt: number;
+  #headRevision: string;
+
+  /** Resolves to null where another host holds the lease. */
+  static async acquire(etcd: Etcd, host: string, seconds: number): Promise<HeldLease | null> {
+    const holder = {host, termId: randomUUID()};
+    const grantedAt = performance.now();
+    const leaseId = await etcd.grantLease(seconds);
+    const put = {key: holderKey, value: JSON.stringify(holder), leaseId};
+    const records = controlRecordsOf(await etcd.transact([{key: holderKey, revision: '0'}], [put], controlPrefix));
+    if (records.holder?.termId !== holder.termId) return null;
+    return new HeldLease(etcd, holder, {leaseId, seconds, grantedAt}, records);
+  }
+
+  private constructor(
+    etcd: Etcd,
+    holder: Holder,
+    grant: {readonly leaseId: string; readonly seconds: number; readonly grantedAt: number},
+    records: ControlRecords,
+  ) {
+    this.#etcd = etcd;
+    this.holder = holder;
+    this.#leaseId = grant.leaseId;
+    this.#trustMs = grant.seconds * 1000 - safetyMarginMs;
+    this.#renewedAt = grant.grantedAt;
+    this.inheritedHead = records.head;
+    this.#headRevision = records.headRevision;
+    void this.#renewUntilEnded();
+  }
+
+  /** Aborts when the lease was released, or when etcd reported that it is no longer ours. */
+  get ended(): AbortSignal {
+    return this.#ended.signal;
+  }
+
+  /** For how much longer no other host can hold the lease. Zero or less means that this is not known. */
+  remainingMs(): number {
+    return this.ended.aborted ? 0 : this.#renewedAt + this.#trustMs - performance.now();
+  }
+
+  /** Makes the generation the last saved one. After a rejection it is safe to commit it, or a later one, again. */
+  async commit(generation: Generation, alongside: readonly Put[] = []): Promise<void> {
+    const conditions = [
+      {key: holderKey, value: JSON.stringify(this.holder)},
+      {key: headKey, revision: this.#headRevision},
+    ];
+    const puts = [{key: headKey, value: JSON.stringify(generation)}, ...alongside];
+    const {holder, head, headRevision} = controlRecordsOf(await this.#etcd.transact(conditions, puts, controlPrefix));
+    if (holder?.termId !== this.holder.termId) {
+      this.#ended.abort();
+      throw new Error('the lease has expired');
+    }
+    this.#headRevision = headRevision;
+    const isSaved = head?.termId === generation.termId && head.sequence >= generation.sequence;
+    // An earlier commit of ours that timed out was applied after all, so the revision was out of date.
+    if (!isSaved) await this.commit(generation, alongside);
+  }
+
+  async release(): Promise<void> {
+    if (this.ended.aborted) return;
+    this.#ended.abort();
+    try {
+      await this.#etcd.revokeLease(this.#leaseId);
+    } catch (thrown) {
+      log(`the lease could not be released and will expire: ${errorText(thrown)}`);
+    }
+  }
+
+  /** A renewal does not wait for the one before it, which may be stuck on a member that is down. */
+  async #renewUntilEnded(): Promise<void> {
+    while (!this.ended.aborted) {
+      void this.#renew();
+      await pause(renewEveryMs, this.ended);
+    }
+  }
+
+  async #renew(): Promise<void> {
+    const sentAt = performance.now();
+    try {
+      if (await this.#etcd.renewLease(this.#leaseId)) this.#renewedAt = Math.max(this.#renewedAt, sentAt);
+      else this.#ended.abort();
+      this.renewalError = null;
+    } catch (thrown) {
+      this.renewalError = errorText(thrown);
+    }
+  }
+}

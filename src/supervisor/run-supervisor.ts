@@ -1,0 +1,69 @@
+// The supervisor: the main process of slurmctld.service. It stands by, and runs slurmctld only while this host holds the lease.
+
+import {execa} from 'execa';
+import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
+import {leasePaths, leaseSeconds} from '../core/slurm-lease.ts';
+import {runTerm} from './active/term.ts';
+import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
+import {HeldLease} from './lease/held-lease.ts';
+import {readLeaseRecords} from './lease/records.ts';
+import {createChangeLogger, errorText, log, pause, publishStatus, terminationSignal} from './runtime.ts';
+
+const pollMs = 400;
+
+/** After a failed term the other controllers get the first chance. */
+const retryAfterFailureMs = 5000;
+
+type Attempt = {readonly lease: HeldLease} | {readonly problem: SupervisorProblem | null; readonly isTaken: boolean};
+
+export async function runSupervisor(): Promise<number> {
+  const stop = terminationSignal();
+  // A reload or a log rotation concerns only an active slurmctld, to which the term forwards it.
+  for (const name of ['SIGHUP', 'SIGUSR2']) process.on(name, () => log(`received ${name}`));
+  const access = await openClusterAccess();
+  let status: SupervisorStatus = {role: 'standby', problem: null};
+  const report = (next: SupervisorStatus): void => {
+    status = next;
+  };
+  publishStatus(leasePaths.supervisorStatus, () => status);
+
+  const logChange = createChangeLogger();
+  // The reason for a failed term stays visible until another host holds the lease for longer than a failing start takes.
+  let failure: SupervisorProblem | null = null;
+  let freeAt = performance.now();
+  while (!stop.aborted) {
+    const attempt = await tryToAcquire(access);
+    if ('lease' in attempt) {
+      report({role: 'starting', problem: failure});
+      failure = await runTerm({...access, lease: attempt.lease, stop, report});
+      if (failure !== null) log(`this host gave up the lease: ${failure.detail}`);
+      if (failure?.kind === 'quorum') failure = null;
+      logChange(null);
+      report({role: 'standby', problem: failure});
+      await pause(failure === null ? pollMs : retryAfterFailureMs, stop);
+      freeAt = performance.now();
+      continue;
+    }
+    if (!attempt.isTaken) freeAt = performance.now();
+    if (performance.now() - freeAt > 2 * retryAfterFailureMs) failure = null;
+    logChange(attempt.problem === null ? 'standing by' : `cannot take the lease: ${attempt.problem.detail}`);
+    report({role: 'standby', problem: attempt.problem ?? failure});
+    await pause(pollMs, stop);
+  }
+  return 0;
+}
+
+/** A held lease is never contested, so a controller that returns does not take control back. */
+async function tryToAcquire({settings, etcd}: ClusterAccess): Promise<Attempt> {
+  try {
+    const {holder, successor} = await readLeaseRecords(etcd);
+    const isForAnother = successor !== null && successor !== settings.host;
+    if (holder !== null || isForAnother) return {problem: null, isTaken: holder !== null};
+    const munge = await execa('munge', ['--no-input'], {reject: false, timeout: 5000});
+    if (munge.failed) return {problem: {kind: 'host', detail: munge.stderr || 'munge fails'}, isTaken: false};
+    const lease = await HeldLease.acquire(etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
+    return lease === null ? {problem: null, isTaken: true} : {lease};
+  } catch (thrown) {
+    return {problem: {kind: 'quorum', detail: errorText(thrown)}, isTaken: false};
+  }
+}

@@ -1,0 +1,44 @@
+// Makes a state directory from a generation.
+
+import {mkdir, writeFile} from 'node:fs/promises';
+import {dirname} from 'node:path';
+import {mapConcurrently} from '../files.ts';
+import type {JobPack} from './capture.ts';
+import type {Generation} from './generation.ts';
+import {readJobStateHeader} from './job-state.ts';
+import {decodePack, type StateFiles} from './pack.ts';
+
+/** Resolves to the verified bytes of a pack, or rejects. */
+export type LoadPack = (id: string) => Promise<Buffer>;
+
+/** `directory` must not exist. It gets no `*.old` files, so slurmctld has nothing older to fall back to. */
+export async function unpackGeneration(
+  generation: Generation,
+  loadPack: LoadPack,
+  directory: string,
+): Promise<readonly JobPack[]> {
+  await mkdir(directory, {mode: 0o755});
+  if (generation.statePack !== null) {
+    const files = await decodePack(await loadPack(generation.statePack));
+    readJobStateHeader(files.get('job_state') ?? Buffer.alloc(0));
+    await writeStateFiles(files, directory);
+  }
+  const packs: JobPack[] = [];
+  for (const id of generation.jobPacks) {
+    const files = await decodePack(await loadPack(id));
+    await writeStateFiles(files, directory);
+    const bytes = [...files.values()].reduce((sum, content) => sum + content.length, 0);
+    packs.push({id, jobs: [...new Set([...files.keys()].map(dirname))], bytes});
+  }
+  return packs;
+}
+
+/** With the modes that slurmctld gives them. */
+export async function writeStateFiles(files: StateFiles, directory: string): Promise<void> {
+  const byDirectory = Map.groupBy(files, ([path]) => dirname(path));
+  await mapConcurrently([...byDirectory], 8, async ([parent, contents]) => {
+    await mkdir(`${directory}/${parent}`, {recursive: true, mode: 0o700});
+    for (const [path, content] of contents)
+      await writeFile(`${directory}/${path}`, content, {mode: path.endsWith('/script') ? 0o700 : 0o600});
+  });
+}

@@ -1,0 +1,47 @@
+// Keeps this host's replica complete and small, and reports jobs that only this host knew of when it was replaced.
+
+import type {ClusterAccess} from '../cluster-access.ts';
+import {writeLostJobs} from '../lease/records.ts';
+import {log} from '../runtime.ts';
+import {type Generation, generationName, packsOf} from '../state/generation.ts';
+import {maxSkippedJobIds} from '../state/job-ids.ts';
+import {keepLostJobs, readJobs} from '../state/lost-jobs.ts';
+
+/** A replaced supervisor writes its tail once more when its slurmctld has stopped. */
+const tailSettleMs = 5000;
+
+/** After this, a tail whose term the head no longer lists cannot be compared with anything. */
+const tailLifetimeMs = 7 * 24 * 3600 * 1000;
+
+/** Fetches the packs that this host lacks. The generation is recorded only when it is complete here. */
+export async function replicateHead({replicas}: ClusterAccess, head: Generation): Promise<void> {
+  const present = await replicas.local.packIds();
+  for (const id of packsOf(head).filter((each) => !present.has(each))) await replicas.loadPack(id);
+  const [newest] = await replicas.local.generations();
+  if (newest === undefined || generationName(newest) !== generationName(head))
+    await replicas.local.writeGeneration(head);
+}
+
+/** Reads every pack of the head, which replaces a damaged one from a peer. */
+export async function scrubHead({replicas}: ClusterAccess, head: Generation): Promise<void> {
+  for (const id of packsOf(head)) await replicas.loadPack(id);
+}
+
+export async function settleTails({settings, etcd, replicas}: ClusterAccess, head: Generation): Promise<void> {
+  for (const {generation: tail, ageMs} of await replicas.local.tails()) {
+    const ended = head.endedTerms.find(({termId}) => termId === tail.termId);
+    const isDue = ended === undefined ? tail.termId !== head.termId && ageMs > tailLifetimeMs : ageMs > tailSettleMs;
+    if (!isDue) continue;
+    if (ended !== undefined) {
+      const {accountedUntil} = ended;
+      const isLost = (id: number): boolean => id >= accountedUntil && id < accountedUntil + maxSkippedJobIds;
+      const about = {cause: 'failover', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
+      const report = await keepLostJobs(await readJobs(tail.jobPacks, replicas.loadPack, isLost), about);
+      if (report !== null) {
+        await writeLostJobs(etcd, `${tail.termId}/unreplicated`, report);
+        log(`${report.count} jobs were accepted here and never replicated; their scripts are in ${report.directory}`);
+      }
+    }
+    await replicas.local.removeTail(tail);
+  }
+}

@@ -1,0 +1,120 @@
+// The replica of Slurm's state on this host's own disk: packs, the generations that name them, and the tails of its own terms.
+
+import {mkdir, readdir, readFile, rename, rm, stat} from 'node:fs/promises';
+import {unlessMissing, writeDurably} from '../files.ts';
+import {errorText, log} from '../runtime.ts';
+import {
+  type Generation,
+  generationName,
+  generationsToKeep,
+  newestFirst,
+  packsOf,
+  parseGeneration,
+} from '../state/generation.ts';
+import {type Pack, packIdOf} from '../state/pack.ts';
+
+/** A pack arrives before the generation that names it. A term ends long before a commit could be this late. */
+const unnamedPackLifetimeMs = 120_000;
+
+/** The newest generation that a term captured on this host, whether or not it reached a majority. */
+export type Tail = {readonly generation: Generation; readonly ageMs: number};
+
+export class LocalStore {
+  readonly directory: string;
+
+  static async open(directory: string): Promise<LocalStore> {
+    await mkdir(directory, {recursive: true, mode: 0o755});
+    for (const name of ['packs', 'generations', 'tails', 'damaged', 'lost-jobs'])
+      await mkdir(`${directory}/${name}`, {recursive: true, mode: 0o700});
+    return new LocalStore(directory);
+  }
+
+  private constructor(directory: string) {
+    this.directory = directory;
+  }
+
+  get lostJobsDirectory(): string {
+    return `${this.directory}/lost-jobs`;
+  }
+
+  writePack({id, bytes}: Pack): Promise<void> {
+    return writeDurably(`${this.directory}/packs/${id}`, bytes);
+  }
+
+  /** Resolves to null where this host has no intact pack of that ID. A damaged one is kept under `damaged/`. */
+  async readPack(id: string): Promise<Buffer | null> {
+    const bytes = await unlessMissing(readFile(`${this.directory}/packs/${id}`));
+    if (bytes === null || (await packIdOf(bytes)) === id) return bytes;
+    await this.#keepDamaged('packs', id, 'its checksum is wrong');
+    return null;
+  }
+
+  async packIds(): Promise<ReadonlySet<string>> {
+    return new Set(await readdir(`${this.directory}/packs`));
+  }
+
+  writeGeneration(generation: Generation): Promise<void> {
+    return writeDurably(this.#generationPath(generation), JSON.stringify(generation));
+  }
+
+  /** Newest first. */
+  async generations(): Promise<readonly Generation[]> {
+    return newestFirst((await this.#readAll('generations')).map(({generation}) => generation));
+  }
+
+  writeTail(generation: Generation): Promise<void> {
+    return writeDurably(this.#tailPath(generation), JSON.stringify(generation));
+  }
+
+  tails(): Promise<readonly Tail[]> {
+    return this.#readAll('tails');
+  }
+
+  removeTail(generation: Generation): Promise<void> {
+    return rm(this.#tailPath(generation), {force: true});
+  }
+
+  /** `head` was the last saved generation at `headReadAt` (milliseconds since 1970) or later. */
+  async prune(head: Generation, headReadAt: number): Promise<void> {
+    const all = await this.generations();
+    const kept = generationsToKeep(all);
+    for (const generation of all.filter((each) => !kept.includes(each))) await rm(this.#generationPath(generation));
+    const tails = (await this.tails()).map(({generation}) => generation);
+    const named = new Set([head, ...kept, ...tails].flatMap(packsOf));
+    for (const id of [...(await this.packIds())].filter((each) => !named.has(each))) {
+      const path = `${this.directory}/packs/${id}`;
+      const writtenAt = (await unlessMissing(stat(path)))?.mtimeMs ?? headReadAt;
+      if (headReadAt - writtenAt > unnamedPackLifetimeMs) await rm(path, {force: true});
+    }
+  }
+
+  #generationPath(generation: Generation): string {
+    return `${this.directory}/generations/${generationName(generation)}.json`;
+  }
+
+  #tailPath({termId}: Generation): string {
+    return `${this.directory}/tails/${termId}.json`;
+  }
+
+  async #readAll(kind: 'generations' | 'tails'): Promise<readonly Tail[]> {
+    const found: Tail[] = [];
+    for (const name of (await readdir(`${this.directory}/${kind}`)).filter((each) => each.endsWith('.json'))) {
+      const path = `${this.directory}/${kind}/${name}`;
+      const [text, stats] = await Promise.all([unlessMissing(readFile(path, 'utf8')), unlessMissing(stat(path))]);
+      if (text === null || stats === null) continue;
+      try {
+        found.push({generation: parseGeneration(text), ageMs: Date.now() - stats.mtimeMs});
+      } catch (thrown) {
+        if (!(thrown instanceof SyntaxError)) throw thrown;
+        await this.#keepDamaged(kind, name, errorText(thrown));
+      }
+    }
+    return found;
+  }
+
+  async #keepDamaged(kind: string, name: string, reason: string): Promise<void> {
+    const target = `${this.directory}/damaged/${name}`;
+    await unlessMissing(rename(`${this.directory}/${kind}/${name}`, target));
+    log(`${kind}/${name} is damaged (${reason}) and was moved to ${target}`);
+  }
+}

@@ -1,0 +1,102 @@
+// The state store: one service on every voter. It keeps a replica of Slurm's state, whether or not slurmctld may run there.
+
+import {execa} from 'execa';
+import type {StoreStatus} from '../../core/facts/slurm-lease.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
+import {type ClusterAccess, openClusterAccess} from '../cluster-access.ts';
+import type {Etcd} from '../lease/etcd.ts';
+import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/records.ts';
+import {createChangeLogger, errorText, pause, publishStatus, terminationSignal} from '../runtime.ts';
+import {type Generation, summaryOf} from '../state/generation.ts';
+import {adjustReserve} from './disk-reserve.ts';
+import {replicateHead, scrubHead, settleTails} from './follow-head.ts';
+import {serveStore} from './server.ts';
+
+const maxPublishedReports = 20;
+const shutdownGraceMs = 10_000;
+
+export async function runStore(): Promise<number> {
+  const stop = terminationSignal();
+  const access = await openClusterAccess();
+  const {etcd, replicas} = access;
+  let isVoting = false;
+  const vote = (): readonly string[] => (isVoting ? [access.settings.host] : []);
+  await serveStore({store: replicas.local, vote}, access.credentials);
+  let known: {readonly head: Generation; readonly readAt: number} | null = null;
+  let status: StoreStatus = {
+    ...{votingHosts: [], quorumError: 'etcd has not been queried yet', leaseHolder: null, head: null},
+    ...{replicaError: null, generations: [], lostJobs: [], usesReserve: false},
+  };
+  const update = (change: Partial<StoreStatus>): void => {
+    status = {...status, ...change};
+  };
+  publishStatus(leasePaths.storeStatus, () => status);
+
+  /** The duties do not wait for each other: a peer that hangs must not delay the release of disk space. */
+  async function repeat(
+    duty: string,
+    everyMs: number,
+    work: () => Promise<void>,
+    report: (error: string | null) => void = () => undefined,
+  ): Promise<void> {
+    const logFailure = createChangeLogger();
+    while (!stop.aborted) {
+      const error = await work().then(() => null, errorText);
+      logFailure(error && `cannot ${duty}: ${error}`);
+      report(error);
+      await pause(everyMs, stop);
+    }
+  }
+
+  async function readRecords(): Promise<void> {
+    const readAt = Date.now();
+    const {holder, head} = await readControlRecords(etcd);
+    known = head === null ? null : {head, readAt};
+    const lostJobs = (await readLostJobs(etcd)).slice(0, maxPublishedReports).map(({report}) => report);
+    update({leaseHolder: holder?.host ?? null, head: head && summaryOf(head), lostJobs});
+  }
+
+  async function completeReplica(): Promise<void> {
+    try {
+      if (known !== null) await replicateHead(access, known.head);
+    } finally {
+      update({generations: (await replicas.local.generations()).map(summaryOf)});
+    }
+  }
+
+  async function tidyUp(): Promise<void> {
+    if (known === null) return;
+    const {head, readAt} = known;
+    await replicas.local.prune(head, readAt);
+    await settleTails(access, head);
+  }
+
+  const queryOwnMember = async (): Promise<void> => void (await readLeaseRecords(access.ownMember));
+  void repeat('reach a majority of etcd', 1000, readRecords, (quorumError) => update({quorumError}));
+  void repeat("query this host's etcd member", 1000, queryOwnMember, (error) => {
+    isVoting = error === null;
+  });
+  void repeat('count the votes', 1000, async () =>
+    update({votingHosts: [...(await replicas.votingPeers()), ...vote()]}),
+  );
+  void repeat('complete the replica', 1000, completeReplica, (replicaError) => update({replicaError}));
+  void repeat('delete old generations', 5000, tidyUp);
+  void repeat('verify the replica', 600_000, async () => (known === null ? undefined : scrubHead(access, known.head)));
+  await repeat('adjust the disk reserve', 500, async () => update({usesReserve: await adjustReserve(leasePaths.data)}));
+  await awaitFinalSave(access);
+  return 0;
+}
+
+/** When all controllers shut down together, the active one needs a majority for a moment longer to save its final state. */
+async function awaitFinalSave({etcd}: ClusterAccess): Promise<void> {
+  const {stdout} = await execa('systemctl', ['is-system-running'], {reject: false, timeout: 2000});
+  if (stdout !== 'stopping') return;
+  const deadline = performance.now() + shutdownGraceMs;
+  while (performance.now() < deadline && (await isLeaseHeld(etcd))) await pause(200);
+}
+
+/** Without a majority nothing can be saved, so there is nothing to wait for either. */
+async function isLeaseHeld(etcd: Etcd): Promise<boolean> {
+  const [result] = await Promise.allSettled([readLeaseRecords(etcd)]);
+  return result.status === 'fulfilled' && result.value.holder !== null;
+}

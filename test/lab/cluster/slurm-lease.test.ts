@@ -1,0 +1,103 @@
+// The Slurm lease on real controllers: switchover, failover, fencing on the compute node, and a damaged state.
+
+import {afterAll, beforeAll, expect, it} from 'vitest';
+import type {Lab} from '../../../src/lab/handle.ts';
+import {acted} from '../support/acts.ts';
+import {statusOf, untilCalm} from '../support/cli.ts';
+import {deployedLab} from '../support/deployed-lab.ts';
+import {controllers, slurmOn} from '../support/slurm-lease.ts';
+
+const name = 'hpcha-lease';
+const tool = '/usr/local/lib/hpcha/hpcha-tui slurm-ha';
+let lab: Lab;
+let slurm: ReturnType<typeof slurmOn>;
+let expectLongJobRuns: () => Promise<void>;
+
+beforeAll(async () => {
+  ({lab} = await deployedLab());
+  slurm = slurmOn(lab);
+  expectLongJobRuns = await slurm.startLongJob(`${name}-long`);
+});
+
+afterAll(async () => {
+  await slurm.on('server1', `${tool} switchover server1`);
+  await slurm.active();
+  await slurm.on('node001', `scancel --name=${name}; scancel --name=${name}-long`);
+});
+
+const finding = async (code: string) => (await statusOf(lab.config)).status.findings.find((each) => each.code === code);
+
+it('a restart of the active controller keeps the jobs of the last second, skips no ID, and leaves it a standby', async () => {
+  const before = await slurm.active();
+  const ids = await slurm.submitHeld(name, 5);
+  await slurm.on(before, 'systemctl restart slurmctld');
+  expect(await slurm.active()).not.toBe(before);
+  expect(await slurm.queued(name)).toEqual(ids);
+  expect(await slurm.submitHeld(name, 1)).toEqual([`${Number(ids.at(-1)) + 1}`]);
+  await slurm.expectRuns(ids.at(-1));
+});
+
+it('after a crash, each acknowledged job is in the queue or is reported with its owner and script', async () => {
+  const before = await slurm.active();
+  // Slurm saves at most every 5 s, so of two jobs that follow a save the second is not saved at once.
+  await slurm.untilSaved((await slurm.submitHeld(name, 1))[0]);
+  const submit = `sbatch --parsable --hold --job-name=${name} --output=/dev/null --wrap 'echo lost'`;
+  const ids = (await slurm.on(before, `${submit}; ${submit}; ${submit}; kill -KILL $(pgrep -x slurmctld)`)).split('\n');
+  const after = await slurm.active(controllers.filter((host) => host !== before));
+  const queued = await slurm.queued(name);
+  const lost = ids.filter((id) => !queued.includes(id));
+  expect(lost).not.toEqual([]);
+  await expect.poll(() => finding('SlurmJobsNotSaved'), {timeout: 20_000}).toBeDefined();
+  for (const id of lost) {
+    expect((await finding('SlurmJobsNotSaved')).what).toContain(`${id} (root)`);
+    expect(await slurm.on(after, `cat /var/lib/hpcha-slurm/lost-jobs/${id}/script`)).toContain('echo lost');
+  }
+  expect(Number((await slurm.submitHeld(name, 1))[0])).toBeGreaterThan(Number(ids.at(-1)));
+  await expectLongJobRuns();
+});
+
+it('a compute node drops connections that carry a lower term, and no others', async () => {
+  const active = await slurm.active();
+  const standby = controllers.find((host) => host !== active);
+  const term = Number.parseInt(JSON.parse(await slurm.on(active, 'cat /run/hpcha-slurm/store.json')).head.name, 10);
+  const connects = async (token: number) => {
+    const rule = `table inet test { chain out { type filter hook output priority 0; tcp dport 6818 tcp flags syn tcp urgptr set ${token}; }; }`;
+    const attempt = "timeout 1 bash -c ': >/dev/tcp/node001/6818' && echo yes";
+    return (await slurm.on(standby, `nft '${rule}'; ${attempt}; nft delete table inet test`)) === 'yes';
+  };
+  expect([await connects(term - 1), await connects(1), await connects(term), await connects(0)]).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
+});
+
+it('a state that is damaged everywhere keeps Slurm down until restore-slurm-state, which reports what it dropped', async () => {
+  const [kept] = await slurm.submitHeld(name, 1);
+  await slurm.untilSaved(kept);
+  const generation = JSON.parse(await slurm.on('server1', 'cat /run/hpcha-slurm/store.json')).head.name;
+  const recorded = () => slurm.on('server1', 'ls /var/lib/hpcha-slurm/generations');
+  await expect.poll(recorded, {timeout: 10_000}).toContain(generation);
+  const [dropped] = await slurm.submitHeld(name, 1);
+  const active = await slurm.active();
+  for (const host of controllers.toSorted((a, b) => Number(a === active) - Number(b === active)))
+    await slurm.on(host, 'systemctl stop slurmctld');
+  const {statePack} = JSON.parse(await slurm.on(active, 'cat $(ls -t /var/lib/hpcha-slurm/tails/*.json | head -n 1)'));
+  for (const host of controllers) {
+    const pack = `/var/lib/hpcha-slurm/packs/${statePack}`;
+    await expect.poll(async () => (await lab.ssh(host, `test -e ${pack}`)).exitCode, {timeout: 10_000}).toBe(0);
+  }
+  for (const host of controllers) await slurm.on(host, `echo damaged >/var/lib/hpcha-slurm/packs/${statePack}`);
+  for (const host of controllers) await slurm.on(host, 'systemctl start slurmctld');
+  await expect.poll(async () => (await finding('SlurmStateDamaged'))?.level, {timeout: 60_000}).toBe('critical');
+
+  await acted(lab.config, lab.name, 'restore-slurm-state');
+  expect((await slurm.queued(name)).filter((id) => [kept, dropped].includes(id))).toEqual([kept]);
+  await expect
+    .poll(async () => (await finding('SlurmQueueShrank'))?.what, {timeout: 20_000})
+    .toContain(`${dropped} (root)`);
+  await expectLongJobRuns();
+  await acted(lab.config, lab.name, 'acknowledge-lost-jobs');
+  expect((await untilCalm(lab.config)).findings.map(({code}) => code)).not.toContain('SlurmJobsNotSaved');
+});

@@ -1,0 +1,65 @@
+// What the lab tests of the Slurm lease share: running commands, finding the active controller, and filling the queue.
+
+import {expect} from 'vitest';
+import type {Lab} from '../../../src/lab/handle.ts';
+
+export const controllers = ['server1', 'server2', 'server3'];
+
+export function slurmOn(lab: Lab) {
+  async function on(host: string, command: string) {
+    const {exitCode, stdout, stderr} = await lab.ssh(host, command, {timeoutMs: 600_000});
+    expect(exitCode, `${host}: ${command}\n${stdout}${stderr}`).toBe(0);
+    return stdout.trim();
+  }
+
+  /** Waits until exactly one of the hosts is active. */
+  async function active(hosts = controllers) {
+    let found: string[] = [];
+    const count = async () => {
+      const results = await Promise.all(hosts.map((host) => lab.ssh(host, 'cat /run/hpcha-slurm/supervisor.json')));
+      found = hosts.filter((_, index) => results[index].stdout.includes('"role":"active"'));
+      return found.length;
+    };
+    await expect.poll(count, {timeout: 90_000, interval: 300}).toBe(1);
+    return found[0];
+  }
+
+  const sbatch = (name: string) => `sbatch --parsable --job-name=${name} --output=/dev/null --chdir=/tmp`;
+  return {
+    on,
+    active,
+    submitHeld: async (name: string, count: number) =>
+      (
+        await on(
+          'node001',
+          `for i in $(seq ${count}); do ${sbatch(name)} --hold --wrap 'touch /tmp/ran-$SLURM_JOB_ID' || exit; done`,
+        )
+      ).split('\n'),
+    queued: async (name: string) =>
+      (await on('node001', `squeue --noheader --name=${name} --sort=i --format=%i`)).split('\n').filter(Boolean),
+    /** Resolves to a check that the same process still runs, and that Slurm knows it. */
+    async startLongJob(name: string) {
+      const id = await on(
+        'node001',
+        `${sbatch(name)} --mem=10 --wrap 'echo $$ >/tmp/pid-$SLURM_JOB_ID; exec sleep 7200'`,
+      );
+      await expect
+        .poll(async () => (await lab.ssh('node001', `test -s /tmp/pid-${id}`)).exitCode, {timeout: 60_000})
+        .toBe(0);
+      const pid = await on('node001', `cat /tmp/pid-${id}`);
+      return async () => expect(await on('node001', `kill -0 ${pid} && squeue -h -j ${id} -o %T`)).toBe('RUNNING');
+    },
+    /** A job has survived only if its script still runs. */
+    async expectRuns(id: string) {
+      await on('node001', `scontrol update JobId=${id} MinMemoryNode=10 && scontrol release ${id}`);
+      await expect
+        .poll(async () => (await lab.ssh('node001', `test -e /tmp/ran-${id}`)).exitCode, {timeout: 90_000})
+        .toBe(0);
+    },
+    /** Waits until a majority has a state that includes the job. */
+    async untilSaved(id: string) {
+      const nextJobId = async () => JSON.parse(await on('server1', 'cat /run/hpcha-slurm/store.json')).head.nextJobId;
+      await expect.poll(nextJobId, {timeout: 30_000, interval: 500}).toBeGreaterThan(Number(id));
+    },
+  };
+}

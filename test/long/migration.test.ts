@@ -1,0 +1,37 @@
+// A cluster that an earlier version deployed is upgraded by setup, with its queue and a running job.
+
+import {mkdtempSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join, resolve} from 'node:path';
+import {execa} from 'execa';
+import {expect, it, onTestFinished} from 'vitest';
+import {ownLab} from '../lab/support/own-lab.ts';
+import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
+
+/** Builds that commit from the history of this checkout. */
+async function programOf(commit: string) {
+  const directory = mkdtempSync(join(tmpdir(), `hpcha-${commit}-`));
+  onTestFinished(() => rmSync(directory, {recursive: true, force: true}));
+  const cwd = resolve(import.meta.dirname, '../..');
+  await execa('sh', ['-c', 'git archive "$1" | tar -x -C "$2"', 'sh', commit, directory], {cwd});
+  await execa('npm', ['run', 'build'], {cwd: directory});
+  return join(directory, 'bin/hpcha-tui');
+}
+
+it.each(['8ad6551', '7729b70'])('setup moves a cluster of %s to the Slurm lease and loses no job', async (commit) => {
+  const site = await ownLab('hpchamigrate', '--controllers', '3', '--compute', '1', '--traits', 'quick');
+  onTestFinished(site.end);
+  await execa(await programOf(commit), ['setup', '--yes', '--config', site.config]);
+  const slurm = slurmOn(site.lab);
+  const expectLongJobRuns = await slurm.startLongJob('long');
+  const ids = await slurm.submitHeld('queued', 1000);
+
+  await site.run('setup');
+  expect(await slurm.queued('queued')).toEqual(ids);
+  await expectLongJobRuns();
+  for (const id of [ids[0], ids.at(-1)]) await slurm.expectRuns(id);
+  const daemons = await Promise.all(controllers.map((host) => slurm.on(host, 'pgrep -cx slurmctld || true')));
+  expect(daemons.toSorted()).toEqual(['0', '0', '1']);
+  expect(await site.run('setup')).toMatch(/\b0 changed/);
+  await site.calm();
+});

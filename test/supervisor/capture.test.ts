@@ -1,0 +1,103 @@
+// A captured state unpacks to the directory from which it was taken.
+
+import {linkSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import fc from 'fast-check';
+import {expect, test} from 'vitest';
+import {StateCapture} from '../../src/supervisor/state/capture.ts';
+import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
+import {filesIn, jobDirectory, jobState, saveJobState, submit, temporaryDirectory} from './support.ts';
+
+function capturing() {
+  const live = temporaryDirectory();
+  const packs = new Map<string, Buffer>();
+  const faults = {isDiskFull: false};
+  const capture = new StateCapture(live, async ({id, bytes}) => {
+    if (faults.isDiskFull) throw new Error('ENOSPC');
+    packs.set(id, bytes);
+  });
+  const unpacked = async (captured) => {
+    const target = join(temporaryDirectory(), 'state');
+    await unpackGeneration(captured, async (id) => packs.get(id), target);
+    return filesIn(target);
+  };
+  return {live, capture, unpacked, faults};
+}
+
+test('after any sequence of submissions, saves and purges, the last capture has the current state and every job', async () => {
+  const steps = fc.array(fc.constantFrom('submit', 'submit', 'save', 'purge', 'capture'), {maxLength: 40});
+  await fc.assert(
+    fc.asyncProperty(steps, async (sequence) => {
+      const {live, capture, unpacked} = capturing();
+      let [oldest, next] = [1, 1];
+      saveJobState(live, next);
+      for (const step of sequence) {
+        if (step === 'submit') submit(live, next++);
+        if (step === 'save') saveJobState(live, next);
+        if (step === 'purge' && oldest < next) rmSync(join(live, jobDirectory(oldest++)), {recursive: true});
+        if (step === 'capture') await capture.capture();
+      }
+      const {'job_state.old': _old, ...current} = filesIn(live);
+      const files = await unpacked(await capture.capture(true));
+      expect(files).toMatchObject(current);
+      expect(files).not.toHaveProperty(['job_state.old']);
+    }),
+    {seed: 34, numRuns: 25},
+  );
+});
+
+test('a script that was read while slurmctld wrote it is complete once its job is saved', async () => {
+  const {live, capture, unpacked} = capturing();
+  saveJobState(live, 1);
+  submit(live, 1, '#!/bi');
+  await capture.capture();
+  expect(capture.oldestUnsavedJob).toBe('hash.1/job.1');
+  submit(live, 1, '#!/bin/sh\ntrue\n');
+  saveJobState(live, 2);
+  expect((await unpacked(await capture.capture()))['hash.1/job.1/script']).toBe('#!/bin/sh\ntrue\n');
+  expect(capture.oldestUnsavedJob).toBeUndefined();
+});
+
+test('jobs that arrive one by one do not make one pack each', async () => {
+  const {live, capture, unpacked} = capturing();
+  let captured = null;
+  for (let id = 1; id <= 60; id++) {
+    submit(live, id);
+    saveJobState(live, id + 1);
+    captured = await capture.capture(true);
+    expect(captured.jobPacks.length).toBeLessThanOrEqual(34);
+  }
+  expect(Object.keys(await unpacked(captured))).toHaveLength(121);
+});
+
+test('while slurmctld has deleted job_state to replace it, the new file is captured and not the old one', async () => {
+  const {live, capture} = capturing();
+  saveJobState(live, 1);
+  writeFileSync(join(live, 'job_state.new'), jobState(9));
+  linkSync(join(live, 'job_state'), join(live, 'job_state.old'));
+  rmSync(join(live, 'job_state'));
+  expect(await capture.capture()).toMatchObject({nextJobId: 9});
+});
+
+test('an unchanged directory gives no capture, and changes that could not be stored are captured again', async () => {
+  const {live, capture, faults} = capturing();
+  saveJobState(live, 1);
+  await capture.capture();
+  expect(await capture.capture()).toBeNull();
+  saveJobState(live, 200);
+  faults.isDiskFull = true;
+  await expect(capture.capture()).rejects.toThrow('ENOSPC');
+  faults.isDiskFull = false;
+  expect(await capture.capture()).toMatchObject({nextJobId: 200});
+});
+
+test.each([
+  ['is empty', (path) => writeFileSync(path, ''), 'no valid header'],
+  ['is filled with zeros', (path) => writeFileSync(path, Buffer.alloc(4096)), 'no valid header'],
+  ['exists only as job_state.old', (path) => writeFileSync(`${path}.old`, jobState(1)), 'has no job_state'],
+  ['is no file', (path) => mkdirSync(path), 'has no job_state'],
+])('a job_state that %s is never captured', async (_, damage, message) => {
+  const {live, capture} = capturing();
+  damage(join(live, 'job_state'));
+  await expect(capture.capture()).rejects.toThrow(message);
+});

@@ -1,0 +1,115 @@
+// Three state stores on real directories, an etcd in memory, and a state directory that is written as slurmctld writes it.
+
+import {linkSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {onTestFinished} from 'vitest';
+import type {ClusterAccess} from '../../src/supervisor/cluster-access.ts';
+import type {HttpClient} from '../../src/supervisor/https-client.ts';
+import type {Entry, Etcd} from '../../src/supervisor/lease/etcd.ts';
+import {LocalStore} from '../../src/supervisor/store/local-store.ts';
+import {Replicas} from '../../src/supervisor/store/replicas.ts';
+import {handleStoreRequest} from '../../src/supervisor/store/server.ts';
+
+export function temporaryDirectory() {
+  const directory = mkdtempSync(join(tmpdir(), 'hpcha-supervisor-'));
+  onTestFinished(() => rmSync(directory, {recursive: true, force: true, maxRetries: 5}));
+  return directory;
+}
+
+export function jobState(nextJobId: number, savedAt = 1_800_000_000 + nextJobId) {
+  const numbers = Buffer.alloc(14);
+  numbers.writeUInt16BE(0x2600);
+  numbers.writeBigUInt64BE(BigInt(savedAt), 2);
+  numbers.writeUInt32BE(nextJobId, 10);
+  return Buffer.concat([Buffer.from('\0\0\0\x11PROTOCOL_VERSION\0'), numbers, Buffer.from(`jobs below ${nextJobId}`)]);
+}
+
+export function saveJobState(directory: string, nextJobId: number) {
+  const path = join(directory, 'job_state');
+  writeFileSync(`${path}.new`, jobState(nextJobId));
+  rmSync(`${path}.old`, {force: true});
+  if (readdirSync(directory).includes('job_state')) linkSync(path, `${path}.old`);
+  rmSync(path, {force: true});
+  linkSync(`${path}.new`, path);
+  rmSync(`${path}.new`);
+}
+
+export const jobDirectory = (id: number) => `hash.${id % 10}/job.${id}`;
+
+export function submit(directory: string, id: number, script = `#!/bin/sh\necho ${id}\n`) {
+  const job = join(directory, jobDirectory(id));
+  mkdirSync(job, {recursive: true});
+  writeFileSync(join(job, 'environment'), `\x02\0\0\0USER=지수\0SLURM_JOB_NAME=job ${id}\0`);
+  writeFileSync(join(job, 'script'), script);
+}
+
+export function filesIn(directory: string) {
+  return Object.fromEntries(
+    readdirSync(directory, {recursive: true, withFileTypes: true})
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(entry.parentPath, entry.name))
+      .map((path) => [path.slice(directory.length + 1), readFileSync(path, 'latin1')]),
+  );
+}
+
+export function memoryEtcd() {
+  const entries = new Map<string, Entry & {leaseId: string | undefined}>();
+  const leases = new Set<string>();
+  let revision = 0;
+  const faults = {losesNextResponse: false};
+  const list = (prefix: string) => [...entries.values()].filter(({key}) => key.startsWith(prefix));
+  const revoke = (id: string) => {
+    leases.delete(id);
+    for (const {key, leaseId} of entries.values()) if (leaseId === id) entries.delete(key);
+  };
+  const etcd: Etcd = {
+    list: async (prefix) => list(prefix),
+    async transact(conditions, puts, prefix) {
+      const holds = conditions.every((each) =>
+        'value' in each
+          ? entries.get(each.key)?.value === each.value
+          : (entries.get(each.key)?.revision ?? '0') === each.revision,
+      );
+      for (const {key, value, leaseId} of holds ? puts : [])
+        entries.set(key, {key, value, leaseId, revision: `${++revision}`});
+      if (!faults.losesNextResponse) return list(prefix);
+      faults.losesNextResponse = false;
+      throw new Error('timed out');
+    },
+    remove: async (key) => void entries.delete(key),
+    async grantLease() {
+      leases.add(`${++revision}`);
+      return `${revision}`;
+    },
+    renewLease: async (id) => leases.has(id),
+    revokeLease: async (id) => revoke(id),
+  };
+  const expireLeases = () => [...leases].map(revoke);
+  onTestFinished(() => void expireLeases());
+  return {etcd, faults, expireLeases};
+}
+
+/** A host in `down` neither sends nor receives anything between the stores. */
+export async function threeHosts() {
+  const {etcd, faults, expireLeases} = memoryEtcd();
+  const names = ['a', 'b', 'c'];
+  const root = temporaryDirectory();
+  const down = new Set<string>();
+  const stores = await Promise.all(names.map((name) => LocalStore.open(join(root, name))));
+  const [a, b, c] = names.map((host, index) => {
+    const http: HttpClient = async ({address, method, path, body = ''}) => {
+      if (down.has(address) || down.has(host)) throw new Error(`${address}: unreachable`);
+      const served = {store: stores[names.indexOf(address)], vote: () => [address]};
+      return handleStoreRequest(served, {method, path, body: Buffer.from(body)});
+    };
+    const peers = names.filter((name) => name !== host);
+    const access = {
+      settings: {host, controllerTimeoutSeconds: 8},
+      etcd,
+      replicas: new Replicas(stores[index], http, peers),
+    };
+    return {...(access as ClusterAccess), live: join(root, host, 'state')};
+  });
+  return {a, b, c, down, etcd, faults, expireLeases};
+}
