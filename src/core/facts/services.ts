@@ -308,6 +308,8 @@ export type SlurmFacts = {
   } | null;
   /** Why there is no heartbeat: the file system did not answer, refused, or gave less than 16 bytes. null with a null heartbeat: no such file. */
   readonly heartbeatError: Text | null;
+  /** The heartbeat was missing, but the directory holds a state: slurmctld was just replacing the file. */
+  readonly hasState?: true;
   /** Only where slurm.conf puts the state under the lease. There is no heartbeat then. */
   readonly lease?: SlurmLeaseFacts;
   /** `scontrol ping` as this controller sees it; null when it did not answer. */

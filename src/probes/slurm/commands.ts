@@ -124,6 +124,11 @@ export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
   return defineCommand('slurm-heartbeat', argv, {privileged: true, answers: [0, 1], timeoutMs: 3500});
 }
 
+/** slurmctld writes this file once and never replaces it, so unlike the heartbeat it is never missing for a moment. */
+export function slurmStateMarkCommand(stateSaveLocation: string): ReadCommand {
+  return defineCommand('slurm-state-mark', ['ls', `${stateSaveLocation}/clustername`], {answers: [0, 2], timeoutMs: 2000});
+}
+
 /** Exit code 2: a service has published no status. Anybody may read the files. */
 export const slurmLeaseCommand: ReadCommand = defineCommand(
   'slurm-lease',
@@ -223,6 +228,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmVersionCommand(slurm),
     slurmMountsCommand,
     slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
+    slurmStateMarkCommand(`${config.storage.gluster.mount_point}/slurm/state`),
     slurmClockCommand,
     slurmLeaseCommand,
     slurmctldFilesCommand,

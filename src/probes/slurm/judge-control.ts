@@ -266,11 +266,11 @@ function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean
   // After everything was stopped the file is simply old, whoever reads what.
   if (!alive) return false;
   const all = view.hosts.flatMap((host) => (host.facts?.heartbeat == null ? [] : [host.facts.heartbeat]));
-  // Some read a heartbeat, and for others there is no such file: they are not looking at the same directory.
+  // Some read a heartbeat, and others have no state at all: they are not looking at the same directory.
   // One whose slurmctld is stopped (maintenance: its mount is taken away too) looks at nothing.
   const without = view.hosts.some(
     ({facts}) =>
-      facts !== null && isRunning(facts.slurmctld) && facts.heartbeat === null && facts.heartbeatError === null,
+      facts !== null && isRunning(facts.slurmctld) && facts.heartbeat === null && facts.heartbeatError === null && facts.hasState !== true,
   );
   if (all.length > 0 && without) return true;
   // The last beat of one that is gone beside the first of its successor is a takeover, not a difference.

@@ -31,6 +31,7 @@ import {
   slurmOwnPingCommand,
   slurmPingCommand,
   slurmPingCutOff,
+  slurmStateMarkCommand,
   slurmUnits,
   slurmUnitsCommand,
   slurmVersionCommand,
@@ -324,7 +325,7 @@ function digestOf(output: Output, where: string): string {
   return digest;
 }
 
-type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError'>;
+type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError' | 'hasState'>;
 
 const noHeartbeat: HeartbeatFacts = {heartbeat: null, heartbeatError: null};
 
@@ -343,7 +344,10 @@ async function readHeartbeat(reader: HostReader, state: string | null, signal: A
     await pause(betweenReadsMs, signal);
     seen = await findHeartbeat(reader, state, signal);
   }
-  return {heartbeat: seen.heartbeat, heartbeatError: seen.heartbeatError};
+  const {heartbeat, heartbeatError} = seen;
+  const isMissing = heartbeat === null && heartbeatError === null;
+  const hasState = isMissing && (await textOf(reader, slurmStateMarkCommand(state), signal)) !== '';
+  return {heartbeat, heartbeatError, ...(hasState && {hasState})};
 }
 
 /** `again`: it may only be between two beats. A look that hangs or is refused is not asked again: that is the answer. */

@@ -38,6 +38,12 @@ const judged = (snapshot: Snapshot, given = config): JudgePart => judgeSlurm({sn
 const found = ({findings}: JudgePart): readonly string[] =>
   findings.map(({level, code, where}) => `${level} ${code} ${where}`);
 
+it('a heartbeat that is being replaced is no sign of a different state directory, but an empty directory is', () => {
+  const missing = (hasState) => found(judged(on(healthy, 'server2', () => ({heartbeat: null, ...hasState}))));
+  expect(missing({hasState: true})).not.toContain('warning SlurmStateDirDiverged cluster');
+  expect(missing({})).toContain('warning SlurmStateDirDiverged cluster');
+});
+
 describe('who is in control', () => {
   const unread: Edit = () => ({heartbeat: null, heartbeatError: 'no answer within 3.5 s'});
 
