@@ -1,4 +1,4 @@
-// Asks one Redis server or sentinel of a host through its link; nothing is retried behind the caller's back.
+// Asks one Redis server or sentinel of a host through its link.
 
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
@@ -13,6 +13,16 @@ import {cleanText} from './output.ts';
 import {type OpenedClient, WarmConnection} from './warm-connection.ts';
 
 const loginMs = 4000;
+
+/** Each of three sentinels may close the connection once. */
+const mostAttempts = 4;
+
+type Command = readonly [string, ...string[]];
+
+/** Only the configuration commands of plans, which have the same effect when they are sent twice. Probes ask again anyway. */
+function isRepeatable([name, subcommand = '']: Command): boolean {
+  return name.toUpperCase() === 'CONFIG' && ['GET', 'SET', 'REWRITE'].includes(subcommand.toUpperCase());
+}
 
 type Driver = Pick<typeof import('./redis-driver.ts'), 'AbstractConnector' | 'Redis'>;
 
@@ -30,7 +40,19 @@ export class RedisClient {
   }
 
   /** Rejects with `missing` (nothing listens), `auth`, `command` (the server's own error), `timeout`, `unreachable`. */
-  command(argv: readonly [string, ...string[]], timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
+  async command(argv: Command, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await this.#send(argv, timeoutMs, signal);
+      } catch (thrown) {
+        // A sentinel that reconfigures a server also closes all of its client connections (CLIENT KILL TYPE normal).
+        const wasClosed = isHpchaError(thrown) && thrown.code === 'unreachable';
+        if (!wasClosed || !isRepeatable(argv) || attempt === mostAttempts) throw thrown;
+      }
+    }
+  }
+
+  #send(argv: Command, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
     const [name, ...args] = argv;
     return this.#warm.use(timeoutMs, signal, (redis, resolve, reject) => {
       redis.call(name, ...args).then(
