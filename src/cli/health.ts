@@ -152,6 +152,8 @@ function healthTable(
 
 function cellOf(row: Row | undefined): string {
   if (row === undefined) return '-';
+  // The JSON keeps the name of the reading. For people, a lost controller is one that is known to be down.
+  if (row.status === 'lost') return 'unreachable';
   return row.latencyMs === null ? row.status : `${row.status} ${row.latencyMs} ms`;
 }
 

@@ -17,6 +17,7 @@ import {
   codesOf,
   gluster,
   lost,
+  notDeployed,
   planOf,
   rested,
   running,
@@ -576,7 +577,7 @@ describe('every condition that can stand against a move is provoked, and named w
     ],
     [
       'PartRedis@server1',
-      withReadings(healthy(), 'redis', {server2: lost('no answer'), server3: lost('no answer')}),
+      withReadings(healthy(), 'redis', {server2: notDeployed, server3: notDeployed}),
       leave('server1'),
     ],
     [

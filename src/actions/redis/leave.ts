@@ -7,7 +7,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, DrainKind, Make} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
@@ -75,8 +75,13 @@ function sentinelEffects(
   const good = master === undefined ? [] : promotable(rest, master, config);
   const majority = majorityOf(nodes.length);
   const serves = master !== undefined && master.host !== host ? infoOf(master) !== null : good.length > 0;
-  if (sentinels < majority || !serves)
-    return [make('redis', 'PartRedis', 'critical', {left: sentinels, count: nodes.length})];
+  if (sentinels < majority || !serves) {
+    // A sentinel that was not read is unknown, not absent.
+    const isUnread = rest.some((node) => readingOf(snapshot, 'redis', node.host).kind === 'lost');
+    return isUnread
+      ? [make('redis', 'PartServiceUnknown', 'critical', {service: 'Redis'})]
+      : [make('redis', 'PartRedis', 'critical', {left: sentinels, count: nodes.length})];
+  }
   const refused = refusedWrites(nodes, host, master?.host === host ? good : [master], config);
   if (refused !== undefined) return [make('redis', 'PartRedisWrites', 'critical', refused)];
   const moves = master?.host === host ? master : undefined;
