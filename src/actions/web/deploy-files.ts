@@ -13,10 +13,11 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {appFolders, appPackages, type CredentialName, sessionPackages} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import {plannedComputeNodes} from '../platform.ts';
+import {programStep} from '../program-step.ts';
 import {authPassword, redisPassword, render, sessionSecret, text, tokenSecret} from '../render.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {check, converge, packageStep, step, timeouts} from '../step.ts';
-import {account, folder, program, prometheus, scripts, secrets, system, tls} from './paths.ts';
+import {converge, packageStep, step} from '../step.ts';
+import {account, folder, prometheus, scripts, secrets, system, tls} from './paths.ts';
 
 // The settings file of the web services on one controller: what they may know, and no secret (src/web/settings.ts has its shape).
 
@@ -111,7 +112,7 @@ export type RootFile = {
   readonly marks: readonly string[];
 };
 
-export function groundSteps(stage: string, on: HostName): readonly Step[] {
+export function groundSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   return [
     step({
       stage,
@@ -125,14 +126,7 @@ export function groundSteps(stage: string, on: HostName): readonly Step[] {
     directory(stage, on, folder, '0755'),
     directory(stage, on, secrets, '0700'),
     directory(stage, on, tls, '0755'),
-    step({
-      stage,
-      on,
-      title: t('bring the program'),
-      operation: {kind: 'program', path: program, marks: [servicesMark]},
-      after: [check('path-exists', {path: program})],
-      timeoutMs: timeouts.transfer,
-    }),
+    programStep(stage, on, config),
   ];
 }
 

@@ -249,7 +249,7 @@ function fileSteps(
   if (!controller.services.web)
     return [
       packageStep(stage, on, ['curl', 'iputils-ping']),
-      ...groundSteps(stage, on),
+      ...groundSteps(stage, on, config),
       filesStep(stage, on, title, common),
     ];
   const withGrafana = deploysGrafana(snapshot, config, on);
@@ -262,7 +262,7 @@ function fileSteps(
   ];
   return [
     packageStep(stage, on, packages),
-    ...groundSteps(stage, on),
+    ...groundSteps(stage, on, config),
     filesStep(stage, on, title, [
       ...common,
       ...certificateFiles(config),
