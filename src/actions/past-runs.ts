@@ -51,8 +51,10 @@ export const operationClasses: readonly OperationClass[] = [
   {
     members: ['bootstrap-galera', 'resolve-split-brain'],
     closes: only('bootstrap-galera', 'resolve-split-brain'),
-    cooldown: () => 600,
+    // One recovery takes several runs, and a cooldown would only prolong the outage.
+    cooldown: none,
   },
+  {members: ['resolve-split-brain'], closes: only('resolve-split-brain'), cooldown: () => 600},
   {members: ['restart-galera'], closes: only('restart-galera'), cooldown: () => 60},
   {
     members: ['replace-brick', 'settle-gluster-entry'],

@@ -20,6 +20,7 @@ import {firstContactNeeds, planFirstContact, readFirstContact} from './host/firs
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
 import {planRepairVip, repairVipNeeds} from './keepalived/repair-vip.ts';
 import {type MaintenanceInput, maintenanceNeeds, planMaintenance} from './maintenance.ts';
+import {planAutomaticRecovery} from './mariadb/auto-recover.ts';
 import {backupName, backupNeeds, planRestore, type RestoreInput, restoreNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
 import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
@@ -67,7 +68,9 @@ export function planner<Input>(
 }
 
 /** Besides those that are offered: what only a command can lead through, because it takes several runs or changes the file. */
-const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' | 'restore-cluster', Planner>> = {
+const planners: Readonly<
+  Record<ActionId | 'first-contact' | 'node' | 'upgrade' | 'restore-cluster' | 'auto-recover-galera', Planner>
+> = {
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
@@ -77,6 +80,7 @@ const planners: Readonly<Record<ActionId | 'first-contact' | 'node' | 'upgrade' 
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
   'bootstrap-galera': planner(bootstrapNeeds, () => ({}), planBootstrap),
+  'auto-recover-galera': planner(bootstrapNeeds, () => ({}), planAutomaticRecovery),
   'failover-vip': planner(failoverNeeds, readTarget, planFailover),
   'switch-redis': planner(switchNeeds, readTarget, planSwitchRedis),
   'takeover-slurm': planner(takeoverNeeds, readTarget, planTakeover),

@@ -132,7 +132,9 @@ function stagesOf({phase, part}: Planned): readonly Stage[] {
  */
 function inLanes(stages: readonly Stage[]): readonly Stage[] {
   const ground = stages.findIndex(({id}) => id === 'slurm-ground');
-  const isFirst = ({id, phase = 0}: Stage) => (phase >= 1 && phase <= 3) || id === 'web-files';
+  // `mariadb-recovery` installs the same executable as `web-files`, so the two must not run concurrently.
+  const isFirst = ({id, phase = 0}: Stage) =>
+    (phase >= 1 && phase <= 3 && id !== 'mariadb-recovery') || id === 'web-files';
   const isSecond = (stage: Stage) => ground >= 0 && stages.indexOf(stage) > ground && (stage.phase ?? 0) <= 5;
   const rank = (stage: Stage) => (stage.phase === 0 ? 0 : isFirst(stage) ? 1 : 2);
   return stages

@@ -14,6 +14,8 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
   peer: async () => (await import('../web/helpers/peer/run-peer-helper.ts')).runPeerHelper(),
   as: async () => (await import('../web/helpers/as/run-as-helper.ts')).runAsHelper(),
   look: async () => (await import('../web/helpers/look/run-look-helper.ts')).runLookHelper(),
+  'recover-galera': async () => (await import('../web/helpers/galera/run-recovery.ts')).runGaleraRecovery(),
+  'galera-peer': async () => (await import('../web/helpers/galera/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 
 /** As `runProgram` of the whole command line, which also has the answers to wrong words. Never throws. */

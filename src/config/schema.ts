@@ -282,6 +282,12 @@ export const clusterSchema = z.strictObject({
         .boolean()
         .default(true)
         .describe('With an even number of database nodes: an arbitrator on a controller without one.'),
+      auto_recovery: z
+        .boolean()
+        .default(true)
+        .describe(
+          'The controllers recover Galera automatically when all members are seen and one is provably furthest.',
+        ),
     })
     .prefault({}),
   redis: z

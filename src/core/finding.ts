@@ -138,5 +138,7 @@ export function applyOverrides(findings: readonly Finding[], overrides: readonly
 
 /** A remedy is an action's id, a command of ours with its words, or a command of the system's as it stands. */
 export function remedyCommand(remedy: string): string {
-  return remedy.includes(' ') && !/^(drill|maintenance|runs) /.test(remedy) ? remedy : `hpcha-tui ${remedy}`;
+  return remedy.includes(' ') && !/^(bootstrap-galera|drill|maintenance|runs) /.test(remedy)
+    ? remedy
+    : `hpcha-tui ${remedy}`;
 }

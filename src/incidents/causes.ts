@@ -41,7 +41,7 @@ const known: Readonly<Partial<Record<ServiceId, Consequences>>> = {
     around: codes(
       'GaleraDonor GaleraFlowControl GaleraLag GaleraSizeCritical GaleraPeerDelayed GaleraLinkFlaps SlurmAccountingDown SlurmAccountingQueue',
     ),
-    outage: codes('GaleraAllDown GaleraNonPrimary GaleraUnobservable'),
+    outage: codes('GaleraAllDown GaleraNonPrimary GaleraUnobservable GaleraWaitsForPrimary GaleraMembersMissing'),
     disturbs: ['keepalived', 'web'],
   },
   redis: {

@@ -11,6 +11,7 @@ import {newRunId, stateDirectory} from '../runner/record/run-directory.ts';
 import {currentActor} from '../runner/run-request.ts';
 import {spawnRunner} from '../runner/spawn-runner.ts';
 import type {PasswordLogin} from '../transport/open-transport.ts';
+import type {PeerAccess} from '../transport/peer-link.ts';
 import type {ActionRequest} from './plan-action.ts';
 
 // JSON with secrets in it, for the pipe to the Runner and for nothing else: everywhere else a Secret prints as dots.
@@ -96,5 +97,5 @@ export type RunnerInput = {
   readonly actor: Actor;
   readonly reason?: string;
   /** Started by a helper for a web user: the other controllers are reached through their helpers. */
-  readonly peers?: {readonly key: Secret; readonly token: Secret};
+  readonly peers?: PeerAccess;
 };

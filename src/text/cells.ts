@@ -39,6 +39,8 @@ export const wordTexts = {
   'galera.no-wsrep': {en: 'no wsrep', ko: 'wsrep 없음'},
   'galera.unknown-state': {en: 'unknown state', ko: '상태 모름'},
   'galera.transfer': {en: 'state transfer', ko: '상태 전송 중'},
+  'galera.waiting': {en: 'waiting', ko: '대기 중'},
+  'galera.no-primary': {en: 'no Primary component', ko: 'Primary 컴포넌트 없음'},
   'galera.silent': {en: 'SQL silent', ko: 'SQL 무응답'},
   'galera.arbitrator': {en: 'arbitrator', ko: '중재 노드'},
   'galera.arbitrator-down': {en: 'arbitrator down', ko: '중재 노드 중지'},

@@ -208,7 +208,7 @@ export function peerStream(
 }
 
 /** What lets a helper ask another: the key that only root has, and the token of the user on whose behalf it asks. */
-export type PeerAccess = {readonly key: Secret; readonly token: Secret};
+export type PeerAccess = {readonly key: Secret; readonly token: Secret; readonly port?: number};
 
 /** systemd starts a process there for each connection: a third of a second, many times that on a machine that is busy. */
 const openMs = 12_000;
@@ -224,7 +224,7 @@ export class PeerLink implements Link {
   readonly #port: number;
   #line: Promise<PeerLine> | undefined;
 
-  constructor(host: string, address: string, access: PeerAccess, port: number = peerPort) {
+  constructor(host: string, address: string, access: PeerAccess, port: number = access.port ?? peerPort) {
     this.#port = port;
     this.host = host;
     this.address = address;

@@ -160,11 +160,7 @@ describe('B3: a server that is on its way', () => {
   it('waits in vain for a member that is off: then it is stopped, so that the positions can decide', () => {
     const starting = {...rested(-1n, false), process: 'running' as const, unit: unit('mariadb.service', 'activating')};
     const waits: Node = {facts: starting, more: {savedView: view}};
-    expect(codesOf(ask([waits, waits, unseen]))).toEqual([
-      'GaleraBootstrapBusy@server1',
-      'GaleraBootstrapBusy@server2',
-      'GaleraUnseen@server3',
-    ]);
+    expect(codesOf(ask([waits, waits, unseen]))).toEqual(['GaleraUnseen@server3']);
     const plan = evidenceOf(ask([waits, waits, unseen], ['GaleraUnseen:server3']));
     expect(plan).toMatchObject({without: ['server3'], decidedBy: {row: 'B3', on: 'server1 server2'}});
     const title = 'end mariadb, which waits in vain';

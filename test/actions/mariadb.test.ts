@@ -64,8 +64,10 @@ describe('bare machines', () => {
     expect(made.stages.find(({id}) => id === 'mariadb-join')?.mode).toBe('rolling');
   });
 
-  it('restart nothing', () => {
-    expect(made.steps.filter(({operation}) => operation.kind === 'restart')).toEqual([]);
+  it('restart no database server', () => {
+    expect(
+      made.steps.filter(({operation}) => operation.kind === 'restart' && !operation.unit.startsWith('hpcha-')),
+    ).toEqual([]);
   });
 
   it('have the whole member list on every node, never an empty one', () => {

@@ -92,11 +92,15 @@ describe('a bad end', () => {
 describe('the cooldown', () => {
   const ago = (action: string, seconds: number): PastOperation => op({action, at: now - seconds * 1000});
 
+  it('does not keep bootstrap-galera from following its own run that stopped the servers', () => {
+    expect(codes('bootstrap-galera', [ago('bootstrap-galera', 1)])).toEqual([]);
+  });
+
   it('is the documented one for each class', () => {
     for (const [action, seconds] of [
       ['switch-redis', 10],
       ['takeover-slurm', 20],
-      ['bootstrap-galera', 600],
+      ['resolve-split-brain', 600],
       ['restart-galera', 60],
     ] as const) {
       expect(codes(action, [ago(action, seconds - 1)]), action).toEqual(['OperationJustNow']);

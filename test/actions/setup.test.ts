@@ -106,7 +106,9 @@ describe('a setup from bare machines', () => {
   });
 
   it('says which phase each stage belongs to, in order', () => {
-    const phases = whole.stages.filter(({lane}) => lane !== 'web').map(({phase}) => phase ?? -1);
+    const phases = whole.stages
+      .filter(({id, lane}) => lane !== 'web' && id !== 'mariadb-recovery')
+      .map(({phase}) => phase ?? -1);
     expect(phases).toEqual([...phases].sort((a, b) => a - b));
   });
 });

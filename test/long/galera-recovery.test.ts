@@ -127,7 +127,7 @@ describe('bringing Galera back on real controllers', () => {
     await lab.poweroff('server3');
     for (const host of ['server1', 'server2'])
       await lab.ssh(host, 'systemctl unmask --runtime mariadb; systemctl start --no-block mariadb');
-    await expectRefused(lab.config, yes, [/on its way/, /--override GaleraUnseen:server3/]);
+    await expectRefused(lab.config, yes, [/--override GaleraUnseen:server3/]);
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
     expect(result.stdout).toContain('end mariadb, which waits in vain');
     await lab.poweron('server3');

@@ -32,6 +32,7 @@ export const peerTcpPorts: readonly string[] = [
     '7979',
     '5000-5003',
     '5010-5014',
+    '5016',
     '5173-5175',
   ],
 ];

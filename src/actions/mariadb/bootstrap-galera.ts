@@ -11,6 +11,7 @@ import {
   type SeenNode,
   shortUuid,
 } from '../../cluster/galera-bootstrap/evidence.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
@@ -20,6 +21,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
 import {
+  awaitStartSteps,
   endWaitingSteps,
   idleStage,
   idleSteps,
@@ -82,7 +84,7 @@ export const bootstrapNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRe
 const waitSeconds = 30;
 const labWaitSeconds = 10;
 
-type Decided = Exclude<BootstrapDecision, {kind: 'refuse'}>;
+export type Decided = Exclude<BootstrapDecision, {kind: 'refuse'}>;
 
 /** One plan for what the evidence says, a wish for evidence, or everything that stands against it. Never a second candidate by itself. */
 export function planBootstrap(context: ActionContext<object>): PlanResult {
@@ -91,23 +93,42 @@ export function planBootstrap(context: ActionContext<object>): PlanResult {
   if (decision.kind === 'refuse') {
     return {kind: 'refusal', findings: decision.findings, evidence: evidenceTable(given)};
   }
-  const plan = planFor(decision, given, context);
-  if (decision.kind === 'recover' || decision.kind === 'wait' || decision.kind === 'stop') {
-    return {kind: 'needs-evidence', plan, why: whyEvidence(decision)};
-  }
-  return {kind: 'plan', plan};
+  return planDecision(decision, given, context.config);
 }
 
-function whyEvidence(decision: Extract<Decided, {kind: 'recover' | 'wait' | 'stop'}>): Text {
-  if (decision.kind === 'stop') return decision.why;
-  return decision.kind === 'recover'
-    ? t('how far {hosts} came is not known, and only the data themselves can tell', {hosts: decision.on.join(', ')})
-    : t('Galera may re-form by itself when its members have found each other ({hosts})', {
+/** The plan that carries a decision out. `needs-evidence`: it only prepares the next decision. */
+export function planDecision(
+  decision: Decided,
+  given: BootstrapCase,
+  config: ClusterConfig,
+): Exclude<PlanResult, {kind: 'refusal'}> {
+  const plan = planFor(decision, given, config);
+  const why = whyEvidence(decision);
+  return why === undefined ? {kind: 'plan', plan} : {kind: 'needs-evidence', plan, why};
+}
+
+function whyEvidence(decision: Decided): Text | undefined {
+  switch (decision.kind) {
+    case 'stop':
+      return decision.why;
+    case 'recover':
+      return t('how far {hosts} came is not known, and only the data themselves can tell', {
         hosts: decision.on.join(', '),
       });
+    case 'wait':
+      return t('Galera may re-form by itself when its members have found each other ({hosts})', {
+        hosts: decision.on.join(', '),
+      });
+    case 'await-start':
+      return t('MariaDB on {hosts} has just started and may still find a Primary component', {
+        hosts: decision.on.join(', '),
+      });
+    default:
+      return undefined;
+  }
 }
 
-function planFor(decision: Decided, given: BootstrapCase, {config}: ActionContext<object>): Plan {
+function planFor(decision: Decided, given: BootstrapCase, config: ClusterConfig): Plan {
   const {title, danger, stages, steps, mayLose} = shapeOf(decision, given, config);
   const used = new Set(steps.map(({stage}) => stage));
   // Whoever was not seen and no longer stands against it was attested to be off: the lock must not want it for any of the plans.
@@ -133,7 +154,7 @@ type Shape = Pick<Plan, 'title' | 'mayLose'> & {
   readonly steps: readonly Step[];
 };
 
-function shapeOf(decision: Decided, given: BootstrapCase, config: ActionContext<object>['config']): Shape {
+function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig): Shape {
   switch (decision.kind) {
     case 'recover':
       return {
@@ -148,7 +169,7 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ActionContext<
         title: t('stop the databases of {hosts}, which serve nobody', {hosts: decision.on.join(', ')}),
         danger: 'disruptive',
         stages: [idleStage],
-        steps: decision.row === 'B3' ? endWaitingSteps(decision.on) : idleSteps(decision.on),
+        steps: decision.row === 'B3' ? endWaitingSteps(decision.on, decision.viewTried) : idleSteps(decision.on),
         mayLose: t('Nothing: they serve nobody, and their data keep what they have.'),
       };
     case 'wait':
@@ -157,6 +178,14 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ActionContext<
         danger: 'safe',
         stages: [waitStage],
         steps: waitSteps(decision.on, config.lab ? labWaitSeconds : waitSeconds),
+        mayLose: t('Nothing: this only watches.'),
+      };
+    case 'await-start':
+      return {
+        title: t('wait for the start of MariaDB on {hosts}', {hosts: decision.on.join(', ')}),
+        danger: 'safe',
+        stages: [waitStage],
+        steps: awaitStartSteps(decision.on),
         mayLose: t('Nothing: this only watches.'),
       };
     case 'join':
@@ -256,6 +285,7 @@ function decidedBy(decision: Decided, attested: readonly HostName[]): Plan['deci
     case 'wait':
       return {...base, component: decision.component};
     case 'recover':
+    case 'await-start':
     case 'stop':
       return {...base, on: decision.on.join(' ')};
     case 'join':

@@ -8,11 +8,13 @@ import {
   holdsForeignData,
   isFresh,
   isPrimary,
+  isStarting,
   isUp,
   joinBlockers,
   primarySides,
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
+import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
@@ -75,8 +77,12 @@ function foreign(seen: readonly Seen[], clusterName: string): GaleraDecision | u
 
 /** B5: whoever cannot be seen may be alive and ahead. Attesting that a machine is off belongs to bootstrap-galera. */
 function unseen(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined {
+  const seen = evidence.filter((each) => each.kind === 'seen');
+  const needsBootstrap =
+    seen.some(({facts}) => historyOf(facts) !== undefined) && !seen.some(({facts}) => isPrimary(facts));
+  const remedy = needsBootstrap ? {remedy: recoveryCommand(evidence)} : {};
   const findings = evidence.flatMap((each) =>
-    each.kind === 'unseen' ? [finding('GaleraStartUnseen', each.host, {why: each.why})] : [],
+    each.kind === 'unseen' ? [{...finding('GaleraStartUnseen', each.host, {why: each.why}), ...remedy}] : [],
   );
   return findings.length === 0 ? undefined : refuse('B5', findings);
 }
@@ -110,6 +116,10 @@ function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primar
 function stillRunning(seen: readonly Seen[]): GaleraDecision | undefined {
   const running = seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
+  if (running.every(({facts}) => isStarting(facts))) {
+    const names = running.map(({host}) => host).join(', ');
+    return refuse('B3', [finding('GaleraWaitsForPrimary', 'cluster', {names})]);
+  }
   const answering = running.every(({facts}) => facts.status !== null);
   const code = answering ? 'GaleraStartNonPrimary' : 'GaleraStartBusy';
   return refuse(
@@ -176,6 +186,7 @@ function refuse(row: string, findings: readonly Finding[]): GaleraDecision {
 
 /** Rows from B4 on are decided by the operation that collects what they need. */
 const remedied = new Set([
+  'GaleraWaitsForPrimary',
   'GaleraStartNonPrimary',
   'GaleraNoSafeNode',
   'GaleraPositionUnknown',

@@ -4,6 +4,7 @@ import {type GaleraEvidence, galeraName, isStandalone, isUp} from '../../cluster
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {Check, ExecOperation} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -181,7 +182,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/mariadb.service.d/hpcha.conf',
-      content: render('mariadb/unit.conf', {peers: peers.join(' ')}),
+      content: render('mariadb/unit.conf', {peers: peers.join(' '), heldFile, candidateDirectory}),
       mode: '0644',
       owner: 'root',
       group: 'root',

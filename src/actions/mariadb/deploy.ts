@@ -17,6 +17,7 @@ import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
+import {recoveryStage, recoverySteps} from './deploy-recovery.ts';
 import {
   arbitratorSteps,
   isPrimaryAlready,
@@ -227,7 +228,7 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const archive = archiveSetup(config);
   return {
     kind: 'part',
-    stages: [...Object.values(stages), ...archive.stages],
+    stages: [...Object.values(stages), ...archive.stages, recoveryStage],
     steps: [
       ...controllers.flatMap((controller) => [
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
@@ -239,6 +240,7 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...arbitratorSteps(stages.arbitrator.id, first, snapshot, config),
       ...restartSteps(stages.restart.id, up, config),
       ...archive.steps,
+      ...recoverySteps(config),
     ],
     notes: galeraNotes(config),
     decidedBy: {...decidedBy(decision), size: galeraSize(config), arbitrator: arbitratorOf(config)?.hostname ?? 'none'},

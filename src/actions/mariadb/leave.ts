@@ -4,17 +4,23 @@ import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluste
 import {arbitratorOf, galeraSize, galeraSlack, serves} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import {heldFile} from '../../core/galera-recovery.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
-import {awaitsTransfer, check, checkOn, step} from '../step.ts';
+import {awaitsTransfer, check, checkOn, converge, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 
 const arbitrator: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
 const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one by one'), mode: 'rolling'};
 const record: Stage = {id: 'stop-mariadb-record', title: t('record the last database node'), mode: 'parallel'};
+const keepStopped: Stage = {
+  id: 'stop-mariadb-recovery',
+  title: t('keep the automatic recovery from starting mariadb'),
+  mode: 'parallel',
+};
 
 export const lastOutFile = '/var/lib/hpcha/galera-last-out';
 const unit = 'mariadb.service';
@@ -46,7 +52,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
   const before = running.filter((host) => host !== last).reverse();
   const voter = arbitratorOf(config);
   return {
-    stages: [arbitrator, servers, record],
+    stages: [arbitrator, servers, record, keepStopped],
     steps: [
       ...(voter === undefined ? [] : unitStops({stage: arbitrator, unit: 'garb.service', hosts: [voter.hostname]})),
       ...before.map((host) => stopStep(host, last)),
@@ -59,10 +65,18 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
               config.nodes.controllers.map(({hostname}) => hostname),
             ),
           ]),
+      ...evidence.flatMap((each) => keepStoppedSteps(keepStopped.id, each)),
     ],
     blockers: busy,
     decidedBy: {mariadb: running.join(' '), lastOut: last ?? 'none'},
   };
+}
+
+/** The automatic recovery starts a server that has failed. One that was Primary stops cleanly and needs no such step. */
+function keepStoppedSteps(stage: string, evidence: GaleraEvidence): readonly Step[] {
+  if (evidence.kind !== 'seen' || isPrimary(evidence.facts)) return [];
+  const operation = converge('mariadb/keep-stopped', 'keep', heldFile);
+  return [step({stage, on: evidence.host, title: t('keep the automatic recovery from starting mariadb'), operation})];
 }
 
 function stopStep(on: HostName, last: HostName | undefined): Step {
@@ -167,7 +181,12 @@ export const mariadbDrain: Drain = {
   effects: databaseEffects,
   out: {
     stages: [{id: 'leave-mariadb', title: t('take it out of Galera'), mode: 'rolling'}],
-    steps: (on, config, snapshot) => [leaveDatabase(on, config, snapshot)],
+    steps: (on, config, snapshot) => [
+      leaveDatabase(on, config, snapshot),
+      ...galeraEvidence(snapshot, config).flatMap((each) =>
+        each.host === on ? keepStoppedSteps('leave-mariadb', each) : [],
+      ),
+    ],
   },
   back: {
     stages: [{id: 'return-mariadb', title: t('bring it back into Galera'), mode: 'rolling', group: 'mariadb'}],

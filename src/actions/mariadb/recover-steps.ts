@@ -2,6 +2,7 @@
 
 import {programText} from '../../assets.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
+import {startWindowSeconds} from '../../cluster/galera-bootstrap/starting.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -71,6 +72,19 @@ export function waitSteps(hosts: readonly HostName[], seconds: number): readonly
   );
 }
 
+export function awaitStartSteps(hosts: readonly HostName[]): readonly Step[] {
+  const argv = shellProgram('mariadb/await-start', String(startWindowSeconds));
+  return hosts.map((on) =>
+    step({
+      stage: waitStage.id,
+      on,
+      title: t('wait until the start succeeds, fails or is overdue'),
+      operation: {kind: 'verify', act: {via: 'exec', argv}},
+      timeoutMs: 3 * startWindowSeconds * 1000,
+    }),
+  );
+}
+
 // Steps where nothing has to be bootstrapped from disk: a component is made Primary in memory (docs/services.md#galera-without-a-primary),
 // or re-forms when all start (B10).
 
@@ -128,20 +142,21 @@ export const pcRecoveryStages: readonly Stage[] = [
   {id: 'pc-prove', title: t('write on one node and read on all'), mode: 'rolling'},
 ];
 
+function noteViewStep(stage: string, on: HostName, view: string): Step {
+  const note = `mkdir -p -m 0755 /run/hpcha/galera; printf '%s\\n' "$1" > /run/hpcha/galera/view-tried`;
+  return step({
+    stage,
+    on,
+    title: t('note the saved view'),
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', note, 'hpcha-galera-view', view]}},
+  });
+}
+
 /** They must arrive within pc.wait_prim_timeout of each other (30 s): started without waiting, then seen. No file is edited. */
 export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig): readonly Step[] {
   const [first] = hosts;
-  const note = `mkdir -p -m 0755 /run/hpcha/galera; printf '%s\\n' "$1" > /run/hpcha/galera/view-tried`;
   return [
-    ...hosts.map((on) =>
-      step({
-        stage: 'pc-note',
-        on,
-        title: t('note the saved view'),
-        operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', note, 'hpcha-galera-view', view]}},
-        before: [],
-      }),
-    ),
+    ...hosts.map((on) => noteViewStep('pc-note', on, view)),
     ...hosts.map((on) =>
       step({
         stage: 'pc-start',
@@ -176,7 +191,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
         title: t('stop mariadb again if it did not become Primary'),
         operation: {
           kind: 'exec',
-          argv: ['systemctl', 'stop', mariadbUnit],
+          argv: shellProgram('mariadb/withdraw'),
           unless: isPrimaryAlready,
         },
         after: [],
@@ -211,8 +226,9 @@ const endScript = programText('mariadb/end.sh');
  * A server that waits for its last component does not hear SIGTERM, and its unit never sends SIGKILL (seen with MariaDB 10.11.19: a
  * stop hangs as long as the wait). Killing it costs nothing: it opens its data only when it has found a component.
  */
-export function endWaitingSteps(hosts: readonly HostName[]): readonly Step[] {
-  return hosts.map((on) =>
+export function endWaitingSteps(hosts: readonly HostName[], viewTried?: string): readonly Step[] {
+  return hosts.flatMap((on) => [
+    ...(viewTried === undefined ? [] : [noteViewStep(idleStage.id, on, viewTried)]),
     step({
       stage: idleStage.id,
       on,
@@ -227,5 +243,5 @@ export function endWaitingSteps(hosts: readonly HostName[]): readonly Step[] {
       },
       after: [check('galera-at-rest')],
     }),
-  );
+  ]);
 }

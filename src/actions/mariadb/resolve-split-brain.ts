@@ -45,7 +45,10 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
   const unseen = applyOverrides(notSeen(given), overrides);
   const blockers = [
     ...unseen.blockers,
-    ...(sides.length < 2 ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),
+    // A controller that was not read may be the other side.
+    ...(sides.length < 2 && unseen.blockers.length === 0
+      ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})]
+      : []),
     ...(sides.length >= 2 && winner.length !== 1
       ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: sides.map(sideText).join('; ')})]
       : []),

@@ -65,8 +65,12 @@ function rowOf(findings: readonly Finding[]): string {
 /** B7: a first bootstrap is a setup's business, which sees that really everybody is empty. */
 function nothingToLead(given: BootstrapCase, located: readonly Located[]): BootstrapDecision | undefined {
   if (located.some(({position}) => position.kind !== 'empty')) return undefined;
-  const findings = [galeraFinding('GaleraNothingToLead', 'cluster', {}, 'start'), ...unseenFindings(given)];
-  return {kind: 'refuse', row: 'B7', findings};
+  // A controller that was not read may hold the data, and no override makes it empty.
+  if (given.unseen.length > 0) {
+    const findings = given.unseen.map(({host, why}) => galeraFinding('GaleraDataNotRead', host, {why}));
+    return {kind: 'refuse', row: 'B5', findings};
+  }
+  return {kind: 'refuse', row: 'B7', findings: [galeraFinding('GaleraNothingToLead', 'cluster', {}, 'start')]};
 }
 
 /** B10: Galera re-forms the component itself when all of its members come back within its time; it needs no opinion of ours. */
@@ -163,8 +167,12 @@ function lead(
   const order = ranked(known, given);
   const [best, second] = order;
   if (best === undefined) {
-    const findings = [galeraFinding('GaleraNothingToLead', 'cluster', {}, 'start')];
-    return {kind: 'refuse', row: 'B11', findings};
+    // Only positions that could not be recovered are left. Those nodes are not empty, and an override cannot make one of them lead.
+    const names = located
+      .filter(({position}) => position.kind === 'failed')
+      .map(({host}) => host)
+      .join(', ');
+    return {kind: 'refuse', row: 'B11', findings: [galeraFinding('GaleraNoPosition', 'cluster', {names})]};
   }
   const tie = order.filter(({position}) => position.seqno === best.position.seqno);
   const flag = claimsLastOut(best.node);

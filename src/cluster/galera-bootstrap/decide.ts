@@ -24,6 +24,7 @@ import {
   stateOf,
   unseenFindings,
 } from './evidence.ts';
+import {decideStarting} from './starting.ts';
 
 // Row B1 of docs/services.md#galera-bootstrap: a Primary component serves, so nothing is bootstrapped; what is missing is started into it.
 
@@ -235,7 +236,16 @@ export type BootstrapDecision =
   /** B11: positions that only a recovery can tell. */
   | {readonly kind: 'recover'; readonly row: 'B11'; readonly on: readonly HostName[]}
   /** What runs serves nobody and keeps the others from leading: it is stopped, and all are compared at rest. */
-  | {readonly kind: 'stop'; readonly row: 'B3' | 'B4'; readonly on: readonly HostName[]; readonly why: Text}
+  | {
+      readonly kind: 'stop';
+      readonly row: 'B3' | 'B4';
+      readonly on: readonly HostName[];
+      readonly why: Text;
+      /** The saved view with which all servers have waited together. Starting them together again (B10) would not help. */
+      readonly viewTried?: string;
+    }
+  /** B3: servers that have just started either find a Primary component or give up within `startWindowSeconds`. */
+  | {readonly kind: 'await-start'; readonly row: 'B3'; readonly on: readonly HostName[]}
   /** Give Galera the time in which it re-forms by itself. */
   | {readonly kind: 'wait'; readonly row: 'B4'; readonly on: readonly HostName[]; readonly component: string}
   | ({
@@ -276,7 +286,7 @@ export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
     splitBrain(given) ??
     dataElsewhere(given) ??
     decideJoin(given) ??
-    onTheirWay(given) ??
+    decideStarting(given) ??
     decideNonPrimary(given) ??
     decideAtRest(given)
   );
@@ -301,37 +311,6 @@ function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
     row: 'B2',
     findings: [galeraFinding('GaleraBootstrapSplit', 'cluster', {sides}, 'resolve-split-brain')],
   };
-}
-
-/** B3: a server that runs and does not answer, starts, or receives a transfer. Killing it would cost its data. */
-function onTheirWay(given: BootstrapCase): BootstrapDecision | undefined {
-  const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
-  if (busy.length === 0) return undefined;
-  const {blockers} = applyOverrides(unseenFindings(given), given.overrides);
-  const on = busy.map(({host}) => host);
-  if (blockers.length === 0 && busy.every((node) => waitsInVain(node, given)))
-    return {
-      kind: 'stop',
-      row: 'B3',
-      on,
-      why: t('{hosts} wait for members of their last component that do not come', {hosts: on.join(', ')}),
-    };
-  const findings = busy.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
-  return {kind: 'refuse', row: 'B3', findings: [...findings, ...blockers]};
-}
-
-/**
- * A server that starts with a saved view waits for all of its members, without a time limit and before it opens its data (seen
- * with Galera 26.4.23); systemd ends that after 15 minutes and begins it again. While every controller is on its way they may still meet.
- */
-function waitsInVain({host, facts}: BootstrapCase['seen'][number], {seen, hosts, recovery}: BootstrapCase): boolean {
-  const saved = recovery[host]?.savedView?.members.length ?? 0;
-  // An arbitrator that has lost its memory comes back as a stranger; one that has not lets them meet within seconds.
-  const someoneIsMissing = seen.filter((other) => isUp(other.facts)).length < Math.max(hosts.length, saved);
-  const hasView = saved > 1;
-  // `deactivating`: somebody has tried to stop it, which it does not hear.
-  const waits = facts.process === 'running' && ['activating', 'deactivating'].includes(facts.unit.active);
-  return waits && hasView && someoneIsMissing;
 }
 
 /**

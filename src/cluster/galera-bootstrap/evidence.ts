@@ -58,6 +58,11 @@ export function isUp(facts: GaleraFacts): boolean {
   return facts.process !== 'none' || ['active', 'activating', 'reloading'].includes(facts.unit.active);
 }
 
+/** A server process whose start has not finished: it answers no SQL and receives no state transfer. */
+export function isStarting(facts: GaleraFacts): boolean {
+  return facts.process === 'running' && facts.status === null && facts.unit.active === 'activating';
+}
+
 /** What a server that is not Primary is doing, in its own words where it has any. */
 export function stateOf(facts: GaleraFacts): Text {
   if (facts.process === 'sst') return t('state transfer');

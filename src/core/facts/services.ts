@@ -61,6 +61,17 @@ export type GaleraRecoveryFacts = {
   readonly waited: {readonly component: string; readonly agoSeconds: number} | null;
   /** Whether the other controllers' database ports answer from here: true means that a server runs there, whoever reaches it by ssh. */
   readonly answers: Readonly<Record<HostName, boolean | null>>;
+  /** Age of the server process. Absent where none runs, or where the process table was not read. */
+  readonly serverAgeSeconds?: number;
+  /** What the automatic recovery has to respect on this host. Absent where it was not read. */
+  readonly automatic?: {
+    /** The automatic recovery itself stopped or masked the server, so that state is not an operator's decision. */
+    readonly isHeld: boolean;
+    /** The candidate of an automatic bootstrap since which this server has not started. */
+    readonly candidate: HostName | null;
+    /** An upgrade or a restore of several runs has begun and is not finished. */
+    readonly hasUnfinishedWork: boolean;
+  };
 };
 
 // What Gluster tells: each controller's own view, and the volume as one of them tells it.

@@ -2,6 +2,8 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
+import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
+import {underWayFolder} from '../../core/written-files.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {defineCommand, managerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
@@ -123,6 +125,16 @@ export function galeraRecordTimesCommand(): ReadCommand {
   return defineCommand('galera-record-times', argv, {privileged: true, answers: [0, 1]});
 }
 
+export function galeraServerAgeCommand(): ReadCommand {
+  return defineCommand('galera-server-age', ['ps', '-C', 'mariadbd,mysqld', '-o', 'etimes='], {answers: [0, 1]});
+}
+
+/** The marks that the automatic recovery respects. A directory that does not exist is an answer. */
+export function galeraMarksCommand(): ReadCommand {
+  const argv = ['find', heldFile, candidateDirectory, underWayFolder, '-maxdepth', '1', '-type', 'f'] as const;
+  return defineCommand('galera-marks', argv, {privileged: true, answers: [0, 1]});
+}
+
 /** Ends well also where the server refuses the login: then it is alive (mariadb-admin(1), ping). Exit code 1: nobody answers. */
 export function galeraPeerCommand(address: string): ReadCommand {
   const argv = [
@@ -147,6 +159,8 @@ export function galeraRecoveryCommands(config: ClusterConfig): readonly ReadComm
   return [
     galeraRecordsCommand(),
     galeraRecordTimesCommand(),
+    galeraServerAgeCommand(),
+    galeraMarksCommand(),
     ...peers.flatMap(({ip_address}) => [galeraPeerCommand(ip_address), galeraGroupCommand(ip_address)]),
   ];
 }

@@ -1,7 +1,8 @@
 // The verdict on the Galera cluster as a whole: split brain, no Primary, all down, not observable (docs/services.md#galera-thresholds).
 
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
-import {galeraEvidence, galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraEvidence, galeraName, isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
+import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {
   arbitratorOf,
   type GaleraView,
@@ -205,11 +206,11 @@ export function clusterFindings(input: JudgeInput, view: GaleraView): readonly F
     case 'split':
       return [differentHistories(view)];
     case 'non-primary':
-      return [nonPrimary(view)];
+      return [nonPrimary(input, view), ...missingMembers(input, view)];
     case 'all-down':
       return [allDown(input, view)];
     case 'unobservable':
-      return [unobservable(view)];
+      return withoutAnswers(input, view);
     case 'primary':
       return [...twoPrimaries(input, view), ...memberFindings(input, view)];
   }
@@ -243,16 +244,46 @@ function seemsTorn(view: GaleraView): boolean {
   return disjoint || sum > view.wanted;
 }
 
-function nonPrimary(view: GaleraView): Finding {
+function nonPrimary({snapshot, config}: JudgeInput, view: GaleraView): Finding {
   const raw = view.speakers
     .map(({host, status}) => `${host} ${status['wsrep_cluster_status']} size ${status['wsrep_cluster_size']}`)
     .join('\n');
   const names = view.speakers.map((each) => each.host).join(', ');
-  return clusterFinding('GaleraNonPrimary', 'critical', {names}, raw, 'bootstrap-galera');
+  // With a member missing, the command needs an override and a warning, which the finding about that member carries.
+  const isComplete = galeraEvidence(snapshot, config).every(({kind}) => kind !== 'unseen');
+  return clusterFinding('GaleraNonPrimary', 'critical', {names}, raw, isComplete ? 'bootstrap-galera' : undefined);
+}
+
+/** No server answers SQL, and not all were seen to be down. */
+function withoutAnswers(input: JudgeInput, view: GaleraView): readonly Finding[] {
+  const starting = view.members.filter(({reading}) => reading.kind === 'seen' && isStarting(reading.value));
+  const unread = view.members.filter(({reading}) => reading.kind === 'lost');
+  const isExplained = (member: Member): boolean =>
+    isObservedDown(member) || starting.includes(member) || unread.includes(member);
+  // A server that runs and does not answer us may be serving others.
+  if (!view.members.every(isExplained)) return [unobservable(view)];
+  if (unread.length === 0) {
+    const names = starting.map(({host}) => host).join(', ');
+    return [clusterFinding('GaleraWaitsForPrimary', 'critical', {names}, statesOf(view), 'bootstrap-galera')];
+  }
+  const missing = missingMembers(input, view);
+  return missing.length > 0 ? missing : [unobservable(view)];
+}
+
+/** No reachable server is Primary. An override is offered only for controllers that their peers cannot reach either. */
+function missingMembers(input: JudgeInput, view: GaleraView): readonly Finding[] {
+  const unread = view.members.filter(({reading}) => reading.kind === 'lost').map(({host}) => host);
+  if (unread.length === 0 || !unread.every((host) => witnessOf(input, host).presence === 'lost')) return [];
+  const command = recoveryCommand(galeraEvidence(input.snapshot, input.config));
+  return [clusterFinding('GaleraMembersMissing', 'critical', {names: unread.join(', ')}, statesOf(view), command)];
+}
+
+function statesOf(view: GaleraView): string {
+  return view.members.map(({host, reading}) => `${host} ${seenState(reading)}`).join('\n');
 }
 
 function allDown({snapshot, config}: JudgeInput, view: GaleraView): Finding {
-  const raw = view.members.map(({host, reading}) => `${host} ${seenState(reading)}`).join('\n');
+  const raw = statesOf(view);
   const remedy =
     plainStart(galeraEvidence(snapshot, config), galeraName(config)) === undefined ? 'bootstrap-galera' : 'start';
   return clusterFinding('GaleraAllDown', 'critical', {count: view.members.length, remedy}, raw, remedy);
@@ -263,7 +294,7 @@ function unobservable(view: GaleraView): Finding {
   const unresponsive: HostName[] = view.members
     .filter((member) => !isObservedDown(member))
     .map((member) => member.host);
-  const raw = view.members.map(({host, reading}) => `${host} ${seenState(reading)}`).join('\n');
+  const raw = statesOf(view);
   return clusterFinding('GaleraUnobservable', 'unknown', {names: unresponsive.join(', ')}, raw);
 }
 

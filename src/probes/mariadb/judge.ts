@@ -1,5 +1,6 @@
 // Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
 
+import {isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
 import {
   type GaleraView,
   galeraSlack,
@@ -47,7 +48,7 @@ export function judgeGalera(input: JudgeInput): JudgePart {
     findings.push(...more);
   }
   const tolerance = anyDeployed || anyLost ? toleranceOf(view) : null;
-  return partOf({cells, findings, tolerance, line: lineOf(view, cells), facts: factsOf(view)});
+  return partOf({cells, findings, tolerance, line: lineOf(view, cells, findings), facts: factsOf(view)});
 }
 
 type CellPart = {readonly cell: Cell; readonly more: readonly Finding[]};
@@ -113,11 +114,13 @@ function seenCell(
   const own = findings.filter((finding) => finding.where === host);
   // A cluster that is not Primary or split has no healthy member, whatever the member says of itself.
   const torn = findings.some((finding) => finding.where === 'cluster' && tornCodes.has(finding.code));
+  // A server that answers no SQL is never shown as ok, also where no finding names it.
+  const level = levelOn(own, host);
   const share = flowControlShare(input, host);
   return {
     reading: 'seen',
-    level: torn ? 'critical' : levelOn(own, host),
-    word: wordOf(facts),
+    level: torn ? 'critical' : status === null && level === 'ok' ? 'unknown' : level,
+    word: torn && isStarting(facts) ? word('galera.waiting') : wordOf(facts),
     at,
     facts: {
       unit: facts.unit.active,
@@ -141,7 +144,13 @@ function seenCell(
   };
 }
 
-const tornCodes = new Set(['GaleraSplitBrain', 'GaleraNonPrimary', 'GaleraAllDown']);
+const tornCodes = new Set([
+  'GaleraSplitBrain',
+  'GaleraNonPrimary',
+  'GaleraAllDown',
+  'GaleraWaitsForPrimary',
+  'GaleraMembersMissing',
+]);
 
 function wordOf(facts: GaleraFacts): Message {
   const status = facts.status;
@@ -178,7 +187,7 @@ function spreadFindings(input: JudgeInput, view: GaleraView): readonly Finding[]
   return [{code: 'GaleraLag', level, where: 'cluster', service: 'mariadb', params: {count: Number(spread)}}];
 }
 
-function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>): Message {
+function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, findings: readonly Finding[]): Message {
   if (Object.values(cells).every((cell) => cell.level === 'none')) return quietLine(cells);
   switch (clusterVerdict(view)) {
     case 'split':
@@ -188,7 +197,7 @@ function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>): Mess
     case 'all-down':
       return word('galera.all-down');
     case 'unobservable':
-      return word('galera.unobservable');
+      return word(findings.some(({code}) => tornCodes.has(code)) ? 'galera.no-primary' : 'galera.unobservable');
     case 'primary': {
       const synced = view.primaries.filter(({status}) => status['wsrep_local_state'] === '4').length;
       return word('galera.primary', {synced, total: view.members.length});

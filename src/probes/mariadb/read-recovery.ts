@@ -2,7 +2,9 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {HostName} from '../../core/service.ts';
+import {underWayFolder} from '../../core/written-files.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
@@ -61,6 +63,29 @@ function savedViewOf(lines: readonly string[]): GaleraRecoveryFacts['savedView']
   return id === undefined || members.length === 0 ? null : {id, members: members.sort()};
 }
 
+/** The youngest server counts: a start runs `mariadbd --wsrep-recover` before the server itself. */
+export function parseServerAge(result: ReadResult | undefined): Pick<GaleraRecoveryFacts, 'serverAgeSeconds'> {
+  const ages = result?.kind === 'output' ? (result.output.stdout.match(/\d+/g) ?? []).map(Number) : [];
+  return ages.length === 0 ? {} : {serverAgeSeconds: Math.min(...ages)};
+}
+
+/** A listing that failed for another reason than a missing path is not an empty listing. */
+export function parseRecoveryMarks(result: ReadResult | undefined): Pick<GaleraRecoveryFacts, 'automatic'> {
+  if (result?.kind !== 'output') return {};
+  const {stdout, stderr} = result.output;
+  if (stderr.split('\n').some((line) => line !== '' && !line.includes('No such file or directory'))) return {};
+  const paths = stdout.split('\n');
+  const namesIn = (directory: string): readonly string[] =>
+    paths.filter((path) => path.startsWith(`${directory}/`)).map((path) => path.slice(directory.length + 1));
+  return {
+    automatic: {
+      isHeld: paths.includes(heldFile),
+      candidate: namesIn(candidateDirectory)[0] ?? null,
+      hasUnfinishedWork: namesIn(underWayFolder).some((name) => /^(upgrade|restore)(\+|$)/.test(name)),
+    },
+  };
+}
+
 export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   per: 'host',
   id: 'galeraRecovery',
@@ -69,12 +94,18 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   timeoutMs: 10_000,
   read: async (reader, {config, controller}, signal) => {
     const commands = [catalogue.galeraRecordsCommand(), catalogue.galeraRecordTimesCommand()];
+    const [age, marks] = [catalogue.galeraServerAgeCommand(), catalogue.galeraMarksCommand()];
     const [records, answers] = await Promise.all([
-      reader.readAll(commands, signal).then(answersOf),
+      reader.readAll([...commands, age, marks], signal).then(answersOf),
       askPeers(reader, controller.hostname, config, signal),
     ]);
     const texts = commands.map((command) => mustHave(records, command, reader.host).stdout);
-    return {...parseGaleraRecords(texts[0] ?? '', texts[1] ?? ''), answers};
+    return {
+      ...parseGaleraRecords(texts[0] ?? '', texts[1] ?? ''),
+      ...parseServerAge(records.get(age.name)),
+      ...parseRecoveryMarks(records.get(marks.name)),
+      answers,
+    };
   },
 };
 

@@ -24,8 +24,16 @@ export const galeraMessages = defineMessages({
     ko: '데이터베이스 서버 {count}대가 모두 다운된 것이 확인되었습니다. 되살리는 명령: {remedy}',
   },
   GaleraUnobservable: {
-    en: 'no database server answers, and {names} cannot be seen: this is not "all down", never bootstrap on it',
-    ko: '응답하는 데이터베이스 서버가 없고 {names}은(는) 확인할 수 없습니다: "모두 다운"이 아니므로 절대 부트스트랩하지 마십시오',
+    en: 'No database server answered, and the state of {names} is unknown. A server there may still be Primary. Check the connection and run systemctl status mariadb there before any bootstrap.',
+    ko: '응답한 데이터베이스 서버가 없고 {names}의 상태를 알 수 없습니다. 그곳의 서버가 아직 Primary일 수 있습니다. 부트스트랩하기 전에 연결을 확인하고 그곳에서 systemctl status mariadb를 실행하십시오.',
+  },
+  GaleraWaitsForPrimary: {
+    en: 'No database server answers queries. MariaDB on {names} is starting and waits for a Primary component. If no automatic recovery follows within two minutes, run bootstrap-galera.',
+    ko: '쿼리에 응답하는 데이터베이스 서버가 없습니다. {names}의 MariaDB가 시작 중이며 Primary 컴포넌트를 기다리고 있습니다. 2분 안에 자동 복구가 시작되지 않으면 bootstrap-galera를 실행하십시오.',
+  },
+  GaleraMembersMissing: {
+    en: 'No reachable database server is Primary, and {names} cannot be reached. Bring {names} back. Use the override only after you have confirmed that {names} is powered off: commits that exist only there are lost.',
+    ko: '접속 가능한 데이터베이스 서버 중 Primary가 없고 {names}에 접속할 수 없습니다. {names}을(를) 복구하십시오. --override는 {names}의 전원이 꺼진 것을 확인한 뒤에만 사용하십시오. 그곳에만 있는 커밋은 손실됩니다.',
   },
   GaleraPartitionMinority: {
     en: '{host} is not in the Primary component ({status}): it serves nothing while the others do',
@@ -171,8 +179,8 @@ export const recoverGaleraMessages = defineMessages({
     ko: '서로 떨어진 데이터베이스 클러스터 두 개가 쓰기를 받고 있습니다({sides}). 부트스트랩은 상황을 악화시킵니다. 쓰기를 멈추고 resolve-split-brain을 쓰십시오.',
   },
   GaleraBootstrapBusy: {
-    en: 'The database on {host} is on its way ({state}). Wait until it has arrived or given up, then run this again; killing it in a state transfer makes its data worthless.',
-    ko: '{host}의 데이터베이스가 시작 또는 동기화 중입니다({state}). 끝날 때까지 기다린 뒤 다시 실행하십시오. 상태 전송 중에 강제 종료하면 데이터를 쓸 수 없게 됩니다.',
+    en: 'MariaDB on {host} runs but is not ready ({state}). Killing it during a state transfer or a crash recovery can damage its data. Follow its progress there with journalctl -fu mariadb, then run this again. If it makes no progress, stop it with systemctl stop mariadb first.',
+    ko: '{host}의 MariaDB가 실행 중이지만 준비되지 않았습니다({state}). 상태 전송이나 크래시 복구 중에 강제 종료하면 데이터가 손상될 수 있습니다. 그곳에서 journalctl -fu mariadb로 진행 상황을 확인한 뒤 다시 실행하십시오. 진행이 없으면 먼저 systemctl stop mariadb로 중지하십시오.',
   },
   GaleraUnseen: {
     en: '{host} could not be looked at ({why}); it may be alive, or ahead of the others. Make it reachable. Only if you have seen with your own eyes that it is powered off: --override GaleraUnseen:{host}; commits that only {host} holds are then lost.',
@@ -189,6 +197,34 @@ export const recoverGaleraMessages = defineMessages({
   GaleraNothingToLead: {
     en: 'No database node holds data that a cluster could start from. A first cluster is made by setup (start --phase 2), which sees that really everybody is empty.',
     ko: '클러스터를 시작할 데이터가 있는 데이터베이스 노드가 없습니다. 첫 클러스터는 setup(start --phase 2)이 모두 비어 있음을 확인하고 만듭니다.',
+  },
+  GaleraDataNotRead: {
+    en: 'The database on {host} could not be read ({why}). It may hold the data of the cluster. Restore the connection to {host}, then run this again.',
+    ko: '{host}의 데이터베이스를 읽을 수 없습니다({why}). 클러스터의 데이터가 그곳에 있을 수 있습니다. {host} 연결을 복구한 뒤 다시 실행하십시오.',
+  },
+  GaleraNoPosition: {
+    en: 'No database node can start the cluster: the recovery of the data failed on {names}. Read /run/hpcha/galera/recovery.log there and repair the cause. Then delete /run/hpcha/galera/recovered there and run this again.',
+    ko: '클러스터를 시작할 수 있는 데이터베이스 노드가 없습니다. {names}에서 데이터 복구에 실패했습니다. 그곳의 /run/hpcha/galera/recovery.log를 확인해 원인을 해결한 뒤 /run/hpcha/galera/recovered를 삭제하고 다시 실행하십시오.',
+  },
+  GaleraRecoveryDisabled: {
+    en: 'The automatic recovery of Galera is turned off (database.auto_recovery). Run bootstrap-galera.',
+    ko: 'Galera 자동 복구가 꺼져 있습니다(database.auto_recovery). bootstrap-galera를 실행하십시오.',
+  },
+  GaleraStoppedOnPurpose: {
+    en: 'MariaDB on {host} is stopped or masked ({state}). The automatic recovery does not undo that. Run start, maintenance off or bootstrap-galera.',
+    ko: '{host}의 MariaDB가 중지 또는 마스크되어 있습니다({state}). 자동 복구는 이를 되돌리지 않습니다. start, maintenance off 또는 bootstrap-galera를 실행하십시오.',
+  },
+  GaleraRecoveryDeferred: {
+    en: 'The automatic recovery of Galera waits: {why}.',
+    ko: 'Galera 자동 복구가 대기 중입니다: {why}.',
+  },
+  GaleraPositionUnproven: {
+    en: '{host} has no database position, so it cannot be proven that {candidate} holds every commit. Check that /var/lib/mysql is mounted on {host}, then run bootstrap-galera.',
+    ko: '{host}에 데이터베이스 seqno가 없어 {candidate}에 모든 커밋이 있는지 증명할 수 없습니다. {host}에 /var/lib/mysql이 마운트되어 있는지 확인한 뒤 bootstrap-galera를 실행하십시오.',
+  },
+  GaleraSecondCandidate: {
+    en: 'The automatic bootstrap from {first} did not finish, and {host} would be a second candidate. Read journalctl -u mariadb on {first}, then run bootstrap-galera.',
+    ko: '{first}에서의 자동 부트스트랩이 끝나지 않았으며 {host}은(는) 두 번째 후보가 됩니다. {first}에서 journalctl -u mariadb를 확인한 뒤 bootstrap-galera를 실행하십시오.',
   },
   GaleraHistoriesApart: {
     en: 'The databases have different histories ({sides}): whoever joins the other loses its own. A person has to choose which one lives: resolve-split-brain --keep UUID.',

@@ -126,8 +126,8 @@ export const operateStorageMessages = defineMessages({
     ko: '{host}을(를) 확인할 수 없습니다({why}). 또 다른 쪽일 수 있습니다. 선택하기 전에 접속 가능하게 하십시오. 전원이 꺼진 것을 직접 확인한 경우에만 --override GaleraSplitUnseen:{host}을(를) 쓰십시오.',
   },
   GaleraNotSplit: {
-    en: 'There is nothing to choose: the databases that were seen make {count} side. Use bootstrap-galera or start.',
-    ko: '확인된 데이터베이스가 {count}개 쪽뿐이라 고를 것이 없습니다. bootstrap-galera 또는 start를 쓰십시오.',
+    en: 'The databases that were read show no split brain (sides: {count}). If no server is Primary, run bootstrap-galera.',
+    ko: '확인된 데이터베이스에는 스플릿 브레인이 없습니다(그룹 수: {count}). Primary인 서버가 없으면 bootstrap-galera를 실행하십시오.',
   },
   GaleraChooseHistory: {
     en: 'Somebody has to choose which side lives: --keep with one of its controllers, or with the first characters (at least 4) of its history if no other side has the same. The sides: {histories}. Stop the writers first; the table shows who serves and how far each side is.',

@@ -23,6 +23,14 @@ export const galeraRules: Messages = {
     en: 'No server answers SQL and at least one controller could not be seen: unknown, never "all down".',
     ko: 'SQL 응답이 없고 확인하지 못한 컨트롤러가 있으면 확인 불가(모두 중지로 판정하지 않음).',
   },
+  GaleraWaitsForPrimary: {
+    en: 'Every database controller was read. No server answers SQL, and the start of at least one has not finished: critical.',
+    ko: '모든 데이터베이스 컨트롤러를 확인했으나 SQL에 응답하는 서버가 없고, 시작이 끝나지 않은 서버가 하나 이상 있으면 심각.',
+  },
+  GaleraMembersMissing: {
+    en: 'No reachable server is Primary, and the other database controllers are unreachable for their peers too: critical. The remedy contains the overrides for those controllers.',
+    ko: '접속 가능한 서버 중 Primary가 없고 나머지 데이터베이스 컨트롤러에는 피어도 접속할 수 없으면 심각. 조치 명령에는 해당 컨트롤러의 --override가 포함됨.',
+  },
   GaleraPartitionMinority: {
     en: 'A server speaks and is not in the Primary component that others form: critical. One that the others voted out (Inconsistent) comes back only by a new start, which takes their data: maintenance on, then off. That is offered while all others are Synced in one Primary component and it holds no position or history that they lack.',
     ko: '응답하는 서버가 다른 서버들의 Primary 컴포넌트에 속하지 않으면 심각. 다른 서버들의 투표로 제외된 서버(Inconsistent)는 다시 시작해 데이터를 새로 받아야만 돌아옴: maintenance on 다음 off. 나머지가 모두 하나의 Primary 컴포넌트에서 Synced이고 이 서버에만 있는 위치나 이력이 없을 때만 제시.',

@@ -9,12 +9,12 @@ import {t} from '../../text/phrases.ts';
 import {isLocalAddress} from '../../transport/local-link.ts';
 
 /** Rejects with HpchaError `config` where there is none or it cannot be read. */
-export async function publicConfig(path = publicConfigPath): Promise<ClusterConfig> {
+export async function publicConfig(path = publicConfigPath, phase = 6): Promise<ClusterConfig> {
   try {
     return readPublicConfig(await readFile(path, 'utf8'), path);
   } catch (thrown) {
     if (thrown instanceof HpchaError) throw thrown;
-    const hint = 'hpcha-tui start --phase 6 writes it';
+    const hint = `hpcha-tui start --phase ${phase} writes it`;
     throw new HpchaError({code: 'config', where: path, what: t('it cannot be read'), hint, cause: thrown});
   }
 }
@@ -34,12 +34,12 @@ export function localController(config: ClusterConfig): ControllerConfig {
 export const peerKeyPath = '/etc/hpcha/web/secrets/peer_key';
 
 /** Rejects with HpchaError `config` where there is none, or one that is too short to be one. */
-export async function readPeerKey(path = peerKeyPath): Promise<Secret> {
+export async function readPeerKey(path = peerKeyPath, phase = 6): Promise<Secret> {
   let text: string;
   try {
     text = (await readFile(path, 'utf8')).trim();
   } catch (cause) {
-    const hint = 'hpcha-tui start --phase 6 makes it';
+    const hint = `hpcha-tui start --phase ${phase} makes it`;
     throw new HpchaError({code: 'config', where: path, what: t('it cannot be read'), hint, cause});
   }
   if (Buffer.from(text, 'base64url').length < 32)

@@ -5,7 +5,9 @@ import type {Socket} from 'node:net';
 import type {Duplex, Writable} from 'node:stream';
 import {createSecureContext, TLSSocket} from 'node:tls';
 import * as z from 'zod';
+import type {ControllerConfig} from '../../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {Secret} from '../../../core/secret.ts';
 import type {ExecRequest, Link} from '../../../transport/link.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
 import {
@@ -222,7 +224,15 @@ const handshakeMs = 15_000;
 /** Resolves to 0 when the peer has gone, 77 where it has not the key. */
 export async function runPeerHelper(): Promise<number> {
   const [config, key] = await Promise.all([publicConfig(), readPeerKey()]);
-  const controller = localController(config);
+  return serveStdioPeer(localController(config), key, async (token) => void (await verifyOperator(token)));
+}
+
+/** Serves the connection that systemd has accepted. Rejects with `refused` where the other side does not have the key. */
+export async function serveStdioPeer(
+  controller: ControllerConfig,
+  key: Secret,
+  admit: (token: string) => Promise<void>,
+): Promise<number> {
   const secured = securePeer(stdioStream(), peerPsk(key));
   try {
     await once(secured, 'secure', {signal: AbortSignal.timeout(handshakeMs)});
@@ -233,7 +243,7 @@ export async function runPeerHelper(): Promise<number> {
   }
   const link = new LocalLink(controller.hostname, controller.ip_address);
   try {
-    await servePeer(secured, link, async (token) => void (await verifyOperator(token)));
+    await servePeer(secured, link, admit);
     return 0;
   } finally {
     await link.close();

@@ -1,0 +1,82 @@
+// The plans that the controllers run without an operator: those of bootstrap-galera, for the undisputed rows only.
+
+import {decideAutomatically, deferred} from '../../cluster/galera-bootstrap/automatic.ts';
+import {bootstrapCase, galeraFinding} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {Finding} from '../../core/finding.ts';
+import {automaticRecoveryAction, candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {act, inOrder, type Part, part} from '../compose.ts';
+import {pastObjections} from '../past-runs.ts';
+import {shellProgram} from '../step.ts';
+import {type Decided, evidenceTable, planDecision} from './bootstrap-galera.ts';
+
+/** `bootstrap-galera` takes several runs, and releases the lock while the operator reads the next plan. */
+const operatorPauseMs = 60_000;
+const retry = {firstMs: 15_000, longestMs: 600_000, forgetAfterMs: 3_600_000} as const;
+
+export function planAutomaticRecovery(context: ActionContext<object>): PlanResult {
+  const {snapshot, config} = context;
+  if (!config.database.auto_recovery)
+    return {kind: 'refusal', findings: [galeraFinding('GaleraRecoveryDisabled', 'cluster', {})]};
+  const given = bootstrapCase(snapshot, config, []);
+  const decision = decideAutomatically(given);
+  if (decision.kind === 'refuse') return {kind: 'refusal', findings: decision.findings, evidence: evidenceTable(given)};
+  const objections = [...operatorObjections(context, decision), ...retryObjections(context)];
+  if (objections.length > 0) return {kind: 'refusal', findings: objections, evidence: evidenceTable(given)};
+  const result = planDecision(decision, given, config);
+  const whole = inOrder(recordIntent(decision, given.hosts), result.plan);
+  return {...result, plan: {...result.plan, ...whole, action: automaticRecoveryAction}};
+}
+
+function operatorObjections(
+  {snapshot, config, past = []}: ActionContext<object>,
+  decision: Decided,
+): readonly Finding[] {
+  const unresolved = pastObjections({action: 'bootstrap-galera', input: {}, config, past, now: snapshot.at});
+  // The operator's console has a clock of its own, which may be ahead of this one.
+  const recent = past.findLast(
+    ({action, at}) => action === 'bootstrap-galera' && Math.abs(snapshot.at - at) < operatorPauseMs,
+  );
+  if (recent === undefined || decision.kind === 'join') return unresolved;
+  return [...unresolved, deferred(t('{operator} has just run bootstrap-galera', {operator: recent.operator}))];
+}
+
+/** The pause doubles with each failure, so that a server that cannot start does not fill the audit log. */
+function retryObjections({snapshot, past = []}: ActionContext<object>): readonly Finding[] {
+  const failures = past.filter(
+    ({action, result, touched, at}) =>
+      action === automaticRecoveryAction &&
+      result !== 'done' &&
+      touched &&
+      Math.abs(snapshot.at - at) < retry.forgetAfterMs,
+  );
+  const last = failures.at(-1);
+  if (last === undefined) return [];
+  const pauseMs = Math.min(retry.longestMs, retry.firstMs * 2 ** (failures.length - 1));
+  if (Math.abs(snapshot.at - last.at) >= pauseMs) return [];
+  return [deferred(t('run {run} failed less than {seconds} s ago', {run: last.runId, seconds: pauseMs / 1000}))];
+}
+
+/** Written before anything is stopped or started, so that the next attempt can tell what an interrupted one has left. */
+function recordIntent(decision: Decided, hosts: readonly HostName[]): Part {
+  const title = t('record what the automatic recovery is about to do');
+  const record = (on: readonly HostName[], ...candidate: readonly HostName[]): Part => {
+    const operation = act(shellProgram('mariadb/record-intent', heldFile, candidateDirectory, ...candidate));
+    return part(
+      'galera-intent',
+      title,
+      on.map((host) => ({on: host, title, operation})),
+    );
+  };
+  switch (decision.kind) {
+    case 'stop':
+      return record(decision.on);
+    case 'bootstrap':
+      return record(hosts, decision.on);
+    default:
+      return inOrder();
+  }
+}

@@ -1,0 +1,115 @@
+// Installs the automatic recovery of Galera, or turns it off (docs/database-recovery.md).
+
+import {controllersOf} from '../../config/order.ts';
+import {publicConfigText} from '../../config/public-config.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {
+  heldFile,
+  recoveryConfigFile,
+  recoveryKeyFile,
+  recoveryPeerPort,
+  recoverySettingsDirectory,
+  recoveryStateDirectory,
+  runInProgressFile,
+} from '../../core/galera-recovery.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {programStep} from '../program-step.ts';
+import {render, text} from '../render.ts';
+import {check, step} from '../step.ts';
+import {directory, filesStep, type RootFile} from '../web/deploy-files.ts';
+import {program, scripts, system} from '../web/paths.ts';
+
+export const recoveryStage: Stage = {
+  id: 'mariadb-recovery',
+  title: t('set up the automatic recovery of Galera'),
+  mode: 'parallel',
+};
+
+const stage = recoveryStage.id;
+const watch = {unit: 'hpcha-galera-recovery.service', mark: 'hpcha-galera-recovery'} as const;
+const peer = {unit: 'hpcha-galera-peer.socket', mark: 'hpcha-galera-peer'} as const;
+/** How long each further database controller leaves a total outage to the ones before it. */
+const standbySecondsPerRank = 180;
+const watchScript = `${scripts}/galera-recovery-watch`;
+
+/** Every controller accepts the recovery's Runner, because the cluster lock and the audit log are on all of them. */
+export function recoverySteps(config: ClusterConfig): readonly Step[] {
+  return config.nodes.controllers.flatMap((controller) => {
+    const on = controller.hostname;
+    if (!config.database.auto_recovery) return [disableStep(on, watch.unit), disableStep(on, peer.unit)];
+    return [
+      programStep(stage, on, config),
+      directory(stage, on, recoverySettingsDirectory, '0700'),
+      directory(stage, on, recoveryStateDirectory, '0700'),
+      filesStep(stage, on, t('write the settings and units of the automatic recovery'), [
+        ...peerFiles(controller, config),
+        ...(controller.services.mariadb ? watchFiles(controller, config) : []),
+      ]),
+      ...enableSteps(on, peer),
+      ...(controller.services.mariadb ? enableSteps(on, watch) : [disableStep(on, watch.unit)]),
+    ];
+  });
+}
+
+function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): readonly RootFile[] {
+  // The recovery never contacts a compute node, and adding one should not rewrite this file.
+  const controllersOnly = {...config, nodes: {...config.nodes, compute_nodes: []}};
+  const socket = render('mariadb/recovery-peer.socket', {address: ip_address, port: recoveryPeerPort});
+  return [
+    {path: recoveryConfigFile, content: [publicConfigText(controllersOnly)], mode: '0600', marks: []},
+    {path: recoveryKeyFile, content: text`${{secret: 'generated.galera_recovery'}}`, mode: '0600', marks: []},
+    {path: `${system}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
+    {
+      path: `${system}/hpcha-galera-peer@.service`,
+      content: render('mariadb/recovery-peer.service', {program}),
+      mode: '0644',
+      marks: [],
+    },
+  ];
+}
+
+function watchFiles(controller: ControllerConfig, config: ClusterConfig): readonly RootFile[] {
+  const servers = controllersOf(config, 'mariadb');
+  const peers = servers
+    .filter((each) => each !== controller)
+    .map(({ip_address}) => ip_address)
+    .join(' ');
+  const standbySeconds = standbySecondsPerRank * servers.indexOf(controller);
+  const script = render('mariadb/recovery-watch.sh', {program, heldFile, runInProgressFile, peers, standbySeconds});
+  const service = render('mariadb/recovery-watch.service', {script: watchScript});
+  return [
+    {path: watchScript, content: script, mode: '0755', marks: [watch.mark]},
+    {path: `${system}/${watch.unit}`, content: service, mode: '0644', marks: [watch.mark]},
+  ];
+}
+
+function enableSteps(on: HostName, {unit, mark}: typeof watch | typeof peer): readonly Step[] {
+  const after = [check('unit-active', {unit})];
+  return [
+    step({
+      stage,
+      on,
+      title: t('start {unit}', {unit}),
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+      after,
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart {unit} if its files have changed', {unit}),
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+      after,
+    }),
+  ];
+}
+
+function disableStep(on: HostName, unit: string): Step {
+  return step({
+    stage,
+    on,
+    title: t('stop {unit}', {unit}),
+    operation: {kind: 'unit', unit, state: 'stopped', enabled: false},
+  });
+}

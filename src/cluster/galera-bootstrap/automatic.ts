@@ -1,0 +1,91 @@
+// The part of the bootstrap table that the controllers carry out without an operator (docs/database-recovery.md).
+// It never decides anything that `decideBootstrap` does not. It only holds decisions back.
+
+import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {type BootstrapDecision, decideBootstrap} from './decide.ts';
+import {type BootstrapCase, galeraFinding, positionOf, type SeenNode} from './evidence.ts';
+
+/** Servers that boot a few seconds apart may still restore their component, which is faster than a bootstrap. */
+const restoreWindowSeconds = 15;
+
+export function decideAutomatically(evidence: BootstrapCase): BootstrapDecision {
+  // No operator is there to attest anything.
+  const given = {...evidence, overrides: []};
+  const decision = decideBootstrap(given);
+  if (decision.kind === 'refuse') return decision;
+  const stopped = given.seen.filter((node) => isStoppedOnPurpose(node, given));
+  const objections = given.seen.flatMap(({host}) => markObjections(host, given));
+  if (decision.kind === 'join') {
+    // A server that is in maintenance does not keep another one from joining the Primary component.
+    const missing = decision.missing.filter((host) => !stopped.some((node) => node.host === host));
+    if (missing.length > 0 && objections.length === 0) return {...decision, missing};
+  }
+  const findings = [...objections, ...stopped.map(stoppedFinding), ...decisionObjections(decision, given)];
+  return findings.length === 0 ? decision : {kind: 'refuse', row: decision.row, findings};
+}
+
+/**
+ * systemd keeps the intent. A server that should run and could not start is `failed`. One that was told to stop is `inactive`, and
+ * `maintenance on` masks it.
+ */
+function isStoppedOnPurpose({host, facts: {unit}}: SeenNode, {recovery}: BootstrapCase): boolean {
+  const isStopped = ['inactive', 'deactivating'].includes(unit.active) || unit.enabled.startsWith('masked');
+  return isStopped && recovery[host]?.automatic?.isHeld !== true;
+}
+
+function stoppedFinding({host, facts: {unit}}: SeenNode): Finding {
+  return galeraFinding('GaleraStoppedOnPurpose', host, {state: `${unit.active}, ${unit.enabled}`});
+}
+
+function markObjections(host: HostName, {recovery}: BootstrapCase): readonly Finding[] {
+  const marks = recovery[host]?.automatic;
+  if (marks === undefined) return [deferred(t('the recovery state of {host} could not be read', {host}))];
+  return marks.hasUnfinishedWork ? [deferred(t('an upgrade or a restore is not finished on {host}', {host}))] : [];
+}
+
+function decisionObjections(decision: BootstrapDecision, given: BootstrapCase): readonly Finding[] {
+  switch (decision.kind) {
+    case 'await-start':
+      return [stillStarting(decision.on)];
+    case 'stop': {
+      const isYoung = (host: HostName): boolean => (given.recovery[host]?.serverAgeSeconds ?? 0) < restoreWindowSeconds;
+      const young = decision.on.filter(isYoung);
+      return young.length === 0 ? [] : [stillStarting(young)];
+    }
+    case 'bootstrap':
+      return [...withoutPosition(decision.on, [], given), ...secondCandidate(decision.on, given)];
+    case 'pc-bootstrap':
+      return [...withoutPosition(decision.on, decision.members, given), ...secondCandidate(decision.on, given)];
+    default:
+      return [];
+  }
+}
+
+/** An empty data directory may be a disk that failed to mount, and that disk may hold the newest commits. */
+function withoutPosition(candidate: HostName, running: readonly HostName[], given: BootstrapCase): readonly Finding[] {
+  const empty = given.seen
+    .filter((node) => !running.includes(node.host) && positionOf(node, given.recovery[node.host]).kind !== 'known')
+    .map(({host}) => host);
+  return [...given.bare, ...empty].map((host) => galeraFinding('GaleraPositionUnproven', host, {candidate}));
+}
+
+/** Every server forgets the candidate when it starts. So a record that all of them still have belongs to a bootstrap that failed. */
+function secondCandidate(candidate: HostName, {hosts, recovery}: BootstrapCase): readonly Finding[] {
+  const recorded = new Set(hosts.map((host) => recovery[host]?.automatic?.candidate ?? null));
+  const [first = null] = recorded;
+  if (recorded.size > 1 || first === null || first === candidate) return [];
+  return [galeraFinding('GaleraSecondCandidate', candidate, {first})];
+}
+
+function stillStarting(hosts: readonly HostName[]): Finding {
+  return deferred(
+    t('MariaDB on {hosts} has just started and may still find a Primary component', {hosts: hosts.join(', ')}),
+  );
+}
+
+export function deferred(why: Text): Finding {
+  return galeraFinding('GaleraRecoveryDeferred', 'cluster', {why});
+}

@@ -1,0 +1,11 @@
+// The command line that brings a Galera without a Primary component back, as `status` and `start` print it.
+
+import {caseOf, type GaleraEvidence, unseenFindings} from './evidence.ts';
+
+/** `bootstrap-galera`, with each override that it needs for the controllers that were not seen. */
+export function recoveryCommand(evidence: readonly GaleraEvidence[]): string {
+  const overrides = unseenFindings(caseOf(evidence, '')).map(({code, where}) =>
+    where === 'cluster' ? `--override ${code}` : `--override ${code}:${where}`,
+  );
+  return ['bootstrap-galera', ...overrides].join(' ');
+}

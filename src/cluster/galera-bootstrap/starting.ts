@@ -1,0 +1,62 @@
+// Row B3 of docs/services.md#galera-bootstrap: no server is Primary, and some run without answering SQL.
+
+import {applyOverrides} from '../../core/finding.ts';
+import {t} from '../../text/phrases.ts';
+import type {BootstrapDecision} from './decide.ts';
+import {
+  type BootstrapCase,
+  galeraFinding,
+  isStarting,
+  isUp,
+  type SeenNode,
+  stateOf,
+  unseenFindings,
+} from './evidence.ts';
+
+/** A server without a saved view gives up after 30 s (pc.wait_prim_timeout). Servers with the same view meet within seconds. */
+export const startWindowSeconds = 60;
+
+/** A server in a state transfer, or one that hangs after its start, is never stopped: that could cost its data. */
+export function decideStarting(given: BootstrapCase): BootstrapDecision | undefined {
+  const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
+  if (busy.length === 0) return undefined;
+  const {blockers} = applyOverrides(unseenFindings(given), given.overrides);
+  const undecided = busy.filter((node) => !waitsInVain(node, given));
+  const stuck = undecided.filter((node) => !hasJustStarted(node, given));
+  if (blockers.length > 0 || stuck.length > 0) {
+    const findings = stuck.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
+    return {kind: 'refuse', row: 'B3', findings: [...findings, ...blockers]};
+  }
+  if (undecided.length > 0) return {kind: 'await-start', row: 'B3', on: undecided.map(({host}) => host)};
+  const on = busy.map(({host}) => host);
+  const why = t('{hosts} wait for members of their last component that do not come', {hosts: on.join(', ')});
+  const [view] = savedViewIds(given);
+  const waitedTogether = busy.length === given.hosts.length && view !== undefined;
+  return {kind: 'stop', row: 'B3', on, why, ...(waitedTogether ? {viewTried: view} : {})};
+}
+
+function hasJustStarted({host, facts}: SeenNode, {recovery}: BootstrapCase): boolean {
+  const age = recovery[host]?.serverAgeSeconds;
+  return isStarting(facts) && age !== undefined && age < startWindowSeconds;
+}
+
+/**
+ * A server that starts with a saved view waits for exactly the members of that view, without a time limit and before it opens its data
+ * (seen with Galera 26.4.23). Galera restores the component only if all of them are present and have saved the same view.
+ */
+function waitsInVain({host, facts}: SeenNode, given: BootstrapCase): boolean {
+  const {savedView, serverAgeSeconds = 0} = given.recovery[host] ?? {};
+  const savedMembers = savedView?.members.length ?? 0;
+  // `deactivating`: somebody has tried to stop it, and it ignores SIGTERM while it waits.
+  const isWaiting = facts.process === 'running' && ['activating', 'deactivating'].includes(facts.unit.active);
+  // An arbitrator that has lost its state comes back under a new identity, so the saved view may count more members than there are servers.
+  const running = given.seen.filter((other) => isUp(other.facts)).length;
+  const memberIsMissing = running < Math.max(given.hosts.length, savedMembers);
+  const viewsDiffer = savedViewIds(given).length > 1;
+  const isOverdue = serverAgeSeconds >= startWindowSeconds;
+  return isWaiting && savedMembers > 1 && (memberIsMissing || viewsDiffer || isOverdue);
+}
+
+function savedViewIds({seen, recovery}: BootstrapCase): readonly string[] {
+  return [...new Set(seen.flatMap(({host}) => recovery[host]?.savedView?.id ?? []))];
+}

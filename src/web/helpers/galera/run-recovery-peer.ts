@@ -1,0 +1,11 @@
+// `hpcha-tui helper galera-peer`: lets the automatic recovery of another controller read and change this one.
+
+import {serveStdioPeer} from '../peer/run-peer-helper.ts';
+import {localController} from '../this-controller.ts';
+import {readRecoverySettings} from './recovery-settings.ts';
+
+/** The TLS handshake with the recovery key is the only authentication: no operator is present whose token could be checked. */
+export async function runRecoveryPeer(): Promise<number> {
+  const {config, key} = await readRecoverySettings();
+  return serveStdioPeer(localController(config), key, () => Promise.resolve());
+}

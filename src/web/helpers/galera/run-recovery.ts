@@ -1,0 +1,135 @@
+// `hpcha-tui helper recover-galera`: one attempt of the automatic recovery. It plans and runs as `bootstrap-galera` does, with the
+// ordinary Runner, and reaches the other controllers through their `galera-peer` helpers. Its output goes to the systemd journal.
+
+import {open, rm} from 'node:fs/promises';
+import type {ClusterConfig} from '../../../config/schema.ts';
+import {
+  automaticOperator,
+  automaticRecoveryAction,
+  recoveryPeerPort,
+  recoveryStateDirectory,
+  runInProgressFile,
+} from '../../../core/galera-recovery.ts';
+import type {Plan} from '../../../core/plan.ts';
+import {foldRunEvent, noProgress} from '../../../core/run-event.ts';
+import {Secret} from '../../../core/secret.ts';
+import type {HostName} from '../../../core/service.ts';
+import {askAction} from '../../../operate/plan-action.ts';
+import {startRun} from '../../../operate/start-run.ts';
+import {systemClock} from '../../../runner/clock.ts';
+import {recordOrphan, releaseOrphan} from '../../../runner/lock/cluster-lock.ts';
+import {holders, holderText, seeLocks} from '../../../runner/lock/see-locks.ts';
+import {followJournal} from '../../../runner/record/journal.ts';
+import {stateDirectory} from '../../../runner/record/run-directory.ts';
+import {findingText} from '../../../text/findings.ts';
+import type {Transport} from '../../../transport/host.ts';
+import {openTransport} from '../../../transport/open-transport.ts';
+import type {PeerAccess} from '../../../transport/peer-link.ts';
+import {localController} from '../this-controller.ts';
+import {isAbandoned, isOwnLock} from './abandoned-lock.ts';
+import {readRecoverySettings} from './recovery-settings.ts';
+
+type Recovery = {
+  readonly config: ClusterConfig;
+  readonly host: HostName;
+  readonly peers: PeerAccess;
+  readonly transport: Transport;
+  readonly env: Readonly<Record<string, string | undefined>>;
+};
+
+const request = {action: automaticRecoveryAction, input: {}, overrides: []};
+/** The longest chain is: recover positions, stop the servers, recover their positions, bootstrap. */
+const mostRuns = 5;
+const planTimeoutMs = 90_000;
+
+/** Resolves to 0 when Galera was recovered, 1 when a run failed, 75 when the cluster is locked, and 77 when nothing may be done. */
+export async function runGaleraRecovery(): Promise<number> {
+  const {config, key} = await readRecoverySettings();
+  const host = localController(config).hostname;
+  const peers = {key, token: new Secret(automaticOperator), port: recoveryPeerPort};
+  const transport = openTransport(config, {secrets: new Map(), peers});
+  const env = {...process.env, HOME: '/root', XDG_STATE_HOME: recoveryStateDirectory};
+  try {
+    return await recover({config, host, peers, transport, env});
+  } finally {
+    await transport.close();
+  }
+}
+
+async function recover(recovery: Recovery): Promise<number> {
+  const {config, transport, env} = recovery;
+  for (let runs = 0; runs < mostRuns; runs += 1) {
+    const signal = AbortSignal.timeout(planTimeoutMs);
+    if (await isLocked(recovery, signal)) return 75;
+    const answer = await askAction(request, {config, transport, state: stateDirectory(env)}, signal);
+    if (answer.kind === 'refusal') {
+      for (const finding of answer.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
+      return 77;
+    }
+    if (!(await carryOut(answer.plan, recovery))) return 1;
+    if (answer.kind === 'plan') return (await isLocked(recovery, AbortSignal.timeout(planTimeoutMs))) ? 75 : 0;
+  }
+  log(`No decision after ${mostRuns} runs.`);
+  return 1;
+}
+
+/** Also releases a lock that an earlier attempt of this controller has abandoned. */
+async function isLocked({config, host, transport, env}: Recovery, signal: AbortSignal): Promise<boolean> {
+  const state = stateDirectory(env);
+  const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
+  const sights = await seeLocks(
+    connections.map(({inspector}) => inspector),
+    signal,
+  );
+  const found = holders(sights);
+  const isClear = sights.every(({seen}) => seen.kind !== 'lost') && !found.some((holder) => isOwnLock(holder, host));
+  if (isClear) await rm(runInProgressFile, {force: true});
+  let locked = false;
+  for (const holder of found) {
+    if (await isAbandoned(holder, host, state)) {
+      await releaseOrphan(holder, connections, signal);
+      await recordOrphan(holder, {cluster: config.cluster.name, state, env}, connections);
+      log(`Released the lock of an interrupted recovery: ${holderText(holder)}`);
+    } else {
+      log(`The cluster is locked: ${holderText(holder)}`);
+      locked = true;
+    }
+  }
+  return locked;
+}
+
+/** Resolves to whether the run succeeded. */
+async function carryOut(plan: Plan, {config, host, peers, env}: Recovery): Promise<boolean> {
+  await markRunInProgress();
+  const {runId} = await startRun({
+    loaded: {config, secrets: new Map()},
+    answers: new Map(),
+    request,
+    plan,
+    reason: 'database.auto_recovery',
+    actor: {user: automaticOperator, console: host},
+    peers,
+    env,
+  });
+  log(`Run ${runId}: ${plan.title}`);
+  let progress = noProgress;
+  for await (const followed of followJournal(stateDirectory(env), runId, systemClock, new AbortController().signal)) {
+    if (followed.kind === 'event') progress = foldRunEvent(progress, followed.event);
+  }
+  const {result = 'unknown', stop, account} = progress.finished ?? {};
+  log([`Run ${runId}: ${result}.`, stop?.what, account].filter((text) => text !== undefined).join(' '));
+  return result === 'done';
+}
+
+async function markRunInProgress(): Promise<void> {
+  const file = await open(runInProgressFile, 'w', 0o600);
+  try {
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+function log(line: string): void {
+  process.stdout.write(`${line}\n`);
+}
