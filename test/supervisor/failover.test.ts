@@ -146,8 +146,9 @@ test('a damaged pack is kept and replaced from a peer', async () => {
 test('a state that is damaged everywhere is replaced by an older one only on request, which reports the dropped jobs', async () => {
   const cluster = await serving();
   const {a, b, c, term, etcd} = cluster;
-  const older = await cluster.head();
   submit(a.live, 3);
+  await term.save();
+  const older = await cluster.head();
   saveJobState(a.live, 4);
   await term.save();
   await Promise.all([b, c].map(async (host) => replicateHead(host, await cluster.head())));
@@ -155,7 +156,7 @@ test('a state that is damaged everywhere is replaced by an older one only on req
   await expect(beginTerm(b)).rejects.toThrow('no reachable controller has an intact pack');
   cluster.expireLeases();
   await replaceHead(b, older);
-  expect((await beginTerm(b)).prepared.nextJobId).toBe(10_004);
+  expect((await beginTerm(b)).prepared).toMatchObject({nextJobId: 10_004, unsavedJobs: new Map()});
   expect((await readLostJobs(etcd)).map(({report}) => report)).toMatchObject([{cause: 'restore', jobs: [{id: 3}]}]);
 });
 

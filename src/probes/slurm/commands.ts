@@ -126,7 +126,10 @@ export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
 
 /** slurmctld writes this file once and never replaces it, so unlike the heartbeat it is never missing for a moment. */
 export function slurmStateMarkCommand(stateSaveLocation: string): ReadCommand {
-  return defineCommand('slurm-state-mark', ['ls', `${stateSaveLocation}/clustername`], {answers: [0, 2], timeoutMs: 2000});
+  return defineCommand('slurm-state-mark', ['ls', `${stateSaveLocation}/clustername`], {
+    answers: [0, 2],
+    timeoutMs: 2000,
+  });
 }
 
 /** Exit code 2: a service has published no status. Anybody may read the files. */

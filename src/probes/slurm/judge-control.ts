@@ -270,7 +270,11 @@ function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean
   // One whose slurmctld is stopped (maintenance: its mount is taken away too) looks at nothing.
   const without = view.hosts.some(
     ({facts}) =>
-      facts !== null && isRunning(facts.slurmctld) && facts.heartbeat === null && facts.heartbeatError === null && facts.hasState !== true,
+      facts !== null &&
+      isRunning(facts.slurmctld) &&
+      facts.heartbeat === null &&
+      facts.heartbeatError === null &&
+      facts.hasState !== true,
   );
   if (all.length > 0 && without) return true;
   // The last beat of one that is gone beside the first of its successor is a takeover, not a difference.

@@ -30,6 +30,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let saveError: string | null = null;
   let respondedAt = performance.now();
   let isHandoverRequested = false;
+  let isStopping = false;
   let confChangedAt = 0;
 
   async function repeat(duty: string, everyMs: number, work: () => Promise<void>): Promise<void> {
@@ -55,6 +56,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     }
   });
   void repeat('ping slurmctld', 3000, async () => {
+    if (isStopping) return;
     await daemon.ping();
     respondedAt = performance.now();
   });
@@ -109,6 +111,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
 
   try {
     const problem = await guard();
+    isStopping = true;
     report({role: 'stopping', problem});
     log(`stopping slurmctld: ${problem?.detail ?? 'requested by an operator'}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.

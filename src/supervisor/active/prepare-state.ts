@@ -64,7 +64,8 @@ async function prepareFrom(
   const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
   await writeFile(`${directory}/job_state`, withNextJobId(jobState, nextJobId));
 
-  const isUnsaved = (id: number): boolean => id >= saved && id < saved + jobIds.skipped;
+  // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported already.
+  const isUnsaved = (id: number): boolean => id >= source.nextJobId && id < source.nextJobId + jobIds.skipped;
   const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
   const unsavedJobs = await readJobs(packs, replicas.loadPack, isUnsaved);
   const accountedUntil = [...unsavedJobs.keys()].reduce((until, id) => Math.max(until, id + 1), source.nextJobId);

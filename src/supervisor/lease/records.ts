@@ -48,18 +48,18 @@ export async function nameSuccessor(etcd: Etcd, successor: string, seconds: numb
   return () => etcd.remove(successorKey);
 }
 
-/** One report for each ended term and reporting host. Writing it again replaces it. */
+/** One report for each ended term, cause and reporting host. Writing it again replaces it. */
 export function lostJobsPut(termId: string, report: LostJobsReport): Put {
-  return {key: `${lostJobsPrefix}${termId}/${report.host}`, value: JSON.stringify(report)};
+  return {key: `${lostJobsPrefix}${termId}/${report.cause}/${report.host}`, value: JSON.stringify(report)};
 }
 
 export async function writeLostJobs(etcd: Etcd, termId: string, report: LostJobsReport): Promise<void> {
   await etcd.transact([], [lostJobsPut(termId, report)], leasePrefix);
 }
 
-/** The reports that no operator has acknowledged, newest first. */
+/** The reports that no operator has acknowledged: those of restores before those of failovers, and then newest first. */
 export async function readLostJobs(etcd: Etcd): Promise<readonly {key: string; report: LostJobsReport}[]> {
   return (await etcd.list(lostJobsPrefix))
     .map(({key, value}): {key: string; report: LostJobsReport} => ({key, report: JSON.parse(value)}))
-    .toSorted((a, b) => b.report.at - a.report.at);
+    .toSorted((a, b) => b.report.cause.localeCompare(a.report.cause) || b.report.at - a.report.at);
 }

@@ -12,7 +12,8 @@ import {adjustReserve} from './disk-reserve.ts';
 import {replicateHead, scrubHead, settleTails} from './follow-head.ts';
 import {serveStore} from './server.ts';
 
-const maxPublishedReports = 20;
+/** Older reports of lost jobs are dropped. Their scripts stay on disk. */
+const maxReports = 20;
 const shutdownGraceMs = 10_000;
 
 export async function runStore(): Promise<number> {
@@ -52,7 +53,9 @@ export async function runStore(): Promise<number> {
     const readAt = Date.now();
     const {holder, head} = await readControlRecords(etcd);
     known = head === null ? null : {head, readAt};
-    const lostJobs = (await readLostJobs(etcd)).slice(0, maxPublishedReports).map(({report}) => report);
+    const reports = await readLostJobs(etcd);
+    for (const {key} of reports.slice(maxReports)) await etcd.remove(key);
+    const lostJobs = reports.slice(0, maxReports).map(({report}) => report);
     update({leaseHolder: holder?.host ?? null, head: head && summaryOf(head), lostJobs});
   }
 

@@ -2,6 +2,7 @@
 
 import {expect} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
+import {untilHolds} from './drills.ts';
 
 export const controllers = ['server1', 'server2', 'server3'];
 
@@ -20,14 +21,18 @@ export function slurmOn(lab: Lab) {
       found = hosts.filter((_, index) => results[index].stdout.includes('"role":"active"'));
       return found.length;
     };
-    await expect.poll(count, {timeout: 90_000, interval: 300}).toBe(1);
+    await untilHolds('one active slurmctld', async () => (await count()) === 1, 90_000);
     return found[0];
   }
+
+  const untilSucceeds = (host: string, command: string) =>
+    untilHolds(`${host}: ${command}`, async () => (await lab.ssh(host, command)).exitCode === 0, 90_000);
 
   const sbatch = (name: string) => `sbatch --parsable --job-name=${name} --output=/dev/null --chdir=/tmp`;
   return {
     on,
     active,
+    untilSucceeds,
     submitHeld: async (name: string, count: number) =>
       (
         await on(
@@ -43,18 +48,14 @@ export function slurmOn(lab: Lab) {
         'node001',
         `${sbatch(name)} --mem=10 --wrap 'echo $$ >/tmp/pid-$SLURM_JOB_ID; exec sleep 7200'`,
       );
-      await expect
-        .poll(async () => (await lab.ssh('node001', `test -s /tmp/pid-${id}`)).exitCode, {timeout: 60_000})
-        .toBe(0);
+      await untilSucceeds('node001', `test -s /tmp/pid-${id}`);
       const pid = await on('node001', `cat /tmp/pid-${id}`);
       return async () => expect(await on('node001', `kill -0 ${pid} && squeue -h -j ${id} -o %T`)).toBe('RUNNING');
     },
     /** A job has survived only if its script still runs. */
     async expectRuns(id: string) {
       await on('node001', `scontrol update JobId=${id} MinMemoryNode=10 && scontrol release ${id}`);
-      await expect
-        .poll(async () => (await lab.ssh('node001', `test -e /tmp/ran-${id}`)).exitCode, {timeout: 90_000})
-        .toBe(0);
+      await untilSucceeds('node001', `test -e /tmp/ran-${id}`);
     },
     /** Waits until a majority has a state that includes the job. */
     async untilSaved(id: string) {
