@@ -6,4 +6,5 @@ mkdir -p "$1"
 chown "$3:$4" "$1"
 chmod "0$2" "$1"
 if [ "$5" = yes ]; then chattr +i "$1"; fi
+sync "$1"
 

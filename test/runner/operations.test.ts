@@ -202,6 +202,7 @@ describe('unit', () => {
         'env SYSTEMD_OFFLINE=1 systemctl enable x',
         'systemctl daemon-reload',
         'systemctl start x',
+        'sync -f /etc/systemd/system',
       ],
     ]);
   });

@@ -91,11 +91,18 @@ export const unitKind: OperationKind<UnitOperation> = {
     }
     const changes = changesFor(wanted, seen);
     for (const change of changes) await carryOut(change, wanted, context, signal);
+    // systemctl does not sync its links, which lie in several directories. A power failure would undo the change.
+    if (changes.some((change) => appliesAtBoot(change, wanted)))
+      await mustRun(context, ['sync', '-f', '/etc/systemd/system'], signal);
     // What ran before has not read what its pending restart is for.
     const startedAll = changes.includes('start') && !runs(seen.unit) && !seen.members.some(runs);
     return startedAll ? {clears: wanted.clears ?? []} : {};
   },
 };
+
+function appliesAtBoot(change: Change, wanted: UnitOperation): boolean {
+  return change === 'mask' ? wanted.masked === 'persistent' : ['enable', 'disable', 'unmask'].includes(change);
+}
 
 async function see(wanted: UnitOperation, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
   const [unit, ...members] = await seeUnits([wanted.unit, ...(wanted.members ?? [])], inspector, signal);

@@ -33,6 +33,8 @@ export const userKind: OperationKind<UserOperation> = {
       const account = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
       await mustRun(context, ['useradd', ...system, ...uid, ...account, user.name], signal);
     }
+    // useradd and groupadd sync the new account files, but not the renames that put them in place.
+    await mustRun(context, ['sync', '/etc'], signal);
     return {};
   },
 };
