@@ -57,7 +57,7 @@ async function runEpisodes(
   const startJob = async () => {
     const job = await startLongJob(campaign);
     if ((await awaitStable(campaign, watch, READY_MS)) === undefined)
-      throw notHealthy(campaign, currentProblems(campaign, watch));
+      throw notHealthy(campaign, currentProblems(campaign, watch, job.startedAt));
     return job;
   };
   let job = await startJob();

@@ -3,7 +3,7 @@
 import {remedyCommand} from '../../core/finding.ts';
 import {allHosts, type Campaign, holdsWithin} from './campaign-context.ts';
 import {USER_OPERATIONS} from './checks/verdict.ts';
-import {acknowledged, type Recovery} from './history.ts';
+import type {OperationKind, Recovery} from './history.ts';
 import {loadKinds} from './load.ts';
 import {operate} from './operator.ts';
 import {isOk, problemsOf, type Status, type StatusWatch} from './status-watch.ts';
@@ -13,16 +13,23 @@ const AFTER_COMMAND_MS = 120_000;
 /** Longer than the services need to notice a fault, and than Slurm needs to save its state. */
 const STABLE_MS = 10_000;
 
-/** What keeps the cluster from counting as recovered: findings, and users' operations that have not worked lately. */
-export function currentProblems(campaign: Campaign, watch: StatusWatch): readonly string[] {
+/** An operation's timeout plus the pause before the next one. A loop that is silent for longer hangs. */
+const LONGEST_SILENCE_MS = 20_000;
+
+/** What keeps the cluster from counting as recovered: findings, and users' operations that have not worked since `since`. */
+export function currentProblems(campaign: Campaign, watch: StatusWatch, since: number): readonly string[] {
+  const {statuses, operations} = campaign.history;
   const status = watch.latest();
-  const since = Date.now() - STABLE_MS;
-  if (status === undefined || (campaign.history.statuses.at(-1)?.at ?? 0) < since) return ['status prints nothing'];
-  const recent = acknowledged(campaign.history, ...USER_OPERATIONS).filter(({start}) => start >= since);
+  const recently = Math.max(since, Date.now() - LONGEST_SILENCE_MS);
+  if (status === undefined || (statuses.at(-1)?.at ?? 0) < recently) return ['status prints nothing'];
+  const works = (host: string, kind: OperationKind): boolean => {
+    const last = operations.findLast((operation) => operation.host === host && operation.kind === kind);
+    return last?.acknowledged === true && last.start >= since && last.end >= recently;
+  };
   const failing = allHosts(campaign).flatMap((host) =>
-    USER_OPERATIONS.filter((kind) => loadKinds(campaign, host).includes(kind))
-      .filter((kind) => !recent.some((operation) => operation.host === host && operation.kind === kind))
-      .map((kind) => `${kind} operations fail on ${host}`),
+    USER_OPERATIONS.filter((kind) => loadKinds(campaign, host).includes(kind) && !works(host, kind)).map(
+      (kind) => `${kind} operations fail on ${host}`,
+    ),
   );
   const findings = problemsOf(status).map(({code, where, what}) => `${code} (${where}): ${what}`);
   return [...(isOk(status) ? [] : [`verdict ${status.verdict}`, ...findings]), ...failing];
@@ -34,9 +41,10 @@ export async function awaitStable(
   watch: StatusWatch,
   timeoutMs: number,
 ): Promise<number | undefined> {
-  let lastProblemAt = Date.now();
+  const start = Date.now();
+  let lastProblemAt = start;
   const isStable = (): boolean => {
-    if (currentProblems(campaign, watch).length > 0) lastProblemAt = Date.now();
+    if (currentProblems(campaign, watch, start).length > 0) lastProblemAt = Date.now();
     return Date.now() - lastProblemAt >= STABLE_MS;
   };
   return (await holdsWithin(campaign, timeoutMs + STABLE_MS, isStable)) ? lastProblemAt : undefined;
@@ -65,7 +73,7 @@ export async function awaitRecovery(
   }
   const command = words === undefined ? {} : {command: `hpcha-tui ${words.join(' ')}`};
   if (okSince !== undefined) return {episode, ...command, recovered: true, tookMs: okSince - start};
-  const problems = currentProblems(campaign, watch);
+  const problems = currentProblems(campaign, watch, start);
   return {
     episode,
     ...command,
