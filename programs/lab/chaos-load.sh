@@ -5,9 +5,10 @@ prefix=$1 directory=$2 job_log=$3 user=$4 own_slurmctld=$5; shift 5
 
 as_user() { setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
 
+# The time limit frees the CPU of a job whose end Slurm had not saved before a failover.
 submit() {
-  as_user timeout -k 1 15 sbatch --parsable --no-requeue --job-name "$1" --mem 16 --chdir / --output /dev/null $2 \
-    --wrap "echo $1 \$SLURM_JOB_ID \$(date +%s%3N) >> $job_log; sync $job_log"
+  as_user timeout -k 1 15 sbatch --parsable --no-requeue --job-name "$1" --mem 16 --time 2 $2 \
+    --chdir / --output /dev/null --wrap "echo $1 \$SLURM_JOB_ID \$(date +%s%3N) >> $job_log; sync $job_log"
 }
 
 operation() {

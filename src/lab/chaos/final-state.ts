@@ -8,6 +8,7 @@ import {
   failureOf,
   holdsWithin,
   JOB_LOG,
+  JOB_NAME_PREFIX,
   LOAD_USER,
 } from './campaign-context.ts';
 import {jobSample} from './checks/job-sample.ts';
@@ -62,6 +63,17 @@ async function readFiles(campaign: Campaign, host: string): Promise<ReadBack<str
   return {host, items: pairs.flatMap(([name = '', content]) => (name === content ? [name] : []))};
 }
 
+/** The long job and unfinished short jobs could otherwise occupy every CPU that the sample needs. */
+async function freeCpus(campaign: Campaign, queue: readonly QueuedJob[]): Promise<void> {
+  const ids = queue
+    .filter(({key}) => key.startsWith(JOB_NAME_PREFIX) && !key.includes('-held-job-'))
+    .filter(({state}) => state === 'RUNNING' || state === 'PENDING')
+    .map(({jobId}) => String(jobId));
+  if (ids.length === 0) return;
+  const outcome = await attemptOn(campaign, campaign.nodes[0], asUser(['scancel', '--quiet', ...ids]));
+  if (outcome.exitCode !== 0) campaign.log(`scancel: ${failureOf(outcome)}`);
+}
+
 async function runSample(campaign: Campaign, sample: readonly QueuedJob[]): Promise<void> {
   if (sample.length === 0) return;
   const ids = sample.map(({jobId}) => jobId).join(',');
@@ -79,6 +91,7 @@ async function runSample(campaign: Campaign, sample: readonly QueuedJob[]): Prom
 export async function readFinalState(campaign: Campaign, loadStoppedAt: number): Promise<FinalState> {
   const queue = await readQueue(campaign);
   const released = 'items' in queue ? jobSample(campaign.history, queue.items) : [];
+  if ('items' in queue) await freeCpus(campaign, queue.items);
   const [rows, files] = await Promise.all([
     Promise.all(campaign.controllers.map((host) => readRows(campaign, host))),
     Promise.all(allHosts(campaign).map((host) => readFiles(campaign, host))),

@@ -4,9 +4,9 @@ import {createRandom, type Random} from './random.ts';
 import {type Schedule, type Step, type Target, wait} from './schedule.ts';
 
 export function flappingLink(random: Random, host: Target): readonly Step[] {
-  return Array.from({length: 4}).flatMap((): readonly Step[] => [
-    {kind: 'link-down', host, during: [wait(random.between(40, 60) / 10)]},
-    wait(random.between(50, 70) / 10),
+  return Array.from({length: random.between(4, 7)}).flatMap((): readonly Step[] => [
+    {kind: 'link-down', host, during: [wait(random.between(48, 56) / 10)]},
+    wait(random.between(58, 66) / 10),
   ]);
 }
 
