@@ -174,7 +174,14 @@ export type ExecOperation = {
 export type VerifyOperation = {
   readonly kind: 'verify';
   readonly act: /** Must end with exit code 0. */
-    | {readonly via: 'exec'; readonly argv: Argv; readonly user?: string; readonly stdin?: string}
+    | {
+        readonly via: 'exec';
+        readonly argv: Argv;
+        readonly user?: string;
+        readonly stdin?: string;
+        /** Each line that it prints is shown as the step's progress. */
+        readonly showsProgress?: true;
+      }
     /** Error replies that match `tolerates` (a regular expression: READONLY, MOVED) are an answer: another instance has the key. */
     | {
         readonly via: 'redis';

@@ -59,7 +59,7 @@ export async function mustRun(
   context: ApplyContext,
   argv: Argv,
   signal: AbortSignal,
-  options: {readonly stdin?: string; readonly user?: string; readonly timeoutMs?: number} = {},
+  options: RunOptions & {readonly timeoutMs?: number} = {},
 ): Promise<Output> {
   const output = await context.writer.run(
     argv,
@@ -71,8 +71,11 @@ export async function mustRun(
   throw commandFailed(context.writer.host, argv, output);
 }
 
-function optional(options: {readonly stdin?: string; readonly user?: string}) {
+type RunOptions = {readonly stdin?: string; readonly user?: string; readonly onLine?: (line: string) => void};
+
+function optional(options: RunOptions) {
   return {
+    ...(options.onLine === undefined ? {} : {onLine: options.onLine}),
     ...(options.stdin === undefined ? {} : {stdin: options.stdin}),
     ...(options.user === undefined ? {} : {user: options.user}),
   };

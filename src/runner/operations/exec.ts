@@ -54,7 +54,12 @@ export const verifyKind: OperationKind<VerifyOperation> = {
 
   async apply({act}, context, signal) {
     if (act.via === 'redis') return verifyRedis(act, context, signal);
-    const output = await mustRun(context, act.argv, signal, act);
+    const output = await mustRun(
+      context,
+      act.argv,
+      signal,
+      act.showsProgress ? {...act, onLine: context.progress} : act,
+    );
     return {saw: lastLines(`${output.stdout}\n${output.stderr}`, 8)};
   },
 };
