@@ -138,6 +138,7 @@ function confHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript[
 const newer: ReadonlySet<string> = new Set([
   'gluster-index',
   'gluster-clients',
+  'gluster-repair-report',
   'ip-addresses',
   'keepalived-setup',
   'keepalived-conf',

@@ -4,7 +4,7 @@ import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
+import {type ProbeId, readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 
@@ -33,6 +33,14 @@ export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>):
     // Not the vantage of that look, which is another one each time: the same plan must come out twice.
     return {volume, askedOf: volume.bricks.find(({online}) => online)?.host ?? askedOf};
   }
+  const unreachable = Object.keys(snapshot.hosts.glusterfs).filter(
+    (host) => readingOf(snapshot, 'reach', host).kind === 'lost',
+  );
+  const isAnyReachable = Object.keys(snapshot.hosts.glusterfs).some(
+    (host) => readingOf(snapshot, 'reach', host).kind === 'seen',
+  );
+  if (reading.kind !== 'seen' && unreachable.length > 0 && !isAnyReachable)
+    return blocker('GlusterControllersUnreachable', 'cluster', {hosts: unreachable.join(', ')});
   const why =
     reading.kind === 'lost'
       ? reading.error.what

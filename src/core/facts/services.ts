@@ -116,7 +116,24 @@ export type GlusterFacts = {
   readonly brickLinks: readonly boolean[] | null;
   /** Age of the last success of the write check that a timer on the controller makes; null where there is none. */
   readonly writeCheckAgeSeconds: number | null;
+  /** The last report of the automatic repair; absent where it is not installed or has not run since the boot. */
+  readonly repair?: GlusterRepairFacts;
 };
+
+/** `skipped`: the mount or glusterd was not available, which has findings of its own. */
+export type GlusterRepairFacts =
+  | {readonly result: 'skipped'}
+  | {readonly result: 'failed'}
+  | {
+      readonly result: 'checked';
+      readonly ageSeconds: number;
+      /** Entries that answer EIO or differ between the bricks, and were not repaired. */
+      readonly unreadable: number;
+      /** Entries that have waited for five minutes, with all bricks connected, while nothing was healed. */
+      readonly stalled: number;
+      /** Versions that a repair replaced and kept. */
+      readonly kept: number;
+    };
 
 export type GlusterBrickFacts = {
   readonly host: HostName;

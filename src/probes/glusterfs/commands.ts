@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
+import {repairReportFile, uptimeFile} from './repair-report.ts';
 
 /** Renewed by the service that phase 1 installs, after each write check on the mount that succeeded. */
 export const writeCheckMark = '/run/hpcha/checks/gluster-write';
@@ -77,6 +78,11 @@ export function glusterWriteCheckCommand(): ReadCommand {
   return defineCommand('gluster-write-check', ['stat', '-c', '%Y %n', writeCheckMark, nowFile], {answers: [0, 1]});
 }
 
+/** The report of the automatic repair. Exit code 2: there is none. */
+export function glusterRepairReportCommand(): ReadCommand {
+  return defineCommand('gluster-repair-report', ['grep', '-Hs', '', repairReportFile, uptimeFile], {answers: [0, 2]});
+}
+
 /** Shape and options of every volume, as glusterd stores them. Only these keys: others of the file are secret. */
 export function glusterVolumeFilesCommand(): ReadCommand {
   const keys = '^(type|status|replica_count|arbiter_count|brick-[0-9]+|[a-z]+\\.[a-z.-]+)=';
@@ -115,6 +121,7 @@ export function glusterCommands(config: ClusterConfig): readonly ReadCommand[] {
     glusterIndexCommand(config),
     glusterClientsCommand(config),
     glusterWriteCheckCommand(),
+    glusterRepairReportCommand(),
     glusterVolumeFilesCommand(),
     glusterVolumeInfoCommand(),
     glusterVolumeStatusCommand(config),

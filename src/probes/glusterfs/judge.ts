@@ -32,6 +32,7 @@ import {
   partOf,
   quietLine,
 } from '../judge-kit.ts';
+import {repairFindings} from './judge-repair.ts';
 import {
   type BrickView,
   brickView,
@@ -233,7 +234,9 @@ export function judgeGluster(input: JudgeInput): JudgePart {
   const asked = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
   const brickReport = asked === null ? null : reportBricks(input, asked);
   const volume = brickReport?.volume ?? null;
-  const findings: Finding[] = deployed ? [...peerFindings(input), ...sharedFindings(input, brickReport)] : [];
+  const findings: Finding[] = deployed
+    ? [...peerFindings(input), ...sharedFindings(input, brickReport), ...repairFindings(input)]
+    : [];
   const bricks = brickView(input, volume);
   const cells: Record<HostName, Cell> = {};
   for (const {hostname} of input.config.nodes.controllers) {

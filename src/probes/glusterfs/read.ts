@@ -14,6 +14,7 @@ import {type Answers, answersOf, linesByFile, mustHave} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {type PoolView, parsePool} from './parse.ts';
+import {parseRepairReport} from './repair-report.ts';
 
 // Reads a controller's mounts, fstab, identity and Gluster processes.
 
@@ -205,6 +206,7 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
     );
     const peers = listed.map((peer) => ({...peer, hostname: canonical(known, peer.hostname, 'hostname')}));
     const options = fstabOptions(files.get('/etc/fstab') ?? [], config.storage.gluster.mount_point);
+    const repair = parseRepairReport(mustHave(answers, catalogue.glusterRepairReportCommand(), reader.host).stdout);
     return {
       unit,
       version: info.version,
@@ -223,6 +225,7 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
         catalogue.writeCheckMark,
         catalogue.nowFile,
       ),
+      ...(repair === undefined ? {} : {repair}),
     };
   },
 };
@@ -233,6 +236,7 @@ const localCommands = [
   catalogue.glusterProcessesCommand(),
   catalogue.glusterLinksCommand(),
   catalogue.glusterWriteCheckCommand(),
+  catalogue.glusterRepairReportCommand(),
 ];
 
 function signsOf(

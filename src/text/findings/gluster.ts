@@ -61,12 +61,28 @@ export const glusterMessages = defineMessages({
     ko: '{volume}의 항목 {count}개가 복구(heal) 대기 중입니다. 일부 복제본이 최신이 아닙니다',
   },
   GlusterHealUnknown: {
-    en: 'the heal state of {volume} is not known: a connected brick did not tell',
-    ko: '{volume}의 복구 상태를 알 수 없습니다. 연결된 브릭이 응답하지 않았습니다',
+    en: 'the heal state of {volume} is not known: the number of entries to heal could not be read from every online brick',
+    ko: '{volume}의 복구 상태를 알 수 없습니다. 일부 온라인 브릭에서 복구 대기 항목 수를 읽지 못했습니다',
   },
   GlusterSplitBrainFiles: {
     en: '{count} entries of {volume} are in split-brain on {host}: only a person can choose the right copy',
     ko: '{host}에서 {volume}의 항목 {count}개가 스플릿 브레인 상태입니다. 올바른 복제본은 사람이 선택해야 합니다',
+  },
+  GlusterEntriesUnreadable: {
+    en: 'entries of {volume} answer "Input/output error" or differ between the bricks ({count} found by {observer}). With all bricks online, heal-gluster repairs them or names the command for each',
+    ko: '{volume}의 항목이 "Input/output error"를 반환하거나 브릭마다 다릅니다({observer}에서 {count}개 발견). 모든 브릭이 온라인일 때 heal-gluster가 복구하거나 항목별 명령을 알려 줍니다',
+  },
+  GlusterHealStalled: {
+    en: 'the heal of {volume} has made no progress for 5 minutes although all bricks are connected (entries left: {count}). Run heal-gluster to list them',
+    ko: '모든 브릭이 연결되어 있지만 {volume}의 복구(heal)가 5분 동안 진행되지 않았습니다(남은 항목: {count}개). heal-gluster로 목록을 확인하십시오',
+  },
+  GlusterVersionsKept: {
+    en: 'repairs of the volume replaced versions of files and kept them in {path} (versions: {count}). Review them, then delete them',
+    ko: '볼륨 복구 중 교체된 파일 버전을 {path}에 보관했습니다({count}개). 검토한 뒤 삭제하십시오',
+  },
+  GlusterRepairNotWorking: {
+    en: 'the automatic repair of {volume} on {host} failed or has not finished a check for 15 minutes. On {host}, run: journalctl -u hpcha-gluster-repair',
+    ko: '{host}에서 {volume}의 자동 복구가 실패했거나 15분 동안 점검을 마치지 못했습니다. {host}에서 실행하십시오: journalctl -u hpcha-gluster-repair',
   },
   GlusterSelfHealDown: {
     en: 'the self-heal daemon of {host} does not run: copies there will not be repaired',
@@ -138,8 +154,12 @@ export const operateStorageMessages = defineMessages({
     ko: '남길 쪽에 서비스 중인 노드가 없습니다. 이후 bootstrap-galera를 실행하면 시작되고 나머지는 전체 사본을 받습니다.',
   },
   GlusterVolumeNotRead: {
-    en: 'The volume could not be looked at ({why}). Repair glusterd first: start --phase 1.',
-    ko: '볼륨을 확인할 수 없습니다({why}). 먼저 glusterd를 고치십시오: start --phase 1.',
+    en: 'The state of the volume could not be read ({why}). Run status to find the cause. If glusterd is stopped or the volume is not deployed, run start --phase 1.',
+    ko: '볼륨 상태를 읽을 수 없습니다({why}). status로 원인을 확인하십시오. glusterd가 중지되었거나 볼륨이 배포되지 않았다면 start --phase 1을 실행하십시오.',
+  },
+  GlusterControllersUnreachable: {
+    en: 'No Gluster controller is reachable ({hosts}), so the state of the volume is unknown. Check their power, the network and SSH, then run this command again.',
+    ko: '접속 가능한 Gluster 컨트롤러가 없어({hosts}) 볼륨 상태를 알 수 없습니다. 전원, 네트워크, SSH를 확인한 뒤 이 명령을 다시 실행하십시오.',
   },
   GlusterEntriesSplit: {
     en: '{count} entries on {host} are in split brain: no heal decides them. List them with "gluster volume heal {volume} info split-brain", then settle-gluster-entry --path PATH --keep HOST for each.',
@@ -153,7 +173,10 @@ export const operateStorageMessages = defineMessages({
     en: 'The brick on {host} is offline: its copy would be left out. Bring it back first (heal-gluster).',
     ko: '{host}의 브릭이 꺼져 있어 사본이 빠지게 됩니다. 먼저 복구하십시오(heal-gluster).',
   },
-  GlusterNothingSplit: {en: 'No entry of the volume is in split brain.', ko: '볼륨에 스플릿 브레인 항목이 없습니다.'},
+  GlusterNothingSplit: {
+    en: 'Gluster reports no entry in split brain and none that waits to be healed, and no controller reports an unreadable entry.',
+    ko: 'Gluster가 보고한 스플릿 브레인 항목이나 복구 대기 항목이 없고, 읽을 수 없는 항목을 보고한 컨트롤러도 없습니다.',
+  },
   GlusterBrickServes: {
     en: 'The brick {path} on {host} is online and serves: there is nothing to replace.',
     ko: '{host}의 브릭 {path}이(가) 정상 서비스 중이라 교체할 것이 없습니다.',

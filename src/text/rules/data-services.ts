@@ -177,6 +177,22 @@ export const glusterRules: Messages = {
     en: 'statfs on the mount failed or hung: critical.',
     ko: '마운트의 statfs가 실패하거나 멈추면 심각.',
   },
+  GlusterEntriesUnreadable: {
+    en: 'The automatic repair on a controller found entries that answer EIO or whose GFIDs differ, and could not repair them: critical.',
+    ko: '컨트롤러의 자동 복구가 EIO를 반환하거나 GFID가 서로 다른 항목을 발견했으나 복구하지 못하면 심각.',
+  },
+  GlusterHealStalled: {
+    en: 'With all bricks connected, entries have waited for 5 minutes and none was healed: warning.',
+    ko: '모든 브릭이 연결된 상태에서 항목이 5분 동안 대기하고 하나도 복구되지 않으면 경고.',
+  },
+  GlusterVersionsKept: {
+    en: 'The directory .hpcha/kept of the volume holds versions that a repair replaced: information.',
+    ko: '볼륨의 .hpcha/kept 디렉터리에 복구 중 교체된 버전이 있으면 정보.',
+  },
+  GlusterRepairNotWorking: {
+    en: 'The last pass of the automatic repair failed, or its report is older than 15 minutes: warning.',
+    ko: '자동 복구의 마지막 점검이 실패했거나 보고서가 15분보다 오래되면 경고.',
+  },
   GlusterWriteCheckStale: {
     en: "The controller's own write check last succeeded more than 35 s ago: warning; more than 70 s: critical.",
     ko: '쓰기 점검의 마지막 성공이 35초를 넘으면 경고, 70초를 넘으면 심각.',

@@ -36,6 +36,7 @@ function unchanging(look: ReadCommand, line: string): string {
   if (look.argv[0] === 'ps') return line.replace(/^\S+ /, '');
   // Whose first word is when the controller last wrote to its volume.
   if (look.name === 'gluster-write-check') return line.replace(/^\d+/, '#');
+  if (look.name === 'gluster-repair-report') return line.replace(/\d+/g, '#');
   if (look.argv[0] === 'date') return line.replace(/\d/g, '#');
   return /^\/proc\/(loadavg:|meminfo:|uptime:|self\/stat )/.test(line) ? line.replace(/\d+/g, '#') : line;
 }

@@ -1,0 +1,31 @@
+// Parses the report that the automatic repair leaves on each controller (programs/glusterfs/repair.sh).
+
+import type {GlusterRepairFacts} from '../../core/facts/services.ts';
+import {linesByFile} from '../read-kit.ts';
+
+export const repairReportFile = '/run/hpcha/checks/gluster-repair';
+
+/** The report is dated by the host's uptime, which does not jump when the clock is set. */
+export const uptimeFile = '/proc/uptime';
+
+/**
+ * Takes the output of `grep -H '' REPORT /proc/uptime`. Returns undefined where there is no report, as on a cluster
+ * that others built. A report that cannot be understood counts as a failed check, never as zero entries.
+ */
+export function parseRepairReport(text: string): GlusterRepairFacts | undefined {
+  const files = linesByFile(text);
+  const lines = files.get(repairReportFile);
+  if (lines === undefined) return undefined;
+  if (lines.includes('result=skipped')) return {result: 'skipped'};
+  const [writtenAt, unreadable, stalled, kept] = ['uptime', 'unreadable', 'stalled', 'kept'].map((key) =>
+    wholeNumber(lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1)),
+  );
+  const now = wholeNumber(files.get(uptimeFile)?.[0]?.split('.')[0]);
+  if (!lines.includes('result=checked') || now === undefined || writtenAt === undefined) return {result: 'failed'};
+  if (unreadable === undefined || stalled === undefined || kept === undefined) return {result: 'failed'};
+  return {result: 'checked', ageSeconds: Math.max(0, now - writtenAt), unreadable, stalled, kept};
+}
+
+function wholeNumber(text: string | undefined): number | undefined {
+  return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
