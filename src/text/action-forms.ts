@@ -41,8 +41,8 @@ const storageForms = [
     id: 'heal-gluster',
     title: {en: 'heal the volume', ko: '볼륨 치유'},
     explain: {
-      en: 'Starts bricks that lack a process, heals, and waits until nothing is pending.',
-      ko: '프로세스가 없는 브릭을 시작하고 치유하며, 남은 것이 없을 때까지 기다립니다.',
+      en: 'Starts stopped bricks, repairs entries that answer EIO, and waits while the heal makes progress.',
+      ko: '중지된 브릭을 시작하고 EIO를 반환하는 항목을 복구하며, 치유가 진행되는 동안 기다립니다.',
     },
     danger: 'safe',
     services: ['glusterfs'],
@@ -52,8 +52,8 @@ const storageForms = [
     id: 'settle-gluster-entry',
     title: {en: 'settle a split-brain entry', ko: '스플릿 브레인 항목 해결'},
     explain: {
-      en: 'Keeps one controller’s copy of an entry that is in split brain; the other copies are overwritten.',
-      ko: '스플릿 브레인 항목에서 한 컨트롤러의 사본을 남기고 나머지를 덮어씁니다.',
+      en: 'Keeps one controller’s copy of an entry that is in split brain; the other copies are saved, then overwritten.',
+      ko: '스플릿 브레인 항목에서 한 컨트롤러의 사본을 남기고 나머지는 보관한 뒤 덮어씁니다.',
     },
     danger: 'destructive',
     services: ['glusterfs'],

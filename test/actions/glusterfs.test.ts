@@ -104,6 +104,24 @@ describe('a new volume', () => {
     expect(stages.indexOf('glusterfs-nodes')).toBeGreaterThan(stages.indexOf('glusterfs-volume'));
   });
 
+  it('holds slurmd back on compute nodes, also on one that is a controller, without tying it to the mount', () => {
+    const dropIns = ({steps}: Plan) =>
+      steps.flatMap(({on, operation}) =>
+        operation.kind === 'file' && operation.path.endsWith('slurmd.service.d/hpcha-mounts.conf')
+          ? [{on, text: operation.content.join('')}]
+          : [],
+      );
+    expect(dropIns(made).map(({on}) => on)).toEqual(['node001']);
+    expect(dropIns(made)[0]?.text).not.toMatch(/^(Requires|BindsTo|PartOf)/m);
+    const compute_nodes = config.nodes.compute_nodes.map((node) => ({
+      ...node,
+      hostname: 'server2',
+      ip_address: '10.0.0.102',
+    }));
+    const both = {...config, nodes: {...config.nodes, compute_nodes}};
+    expect(dropIns(planOf(plan(bareSnapshot(both), both))).map(({on}) => on)).toEqual(['server2']);
+  });
+
   it('leaves out a compute node that was not seen', () => {
     const without = withReadings(bareSnapshot(config), 'survey', {node001: lost('it is off')});
     expect(planOf(plan(without, config)).steps.filter(({on}) => on === 'node001')).toEqual([]);

@@ -134,7 +134,11 @@ describe('heal-gluster', () => {
 
   it('starts what lacks a process before it heals, and waits until nothing is pending', () => {
     const plan = planOf(heal(withBricks({online: false, healPending: null})));
-    expect(stepTitles(plan.steps)).toEqual(['start the bricks of server1', 'heal what is pending']);
+    expect(stepTitles(plan.steps)).toEqual([
+      'start the bricks of server1',
+      'heal what is pending',
+      'confirm that nothing is left to heal',
+    ]);
     expect(plan.steps.at(-1)?.after).toMatchObject([{name: 'gluster-heal-zero'}]);
   });
 
@@ -147,6 +151,18 @@ describe('heal-gluster', () => {
     expect(asked(apart)).toHaveLength(3);
     const off = withReadings(apart, 'reach', {server3: lost('no answer')});
     expect(asked(off)).toEqual(['gluster-brick-known server1', 'gluster-brick-known server2']);
+  });
+
+  it('also repairs on a controller that reports unreadable entries', () => {
+    const repair = {result: 'checked', ageSeconds: 1, unreadable: 1, stalled: 0, kept: 0} as const;
+    const {steps} = planOf(heal(withReadings(withBricks(), 'glusterfs', {server3: seen({...gluster(), repair})})));
+    expect(steps.filter(({stage}) => stage === 'heal-run').map(({on}) => on)).toEqual(['server1', 'server3']);
+  });
+
+  it('blames the connection, not glusterd, when no controller is reachable', () => {
+    const unreachable = Object.fromEntries(hosts.map((host) => [host, lost('timed out')]));
+    const snapshot = withReadings(withReadings(bareSnapshot(config), 'reach', unreachable), 'glusterfs', unreachable);
+    expect(codesOf(heal(snapshot))).toEqual(['GlusterControllersUnreachable@cluster']);
   });
 
   it('does not heal over a split brain', () => {
@@ -168,6 +184,10 @@ describe('settle-gluster-entry', () => {
   it('names the brick as the volume has it, also where that is an address', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1, registeredAs: '10.0.0.101:/brick'}), 'server1'));
     expect(plan.steps[0]?.operation).toMatchObject({act: {argv: expect.arrayContaining(['10.0.0.101:/brick'])}});
+  });
+
+  it('accepts an entry that Gluster counts only as waiting to be healed', () => {
+    expect(settle(withBricks({healPending: 1}), 'server3').kind).toBe('plan');
   });
 
   it('names a copy that would be left out, and a controller without one', () => {

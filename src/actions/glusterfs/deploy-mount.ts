@@ -131,11 +131,11 @@ export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfi
   return [
     mountPointStep(stage, on, mount_point),
     mountStep(stage, on, config, {server: first, options: nodeMountOptions(others)}),
-    ...keeperSteps(stage, on, mount_point),
+    ...keeperSteps(stage, on, {mount: mount_point, alsoFailed: '', partOf: null}),
   ];
 }
 
-/** Not `nofail`: slurmd starts after the remote file systems, and with it that order would not hold. */
+/** Not `nofail`: services that start after the remote file systems would no longer wait for this one. */
 function nodeMountOptions(others: readonly HostName[]): string {
   return [
     'defaults',
@@ -145,18 +145,38 @@ function nodeMountOptions(others: readonly HostName[]): string {
   ].join(',');
 }
 
+/** On a controller the mount also fails to start when its wait for quorum gives up. */
+export function controllerKeeperSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const mount = config.storage.gluster.mount_point;
+  return keeperSteps(stage, on, {mount, alsoFailed: ` ${readyUnit}`, partOf: writeCheckUnit});
+}
+
+type Keeper = {
+  readonly mount: string;
+  /** Further units, each after a blank, whose failure means that the volume must be mounted again. */
+  readonly alsoFailed: string;
+  /** The unit with which it starts and stops; null if it always runs. */
+  readonly partOf: string | null;
+};
+
 /** After a power failure of everything the node may be up before any controller, and systemd tries a mount once. */
-function keeperSteps(stage: string, on: HostName, mount: string): readonly Step[] {
+function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, partOf}: Keeper): readonly Step[] {
   const owned = {owner: 'root', group: 'root', marks: [keeperMark]};
   const file = (title: Text, path: string, template: string, data: object, mode: string): Step =>
     step({stage, on, title, operation: {kind: 'file', path, content: render(template, data), mode, ...owned}});
   return [
-    file(t('write what keeps it mounted'), script, 'glusterfs/keep-mounted.sh', {mount, seconds: 10}, '0755'),
+    file(
+      t('write what keeps it mounted'),
+      script,
+      'glusterfs/keep-mounted.sh',
+      {mount, alsoFailed, seconds: 5},
+      '0755',
+    ),
     file(
       t('write the unit of what keeps it mounted'),
       `/etc/systemd/system/${keeperUnit}`,
       'glusterfs/keep-mounted.service',
-      {script},
+      {script, partOf},
       '0644',
     ),
     step({

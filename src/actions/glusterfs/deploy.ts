@@ -17,7 +17,9 @@ import {homeSteps} from '../host/deploy-site.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, packageStep, step} from '../step.ts';
-import {mountSteps, nodeMountSteps, writeCheckSteps} from './deploy-mount.ts';
+import {controllerKeeperSteps, mountSteps, nodeMountSteps, writeCheckSteps} from './deploy-mount.ts';
+import {repairSteps, storeGuardSteps} from './deploy-repair.ts';
+import {slurmdGateSteps} from './deploy-slurmd-gate.ts';
 import {
   brickOwners,
   brickSteps,
@@ -233,7 +235,12 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...controllers.flatMap(({hostname}) => [
         ...mountSteps(stages.mount.id, hostname, config),
         ...writeCheckSteps(stages.mount.id, hostname, snapshot, config),
+        ...controllerKeeperSteps(stages.mount.id, hostname, config),
+        ...repairSteps(stages.mount.id, hostname, config),
       ]),
+      ...controllers
+        .filter((controller) => config.nodes.compute_nodes.some((node) => isSameMachine(controller, node)))
+        .flatMap(({hostname}) => slurmdGateSteps(stages.mount.id, hostname, config)),
       ...homeSteps(stages.mount.id, first.hostname, config),
       ...plannedComputeNodes(snapshot, config)
         // A controller mounts it by its own glusterd already.
@@ -255,7 +262,11 @@ function healsByEntries(snapshot: Snapshot): VolumeStatus['granular'] {
 
 function nodeSteps(on: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const packages = distributionOn(snapshot, on)?.packages.glusterfsClient ?? [];
-  return [packageStep(stages.daemon.id, on, packages), ...nodeMountSteps(stages.nodes.id, on, config)];
+  return [
+    packageStep(stages.daemon.id, on, packages),
+    ...nodeMountSteps(stages.nodes.id, on, config),
+    ...slurmdGateSteps(stages.nodes.id, on, config),
+  ];
 }
 
 function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snapshot: Snapshot): readonly Step[] {
@@ -265,6 +276,7 @@ function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snap
   return [
     packageStep(stages.daemon.id, on, distribution.packages.glusterfs),
     ...(startsTooSoon(snapshot, on, distribution) ? [awaitAddressStep(on, address)] : []),
+    ...storeGuardSteps(stages.daemon.id, on),
     step({
       stage: stages.daemon.id,
       on,

@@ -1,18 +1,19 @@
-// heal-gluster: starts bricks and waits for the heal; settle-gluster-entry: decides what the heal cannot.
+// heal-gluster: starts bricks, repairs GFID mismatches and waits for the heal; settle-gluster-entry: decides what the heal cannot.
 
-import {programText} from '../../assets.ts';
 import {entryOf} from '../../cluster/glusterfs.ts';
 import type {Check} from '../../core/operation.ts';
-import type {PlanResult, Stage} from '../../core/plan.ts';
+import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
+import {repairCommand} from './repair-program.ts';
 import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
-const healScript = programText('glusterfs/heal.sh');
+/** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal even if nobody asks for one. */
+const stallSeconds = 120;
 
 /** Refused while entries are in split brain: no heal decides those. */
 export function planHeal(context: ActionContext<object>): PlanResult {
@@ -29,7 +30,8 @@ export function planHeal(context: ActionContext<object>): PlanResult {
   }
   const stages: readonly Stage[] = [
     {id: 'heal-bricks', title: t('start bricks that lack a process'), mode: 'parallel'},
-    {id: 'heal-run', title: t('heal'), mode: 'parallel'},
+    {id: 'heal-run', title: t('heal'), mode: 'rolling'},
+    {id: 'heal-confirm', title: t('confirm that nothing is left to heal'), mode: 'parallel'},
   ];
   const bricks = offline.map(({host}) => host).join(', ');
   const steps = [
@@ -49,17 +51,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
             timeoutMs: 120_000,
           }),
         ]),
-    step({
-      stage: 'heal-run',
-      on: askedOf,
-      title: t('heal what is pending'),
-      operation: {
-        kind: 'verify',
-        act: {via: 'exec', argv: ['sh', '-c', healScript, 'hpcha-heal', volume.name]},
-      },
-      after: [check('gluster-heal-zero', {volume: volume.name})],
-      timeoutMs: healTimeoutMs,
-    }),
+    ...healSteps(context, volume, askedOf),
   ];
   return {
     kind: 'plan',
@@ -70,12 +62,58 @@ export function planHeal(context: ActionContext<object>): PlanResult {
       target: context.config.cluster.name,
       stages: stages.filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
-      mayLose: t('Nothing: what a brick missed is copied to it from those that have it.'),
+      mayLose: t('Nothing. A version of a file that a repair replaces is kept in {path}.', {path: keptPath(context)}),
       notes: [],
       evidence: tableOf(volume),
       decidedBy: {offline: bricks},
     },
   };
+}
+
+/** The program fails when the heal stalls, so the last step only confirms its result with Gluster's own counts. */
+function healSteps(context: ActionContext<object>, volume: Volume, askedOf: HostName): readonly Step[] {
+  // Each controller knows the entries that answered EIO on its own mount.
+  const hosts = new Set([askedOf, ...hostsWithUnreadableEntries(context)]);
+  const argv = repairCommand('heal', context.config, String(stallSeconds));
+  return [
+    ...[...hosts].map((on) =>
+      step({
+        stage: 'heal-run',
+        on,
+        title: t('heal what is pending'),
+        operation: {kind: 'verify', act: {via: 'exec', argv, showsProgress: true}},
+        timeoutMs: healTimeoutMs,
+      }),
+    ),
+    step({
+      stage: 'heal-confirm',
+      on: askedOf,
+      title: t('confirm that nothing is left to heal'),
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+      after: [check('gluster-heal-zero', {volume: volume.name})],
+      timeoutMs: stallSeconds * 1000,
+    }),
+  ];
+}
+
+function hostsWithUnreadableEntries({
+  snapshot,
+  config,
+}: Pick<ActionContext<object>, 'snapshot' | 'config'>): readonly HostName[] {
+  return config.nodes.controllers.flatMap(({hostname}) => {
+    const report = seenValue(readingOf(snapshot, 'glusterfs', hostname))?.repair;
+    return report?.result === 'checked' && report.unreadable > 0 ? [hostname] : [];
+  });
+}
+
+/** Gluster counts a GFID mismatch as an entry to heal, or not at all, but not as a split brain. */
+function isUndisputed(context: ActionContext<object>, {bricks}: Volume): boolean {
+  const isHealed = bricks.every(({splitBrain, healPending}) => splitBrain === 0 && healPending === 0);
+  return isHealed && hostsWithUnreadableEntries(context).length === 0;
+}
+
+function keptPath({config}: ActionContext<object>): string {
+  return `${config.storage.gluster.mount_point}/.hpcha/kept`;
 }
 
 /**
@@ -101,7 +139,7 @@ function knownBricks(
 /** One entry, for the copy on one controller. `path` as the mount shows it, beginning at the volume's root. */
 export type SettleInput = {readonly path: string; readonly keep: HostName};
 
-/** Never by time or size; a person names the copy that lives, the others are overwritten. */
+/** Never by time or size; a person names the copy that lives, the others are kept and then overwritten. */
 export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult {
   const {input, config} = context;
   const seen = seenVolume(context);
@@ -113,7 +151,7 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
       ? [blocker('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
       : []),
     ...volume.bricks.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
-    ...(volume.bricks.every(({splitBrain}) => splitBrain === 0) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
+    ...(isUndisputed(context, volume) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
   ];
   if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: tableOf(volume)};
   const source = brickName(brick);
@@ -130,27 +168,15 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
           stage: 'settle',
           on: askedOf,
           title: t('take {source} as the source of {path}', {source, path: input.path}),
-          operation: {
-            kind: 'verify',
-            act: {
-              via: 'exec',
-              argv: [
-                'gluster',
-                '--mode=script',
-                'volume',
-                'heal',
-                volume.name,
-                'split-brain',
-                'source-brick',
-                source,
-                input.path,
-              ],
-            },
-          },
-          timeoutMs: 120_000,
+          operation: {kind: 'verify', act: {via: 'exec', argv: repairCommand('settle', config, input.path, source)}},
+          // The other versions are copied first, and may be large.
+          timeoutMs: healTimeoutMs,
         }),
       ],
-      mayLose: t('What the copies of {path} on other controllers hold and that one does not.', {path: input.path}),
+      mayLose: t('The other versions of {path} are replaced. They are kept in {kept}.', {
+        path: input.path,
+        kept: keptPath(context),
+      }),
       notes: [],
       evidence: tableOf(volume),
       decidedBy: {source, path: input.path},

@@ -310,12 +310,8 @@ export const lossTexts = definePhrases(() => ({
     '없음: {host}이(가) 모든 서비스에서 순서대로 빠집니다. 돌아올 때까지 견딜 수 있는 고장이 한 대 줄어듭니다.',
   'Nothing: each service receives what it has missed before it serves again.':
     '없음: 각 서비스는 놓친 것을 모두 받은 뒤에 다시 서비스합니다.',
-  'Nothing: what a brick missed is copied to it from those that have it.':
-    '없음: 브릭이 놓친 것을 가진 브릭에서 복사합니다.',
   'Nothing that the other copies have; {path} on {host} must be empty.':
     '다른 사본에 있는 것은 잃지 않음. {host}의 {path}은(는) 비어 있어야 합니다.',
-  'What the copies of {path} on other controllers hold and that one does not.':
-    '{path}의 사본 중 남길 것에는 없고 다른 컨트롤러의 사본에만 있는 내용을 잃습니다.',
   'Everything that was written on {hosts} alone leaves the cluster; their data stay in /var/lib/hpcha-aside there.':
     '{hosts}에만 쓰인 것이 모두 클러스터에서 사라집니다. 그 데이터는 해당 노드의 /var/lib/hpcha-aside에 남습니다.',
 

@@ -1,0 +1,74 @@
+// Steps that let a controller recover its part of the volume without an operator (docs/volume-repair.md).
+
+import {programText} from '../../assets.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {render} from '../render.ts';
+import {check, converge, step, writeStep} from '../step.ts';
+import {writeCheckUnit} from './deploy-mount.ts';
+import {brickOwners} from './deploy-volume.ts';
+import {repairArguments, repairProgramText, repairStateDirectory} from './repair-program.ts';
+
+const mark = 'hpcha-gluster-repair';
+const unit = 'hpcha-gluster-repair.service';
+const repairScript = '/usr/local/lib/hpcha/gluster-repair';
+const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
+const guard = '/usr/local/lib/hpcha/gluster-guard-store';
+const store = '/var/lib/glusterd';
+const copy = '/var/lib/hpcha/glusterd-store.tar';
+
+/** Written before glusterd is started, so that `start` also repairs a store that has empty files. */
+export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
+  const guardText = `#!/bin/sh\n# Written by hpcha-tui.\n${programText('glusterfs/guard-store.sh')}\n`;
+  const dropIn = render('glusterfs/glusterd-power.conf', {guard, store, copy});
+  return [
+    writeStep(stage, on, guard, [guardText], [], '0755'),
+    writeStep(stage, on, '/etc/systemd/system/glusterd.service.d/hpcha-power.conf', dropIn),
+  ];
+}
+
+export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const isReplicated = config.storage.gluster.replica_count > 1;
+  const loop = render('glusterfs/repair-loop.sh', {
+    saveStore: [guard, 'save', store, copy],
+    check: isReplicated ? [repairScript, ...repairArguments('check', config)] : [],
+    seconds: 20,
+  });
+  const service = render('glusterfs/repair.service', {
+    script: loopScript,
+    state: repairStateDirectory,
+    partOf: writeCheckUnit,
+  });
+  return [
+    ...(brickOwners(config).some(({hostname}) => hostname === on) ? [syncDirectoriesStep(stage, on, config)] : []),
+    writeStep(stage, on, repairScript, [`#!/bin/bash\n# Written by hpcha-tui.\n${repairProgramText}\n`], [], '0755'),
+    writeStep(stage, on, loopScript, loop, [mark], '0755'),
+    writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
+    step({
+      stage,
+      on,
+      title: t('start the automatic repair of the volume'),
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+      after: [check('unit-active', {unit})],
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart the automatic repair of the volume if it changed'),
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+    }),
+  ];
+}
+
+function syncDirectoriesStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  return step({
+    stage,
+    on,
+    title: t("make changes to the brick's directories synchronous"),
+    operation: converge('glusterfs/sync-directories', 'apply', config.storage.gluster.brick_path),
+    // On an existing volume this visits every directory once.
+    timeoutMs: 3_600_000,
+  });
+}

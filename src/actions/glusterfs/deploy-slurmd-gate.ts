@@ -1,0 +1,19 @@
+// Steps that keep slurmd from starting before the shared volume works (docs/volume-repair.md#compute-nodes).
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {render} from '../render.ts';
+import {writeStep} from '../step.ts';
+
+const script = '/usr/local/lib/hpcha/wait-for-mount';
+const dropIn = '/etc/systemd/system/slurmd.service.d/hpcha-mounts.conf';
+
+/** Nothing is restarted: the drop-in matters only at the next start of slurmd, which need not be installed yet. */
+export function slurmdGateSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const mount = config.storage.gluster.mount_point;
+  return [
+    writeStep(stage, on, script, render('glusterfs/wait-for-mount.sh', {mount}), [], '0755'),
+    writeStep(stage, on, dropIn, render('glusterfs/slurmd-mounts.conf', {script})),
+  ];
+}

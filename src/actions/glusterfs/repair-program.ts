@@ -1,0 +1,23 @@
+// The command lines of programs/glusterfs/repair.sh, which the controllers run themselves and `heal-gluster` sends.
+
+import {programText} from '../../assets.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {type Argv, script} from '../../core/argv.ts';
+
+export const repairStateDirectory = '/var/lib/hpcha/gluster-repair';
+
+export const repairProgramText = programText('glusterfs/repair.sh');
+
+type RepairVerb = 'check' | 'heal' | 'settle';
+
+export function repairArguments(verb: RepairVerb, config: ClusterConfig): readonly string[] {
+  const {volume_name, mount_point, brick_path} = config.storage.gluster;
+  return [verb, volume_name, mount_point, brick_path, repairStateDirectory, '/run/hpcha'];
+}
+
+/** The program is sent with the command, so that it also works on a cluster where `setup` has not installed it. */
+export function repairCommand(verb: RepairVerb, config: ClusterConfig, ...rest: readonly string[]): Argv {
+  // Without --norc, bash reads root's .bashrc when it is started over SSH.
+  const start = 'program=$1; shift; exec bash --norc -c "$program" "$0" "$@"';
+  return script('hpcha-gluster-repair', start, repairProgramText, ...repairArguments(verb, config), ...rest);
+}

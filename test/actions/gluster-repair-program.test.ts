@@ -1,0 +1,105 @@
+// Runs programs/glusterfs/repair.sh on three directories as bricks. Hard links stand for equal GFIDs.
+
+import {spawnSync} from 'node:child_process';
+import {globSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
+import {repairProgramText} from '../../src/actions/glusterfs/repair-program.ts';
+
+const fakes = {
+  findmnt: 'echo fuse.glusterfs',
+  umount: '[ ! -L "$2" ] || rm "$2"',
+  sleep: 'exec /bin/sleep 0.02',
+  glusterfs: 'for view; do :; done; rmdir "$view" && ln -s "$ROOT/brick$(printf %s "$view" | tail -c 1)" "$view"',
+  gluster: `case "$*" in
+    *'volume info'*) echo 'Number of Bricks: 1 x 3 = 3'; cat "$ROOT/bricks" ;;
+    *' info') for brick in 0 1 2; do cat "$ROOT/pending"; echo 'Status: Connected'; done ;;
+    *source-brick*) echo "$7" >"$ROOT/source"; : >"$ROOT/pending"
+      from=$ROOT/brick$(printf %s "$7" | cut -c5)$8
+      for brick in 0 1 2; do [ "$from" -ef "$ROOT/brick$brick$8" ] || ln -f "$from" "$ROOT/brick$brick$8"; done
+      echo "GFID split-brain resolved for file $8" ;;
+  esac`,
+};
+
+const name = "-a 'file' $(exit) *";
+let root = '';
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'hpcha-repair-'));
+  for (const directory of ['brick0', 'brick1', 'brick2', 'mount/.hpcha', 'bin'])
+    mkdirSync(join(root, directory), {recursive: true});
+  for (const [command, text] of Object.entries(fakes))
+    writeFileSync(join(root, 'bin', command), `#!/bin/sh\n${text}\n`, {mode: 0o755});
+  writeFileSync(join(root, 'bricks'), 'Brick1: host0:/b\nBrick2: host1:/b\nBrick3: host2:/b\n');
+  writeFileSync(join(root, 'pending'), '/ \n');
+});
+
+afterEach(() => rmSync(root, {recursive: true}));
+
+const onBrick = (brick: number): string => join(root, `brick${brick}`, name);
+
+function addVersion(text: string, modifiedAt: number, first: number, ...others: readonly number[]): void {
+  writeFileSync(onBrick(first), text);
+  utimesSync(onBrick(first), modifiedAt, modifiedAt);
+  for (const other of others) linkSync(onBrick(first), onBrick(other));
+}
+
+function run(verb: string, ...rest: readonly string[]) {
+  const paths = ['mount', 'brick0', 'state', 'run'].map((each) => join(root, each));
+  const env = {ROOT: root, PATH: `${root}/bin:${process.env['PATH']}`};
+  const argv = ['--norc', '-c', repairProgramText, 'repair', verb, 'data', ...paths, ...rest];
+  const {status, stdout, stderr} = spawnSync('bash', argv, {env, encoding: 'utf8', timeout: 50_000});
+  const read = (pattern: string) => globSync(join(root, pattern)).map((file) => readFileSync(file, 'utf8').trim());
+  return {status, output: stdout + stderr, source: read('source')[0], kept: read('mount/.hpcha/kept/*/*').sort()};
+}
+
+describe('a file whose GFIDs differ', () => {
+  it('gets the version of the majority, and the other version is kept even if it is newer', () => {
+    addVersion('alone', 2000, 0);
+    addVersion('majority', 1000, 1, 2);
+    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['alone']});
+  });
+
+  it('gets the newest version when there is no majority', () => {
+    addVersion('old', 1000, 0);
+    addVersion('new', 3000, 1);
+    addVersion('middle', 2000, 2);
+    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['middle', 'old']});
+  });
+
+  it('never takes its content from the arbiter', () => {
+    writeFileSync(join(root, 'bricks'), 'Brick1: host0:/b\nBrick2: host1:/b\nBrick3: host2:/b (arbiter)\n');
+    addVersion('old', 1000, 0);
+    addVersion('new', 2000, 1);
+    addVersion('', 3000, 2);
+    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['old']});
+  });
+
+  it('is left alone when the other version cannot be kept', () => {
+    addVersion('alone', 1000, 0);
+    addVersion('majority', 2000, 1, 2);
+    writeFileSync(join(root, 'mount/.hpcha/kept'), '');
+    expect(run('settle', `/${name}`, 'host1:/b')).toMatchObject({
+      status: 1,
+      source: undefined,
+      output: expect.stringContaining('could not be copied'),
+    });
+  });
+
+  it('gets the version that the operator chooses', () => {
+    addVersion('alone', 1000, 0);
+    addVersion('majority', 2000, 1, 2);
+    const result = run('settle', `/${name}`, 'host0:/b');
+    expect(result).toMatchObject({status: 0, source: 'host0:/b', kept: ['majority', 'majority']});
+  });
+});
+
+describe('what cannot be repaired automatically', () => {
+  it('leaves directories alone, stops waiting and names the command', () => {
+    for (const brick of [0, 1, 2]) mkdirSync(join(root, `brick${brick}`, 'work'));
+    const {status, source, output} = run('heal', '1');
+    expect({status, source}).toEqual({status: 1, source: undefined});
+    expect(output).toContain('settle-gluster-entry --path /work --keep HOST');
+  });
+});
