@@ -1,0 +1,196 @@
+// The volume under partitions and power failures: it recovers without an operator and loses no acknowledged write.
+
+import {readFileSync} from 'node:fs';
+import {setTimeout as holdFor} from 'node:timers/promises';
+import {afterAll, afterEach, beforeAll, describe, expect, it} from 'vitest';
+import {act, acted} from '../lab/support/acts.ts';
+import {cli, statusOf, untilGreen} from '../lab/support/cli.ts';
+import {untilHolds} from '../lab/support/drills.ts';
+import {brick, controllers, deployGlusterLab, type GlusterLab, mount, node} from './support/gluster-lab.ts';
+
+const namedLab = process.env['HPCHA_TEST_LAB'];
+const name = namedLab ?? 'hpchagluster';
+const runId = Date.now().toString(36);
+let gluster: GlusterLab;
+
+beforeAll(async () => {
+  gluster = await deployGlusterLab(name);
+});
+
+afterEach(() => gluster.stopLoad());
+
+afterAll(async () => {
+  if (namedLab === undefined) await cli(['lab', 'down', '--wipe', '--name', name]);
+});
+
+/** The writers run on the compute node, which keeps its power and so remembers what was acknowledged. */
+async function underLoad(scenario: string, fault: () => Promise<void>): Promise<void> {
+  const directory = `${scenario}-${runId}`;
+  await gluster.startLoad(node, 'slurm', directory, 'state');
+  await gluster.startLoad(node, 'rename', directory, 'renamed');
+  for (const host of controllers) await gluster.startLoad(host, 'read', directory);
+  await fault();
+  await gluster.stopLoad();
+  await gluster.untilRecovered(directory);
+  for (const file of ['state', 'renamed']) {
+    const acknowledged = Number(await gluster.on(node, `tail -n 1 /run/acknowledged-${file}`));
+    // Slurm's sequence has a moment without the file, in which the last acknowledged version is FILE.old.
+    const found = await gluster.on(node, `cd ${mount}/${directory} && { cat ${file} || cat ${file}.old; }`);
+    expect(Number(found), file).toBeGreaterThanOrEqual(acknowledged);
+  }
+}
+
+async function powerOn(hosts: readonly string[]): Promise<void> {
+  for (const host of hosts) await gluster.lab.poweron(host);
+}
+
+function changeGfid(host: string, path: string): Promise<string> {
+  const program = readFileSync(new URL('support/change-gfid.py', import.meta.url), 'utf8');
+  return gluster.on(host, `python3 - ${brick} '${path}'`, program);
+}
+
+describe('partitions', () => {
+  it('heals after server1 and server2 wrote to one directory while they could not reach each other', async () => {
+    const directory = `partial-${runId}`;
+    const peer = await gluster.on('server2', "hostname -i | cut -d' ' -f1");
+    const rules = `table inet partition {
+      chain in { type filter hook input priority -50; ip saddr ${peer} drop; }
+      chain out { type filter hook output priority -50; ip daddr ${peer} drop; }
+    }\n`;
+    await gluster.startLoad('server1', 'slurm', directory, 'state');
+    await gluster.startLoad('server2', 'slurm', directory, 'state');
+    await gluster.startLoad('server2', 'rename', directory, 'renamed');
+    for (const host of ['server2', 'server3', node]) await gluster.startLoad(host, 'read', directory);
+    for (let round = 0; round < 4; round++) {
+      await gluster.on('server1', 'nft -f -', rules);
+      await holdFor(14_000);
+      if (round === 3) await gluster.stopLoad();
+      await gluster.on('server1', 'nft delete table inet partition');
+      await holdFor(3_000);
+    }
+    await gluster.untilRecovered(directory);
+  });
+
+  it('loses no write while a link flaps', () =>
+    underLoad('flap', async () => {
+      for (let round = 0; round < 4; round++) {
+        await gluster.lab.cut('server1');
+        await holdFor(5_000);
+        await gluster.lab.mend('server1');
+        await holdFor(6_000);
+      }
+    }));
+});
+
+describe('power failures', () => {
+  it('works with two controllers after all lost power, and heals when the third returns late', () =>
+    underLoad('power', async () => {
+      await gluster.lab.poweroff(controllers);
+      await gluster.stopLoad([node]);
+      await powerOn(['server2', 'server3']);
+      await gluster.untilWritable(['server2', 'server3', node]);
+      await powerOn(['server1']);
+    }));
+
+  it('recovers when the controllers lose power 8 s apart and return at least 25 s apart', () =>
+    underLoad('ups', async () => {
+      for (const host of controllers) await Promise.all([gluster.lab.poweroff(host), holdFor(8_000)]);
+      for (const host of controllers) await Promise.all([gluster.lab.poweron(host), holdFor(25_000)]);
+    }));
+
+  it('heals after an orderly shutdown of all controllers', () =>
+    underLoad('shutdown', async () => {
+      await Promise.all(controllers.map((host) => gluster.lab.ssh(host, 'systemctl poweroff', {timeoutMs: 10_000})));
+      const areOff = async (): Promise<boolean> =>
+        (await gluster.lab.status()).every((machine) => machine.name === node || machine.power !== 'on');
+      await untilHolds('the controllers to shut down', areOff, 180_000);
+      await gluster.stopLoad([node]);
+      await powerOn(controllers);
+    }));
+
+  it('starts glusterd and its brick although files of its store are empty', async () => {
+    await gluster.until('server3', 'test -s /var/lib/hpcha/glusterd-store.tar');
+    const files = 'glusterd.info peers/* vols/*/info vols/*/*.vol vols/*/bricks/*';
+    await gluster.on(
+      'server3',
+      `systemctl stop glusterd && cd /var/lib/glusterd && truncate -s 0 ${files} && sync -f .`,
+    );
+    await gluster.lab.poweroff('server3');
+    await powerOn(['server3']);
+    await untilGreen(gluster.config, 240_000);
+  });
+
+  it('repairs a file that one brick has in an older version, before anybody reads it', async () => {
+    const directory = `silent-${runId}`;
+    await gluster.on(node, `mkdir ${mount}/${directory} && echo new >${mount}/${directory}/'a file'`);
+    await gluster.on('server3', `cd ${brick}/${directory} && rm 'a file' && echo old >'a file'`);
+    await changeGfid('server3', `${directory}/a file`);
+    await gluster.on('server3', `sync -f ${brick}`);
+    await gluster.lab.poweroff('server3');
+    await powerOn(['server3']);
+    await gluster.untilRecovered(directory);
+    expect(await gluster.on(node, `cat ${mount}/${directory}/'a file'`)).toBe('new');
+    expect(await gluster.on(node, `cat ${mount}/.hpcha/kept/server3-*/${directory}/'a file'`)).toBe('old');
+  });
+});
+
+describe('a mismatch that needs an operator', () => {
+  it('is critical in status, and heal-gluster stops and names the command that repairs it', async () => {
+    const directory = `disputed-${runId}`;
+    await gluster.on(node, `mkdir -p ${mount}/${directory}/d && echo new >${mount}/${directory}/d/f`);
+    // A running brick would remember the old GFID. Debian's unit stops the brick with glusterd.
+    await gluster.on('server3', 'systemctl stop glusterd');
+    const removeHandles = `find ${brick}/.glusterfs '(' -samefile d/f -o -lname '*/d' ')' -delete`;
+    await gluster.on('server3', `cd ${brick}/${directory} && ${removeHandles} && rm -r d && mkdir d && echo old >d/g`);
+    await changeGfid('server3', `${directory}/d`);
+    await changeGfid('server3', `${directory}/d/g`);
+    await gluster.on('server3', 'systemctl start glusterd');
+    await gluster.until('server2', `stat ${mount}/${directory}/d 2>&1 | grep -q Input/output`);
+    const isReported = async (): Promise<boolean> =>
+      (await statusOf(gluster.config)).status.findings.some(
+        ({code, level}) => code === 'GlusterEntriesUnreadable' && level === 'critical',
+      );
+    await untilHolds('status to report it', isReported, 120_000);
+    const heal = await act(gluster.config, name, 'heal-gluster');
+    expect(heal.exitCode).not.toBe(0);
+    expect(heal.stdout + heal.stderr).toContain(`settle-gluster-entry --path /${directory}/d --keep HOST`);
+    await acted(gluster.config, name, 'settle-gluster-entry', '--path', `/${directory}/d`, '--keep', 'server1');
+    await acted(gluster.config, name, 'heal-gluster');
+    await gluster.untilRecovered(directory);
+    expect(await gluster.on(node, `cat ${mount}/${directory}/d/f`)).toBe('new');
+    expect(await gluster.on(node, `cat ${mount}/.hpcha/kept/server3-*/${directory}/d/g`)).toBe('old');
+  });
+});
+
+describe('mounts', () => {
+  const killClient = `kill -9 $(ps -ww -C glusterfs -o pid=,args= | awk '$NF == "${mount}" {print $1}')`;
+  const slurmd = (property: string): Promise<string> =>
+    gluster.on(node, `systemctl show --value -p ${property} slurmd`);
+
+  it.each(['server2', node])('mounts the volume again on %s when its client dies', async (host) => {
+    await gluster.on(host, `systemd-run --collect --unit=load-holder -p WorkingDirectory=${mount} sleep infinity`);
+    await gluster.on(host, killClient);
+    await gluster.untilWritable([host]);
+    expect(await gluster.on(host, 'systemctl is-active load-holder')).toBe('active');
+  });
+
+  it('starts slurmd only once the mount works, and never stops it with the mount', async () => {
+    const conf = ['ClusterName=lab', 'SlurmctldHost=server1', 'ProctrackType=proctrack/linuxproc', `NodeName=${node}`];
+    const install = 'DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends slurmd';
+    await gluster.on(node, `mkdir -p /etc/slurm && cat >/etc/slurm/slurm.conf && ${install}`, `${conf.join('\n')}\n`);
+    await gluster.on(node, 'systemctl enable --now munge slurmd && sync');
+    const pid = await slurmd('MainPID');
+    await gluster.on(node, 'systemctl stop mnt-glusterfs.mount');
+    expect([await slurmd('SubState'), await slurmd('MainPID')]).toEqual(['running', pid]);
+
+    await gluster.lab.poweroff([...controllers, node]);
+    await powerOn([node]);
+    await gluster.until(node, '[ $(systemctl show --value -p SubState slurmd) = start-pre ]');
+    await powerOn(['server1']);
+    expect(await slurmd('SubState')).toBe('start-pre');
+    await powerOn(['server2', 'server3']);
+    await gluster.until(node, 'systemctl is-active slurmd');
+    await gluster.on(node, `ls ${mount}/.hpcha`);
+    await untilGreen(gluster.config, 240_000);
+  });
+});
