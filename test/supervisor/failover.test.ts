@@ -8,6 +8,7 @@ import {StateSaver} from '../../src/supervisor/active/state-saver.ts';
 import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
 import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
 import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
+import {DamagedStateError} from '../../src/supervisor/state/damage.ts';
 import {jobIdRangeOf} from '../../src/supervisor/state/job-ids.ts';
 import {replicateHead, settleTails} from '../../src/supervisor/store/follow-head.ts';
 import {filesIn, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
@@ -136,6 +137,15 @@ async function damageState(cluster, hosts) {
   return statePack;
 }
 
+test('a pack that is only out of reach is not called damaged', async () => {
+  const cluster = await serving();
+  await damageState(cluster, [cluster.b]);
+  cluster.down.add('b');
+  const failure = await beginTerm(cluster.b).catch((thrown) => thrown);
+  expect(failure.message).toContain('unreachable');
+  expect(failure).not.toBeInstanceOf(DamagedStateError);
+});
+
 test('a damaged pack is kept and replaced from a peer', async () => {
   const cluster = await serving();
   const id = await damageState(cluster, [cluster.b]);
@@ -153,7 +163,7 @@ test('a state that is damaged everywhere is replaced by an older one only on req
   await term.save();
   await Promise.all([b, c].map(async (host) => replicateHead(host, await cluster.head())));
   await damageState(cluster, [a, b, c]);
-  await expect(beginTerm(b)).rejects.toThrow('no reachable controller has an intact pack');
+  await expect(beginTerm(b)).rejects.toThrow(DamagedStateError);
   cluster.expireLeases();
   await replaceHead(b, older);
   expect((await beginTerm(b)).prepared).toMatchObject({nextJobId: 10_004, unsavedJobs: new Map()});

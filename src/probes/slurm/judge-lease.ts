@@ -56,7 +56,7 @@ function judgeSupervisor({host: where, facts}: SlurmHost, isServing: boolean): r
   const base = {service, where, level, params: {detail: problem.detail}} as const;
   const restore = isServing ? {} : {remedy: 'restore-slurm-state'};
   if (problem.kind === 'save') return [{...base, code: 'SlurmStateNotSaved'}];
-  const isAboutState = problem.kind === 'state' || /to recover|state file|job_state|'-i'/.test(problem.detail);
+  const isAboutState = problem.kind === 'state' || /to recover|did not load job_state|'-i'/.test(problem.detail);
   return [isAboutState ? {...base, code: 'SlurmStateDamaged', ...restore} : {...base, code: 'SlurmctldFailed'}];
 }
 

@@ -85,7 +85,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     });
 
   async function guard(): Promise<SupervisorProblem | null> {
-    const logChange = createChangeLogger();
+    log('slurmctld is active');
     let isPaused = false;
     let gateRefreshedAt = Number.NEGATIVE_INFINITY;
     for (;;) {
@@ -102,8 +102,9 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       }
       if (isPaused && !shouldPause) daemon.signal('SIGCONT');
       if (shouldPause) respondedAt = performance.now();
+      if (shouldPause !== isPaused)
+        log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
       isPaused = shouldPause;
-      logChange(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld is active');
       report({role: isPaused ? 'paused' : 'active', problem});
       await pause(100, lease.ended);
     }

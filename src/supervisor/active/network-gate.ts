@@ -18,7 +18,7 @@ const supervisorMark = '0x68706368';
 const maxToken = 0x7fff;
 
 /** The supervisor's own queries run as root with Slurm's group. They pass a closed gate, so that it can inspect what was loaded. */
-export function gateRules(term: number, {uid, gid}: SlurmAccount): string {
+function gateRules(term: number, {uid, gid}: SlurmAccount): string {
   const stamp = `tcp flags & (syn | ack) == syn tcp urgptr set ${Math.min(term, maxToken)}`;
   return `table ${table}
 delete table ${table}
@@ -28,8 +28,11 @@ table ${table} {
     type filter hook input priority -10; policy accept;
     tcp dport 6817 ct mark != ${supervisorMark} meta l4proto != @open reject with tcp reset
   }
+  chain starting {
+  }
   chain output {
     type filter hook output priority -10; policy accept;
+    jump starting
     oifname "lo" tcp dport 6817 meta skuid 0 meta skgid ${gid} ct mark set ${supervisorMark}
     tcp sport 6817 tcp flags & rst == 0 ct mark != ${supervisorMark} meta l4proto != @open drop
     tcp dport 6818 meta skuid ${uid} meta l4proto != @open drop
@@ -47,15 +50,19 @@ export type NetworkGate = {
   announceTerm(): Promise<void>;
 };
 
-/** Installs the gate, closed. */
-export async function installGate(term: number, account: SlurmAccount): Promise<NetworkGate> {
+/**
+ * Installs the gate, closed. `hidesAccounting` refuses connections to slurmdbd until the gate first opens. slurmctld then starts from
+ * its cached associations, whereas it exits or waits where slurmdbd responds and its database does not.
+ */
+export async function installGate(term: number, account: SlurmAccount, hidesAccounting: boolean): Promise<NetworkGate> {
   const rules = gateRules(term, account);
-  await nft(rules);
+  const refusal = `add rule ${table} starting tcp dport 6819 meta skuid ${account.uid} tcp flags syn reject with tcp reset\n`;
+  await nft(hidesAccounting ? rules + refusal : rules);
   return {
     async openFor(ms) {
       const element = ms >= 1 ? `add element ${table} open { tcp timeout ${Math.floor(ms)}ms }\n` : '';
       try {
-        await nft(`flush set ${table} open\n${element}`);
+        await nft(`flush chain ${table} starting\nflush set ${table} open\n${element}`);
       } catch {
         // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, this fails as well.
         await nft(rules + element);

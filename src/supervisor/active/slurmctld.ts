@@ -29,6 +29,13 @@ export async function readSlurmAccount(): Promise<SlurmAccount> {
   return {uid: Number(uid), gid: Number(gid)};
 }
 
+/** Whether slurmdbd responds promptly and can read its database. */
+export async function isAccountingUsable({bin, slurmConf}: SupervisorSettings): Promise<boolean> {
+  const options = {env: {SLURM_CONF: slurmConf}, reject: false, timeout: 1000, killSignal: 'SIGKILL'} as const;
+  const {stdout} = await execa(`${bin}sacctmgr`, ['--noheader', 'list', 'tres', 'format=type'], options);
+  return stdout.includes('cpu');
+}
+
 /** Options from /etc/default/slurmctld are left out on purpose: `-c` and `-i` discard the state. */
 export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccount): Slurmctld {
   const conf = daemonConfPath(settings);

@@ -8,6 +8,7 @@ import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
 import {errorText, log, pause} from '../runtime.ts';
+import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
 import {keepLostJobs} from '../state/lost-jobs.ts';
@@ -15,7 +16,7 @@ import {refreshDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
 import {installGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
-import {readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
+import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
 import {StateSaver} from './state-saver.ts';
 
 export type TermContext = ClusterAccess & {
@@ -38,15 +39,16 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
   const forward = (name: NodeJS.Signals): void => daemon?.signal(name);
   try {
     const [conf, account] = await Promise.all([refreshDaemonConf(settings), readSlurmAccount()]);
-
-    failure = 'state';
-    const prepared = await prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf));
+    const [prepared, hasAccounting] = await Promise.all([
+      prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
+      isAccountingUsable(settings),
+    ]);
 
     failure = 'start';
     const term = prepared.source.term + 1;
     log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
     await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
-    const gate = await installGate(term, account);
+    const gate = await installGate(term, account, !hasAccounting && prepared.nextJobId !== null);
     daemon = startSlurmctld(settings, account);
     await confirmLoadedState(context, daemon, prepared);
     const lostJobs = await reportLostJobs(context, daemon, prepared);
@@ -60,7 +62,9 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     process.on('SIGHUP', forward).on('SIGUSR2', forward);
     return await serveUntilEnd({...context, daemon, gate, saver});
   } catch (thrown) {
-    return context.stop.aborted ? null : {kind: failure, detail: errorText(thrown)};
+    return context.stop.aborted
+      ? null
+      : {kind: thrown instanceof DamagedStateError ? 'state' : failure, detail: errorText(thrown)};
   } finally {
     process.off('SIGHUP', forward).off('SIGUSR2', forward);
     await daemon?.stop(0);

@@ -1,5 +1,7 @@
 // The header of Slurm's job_state file, which is the same from Slurm 20.11 to 25.11 (dump_all_job_state in job_mgr.c).
 
+import {DamagedStateError} from './damage.ts';
+
 /** A counted string. The protocol version (2 bytes), the time (8) and the next job ID (4) follow it, all big-endian. */
 const signature = Buffer.from('\0\0\0\x11PROTOCOL_VERSION\0');
 const timeOffset = signature.length + 2;
@@ -9,7 +11,7 @@ export type JobStateHeader = {readonly savedAt: number; readonly nextJobId: numb
 
 export function readJobStateHeader(content: Buffer): JobStateHeader {
   if (content.length < nextJobIdOffset + 4 || !content.subarray(0, signature.length).equals(signature))
-    throw new Error(`job_state has no valid header (${content.length} bytes)`);
+    throw new DamagedStateError(`job_state has no valid header (${content.length} bytes)`);
   return {savedAt: Number(content.readBigUInt64BE(timeOffset)), nextJobId: content.readUInt32BE(nextJobIdOffset)};
 }
 

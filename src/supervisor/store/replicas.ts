@@ -7,6 +7,7 @@ import {majorityOf} from '../../core/service.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
 import type {HttpClient, HttpRequest} from '../https-client.ts';
 import {errorText} from '../runtime.ts';
+import {DamagedStateError} from '../state/damage.ts';
 import {type Generation, newestFirst} from '../state/generation.ts';
 import {type Pack, packIdOf} from '../state/pack.ts';
 import type {LocalStore} from './local-store.ts';
@@ -32,13 +33,19 @@ export class Replicas {
   readonly loadPack = async (id: string): Promise<Buffer> => {
     const own = await this.local.readPack(id);
     if (own !== null) return own;
+    // This host is the first that lacks it.
+    let lacking = 1;
     const fetchFrom = async (address: string): Promise<Buffer> => {
-      const bytes = await this.#request(address, {method: 'GET', path: `/packs/${id}`, timeoutMs: transferTimeoutMs});
-      if ((await packIdOf(bytes)) !== id) throw new Error(`${address}: wrong checksum`);
-      return bytes;
+      const request = {address, port: leasePorts.store, path: `/packs/${id}`, timeoutMs: transferTimeoutMs};
+      const {status, body} = await this.#http({...request, method: 'GET'});
+      if (status === 200 && (await packIdOf(body)) === id) return body;
+      if (status === 404) lacking += 1;
+      throw new Error(`${address}: ${status === 200 ? 'wrong checksum' : body.toString().slice(0, 200)}`);
     };
     const bytes = await Promise.any(this.#peers.map(fetchFrom)).catch((cause: unknown) => {
-      throw new Error(`no reachable controller has an intact pack ${id.slice(0, 12)} (${errorText(cause)})`, {cause});
+      // A majority had the pack, so a majority can lack it only through damage.
+      const Failure = lacking >= majorityOf(this.#peers.length + 1) ? DamagedStateError : Error;
+      throw new Failure(`no reachable controller has an intact pack ${id.slice(0, 12)} (${errorText(cause)})`, {cause});
     });
     await this.local.writePack({id, bytes});
     return bytes;

@@ -56,6 +56,24 @@ it('after a crash, each acknowledged job is in the queue or is reported with its
   await expectLongJobRuns();
 });
 
+it('slurmctld starts while slurmdbd responds and its database refuses every query, and registers later', async () => {
+  const setOnAll = (sql: string) => Promise.all(controllers.map((host) => slurm.on(host, `mariadb -e "${sql}"`)));
+  const before = await slurm.active();
+  const to = controllers.find((host) => host !== before);
+  await setOnAll('SET GLOBAL wsrep_reject_queries=ALL');
+  try {
+    await slurm.on(before, `${tool} switchover ${to}`);
+    expect(await slurm.active()).toBe(to);
+    await slurm.submitHeld(name, 1);
+  } finally {
+    await setOnAll('SET GLOBAL wsrep_reject_queries=NONE');
+  }
+  await slurm.untilSucceeds(
+    to,
+    `sacctmgr -nP show cluster format=ControlHost | grep -qxF "$(getent ahostsv4 ${to} | awk '{print $1; exit}')"`,
+  );
+});
+
 it('a compute node drops connections that carry a lower term, and no others', async () => {
   const active = await slurm.active();
   const standby = controllers.find((host) => host !== active);
