@@ -53,8 +53,9 @@ function waitsInVain({host, facts}: SeenNode, given: BootstrapCase): boolean {
   const running = given.seen.filter((other) => isUp(other.facts)).length;
   const memberIsMissing = running < Math.max(given.hosts.length, savedMembers);
   const viewsDiffer = savedViewIds(given).length > 1;
-  const isOverdue = serverAgeSeconds >= startWindowSeconds;
-  return isWaiting && savedMembers > 1 && (memberIsMissing || viewsDiffer || isOverdue);
+  // A server whose gvwstate.dat is torn has no readable view and waits forever too. One whose view names only itself waits for nobody.
+  const isOverdue = serverAgeSeconds >= startWindowSeconds && savedMembers !== 1;
+  return isWaiting && (isOverdue || (savedMembers > 1 && (memberIsMissing || viewsDiffer)));
 }
 
 function savedViewIds({seen, recovery}: BootstrapCase): readonly string[] {

@@ -58,6 +58,12 @@ describe('status', () => {
       'GaleraMembersMissing',
       ' --override GaleraUnseen:server3',
     ],
+    [
+      'one waits with a torn saved view',
+      [failed(8n), waiting('', 120), waiting('abc', 70)],
+      'GaleraWaitsForPrimary',
+      '',
+    ],
     ['two have given up', [failed(8n), failed(9n), unseen], 'GaleraMembersMissing', ' --override GaleraUnseen:server3'],
     [
       'one is left',
