@@ -11,7 +11,7 @@ import {awaitRecovery, awaitStable, currentProblems} from './recovery.ts';
 import {describeRecovery} from './report.ts';
 import {runEpisode} from './run-episode.ts';
 import type {Schedule} from './schedule.ts';
-import {isOk, type StatusWatch, watchStatus} from './status-watch.ts';
+import {describeProblems, isOk, type StatusWatch, watchStatus} from './status-watch.ts';
 import {createWorkspace, removeLeftoverFaults} from './workspace.ts';
 
 const READY_MS = 120_000;
@@ -43,7 +43,10 @@ async function startOnHealthyCluster(campaign: Campaign, watch: StatusWatch): Pr
     const status = watch.latest();
     return status !== undefined && isOk(status);
   };
-  if (!(await holdsWithin(campaign, READY_MS, statusIsOk))) throw notHealthy(campaign, ['status is not ok']);
+  if (!(await holdsWithin(campaign, READY_MS, statusIsOk))) {
+    const status = watch.latest();
+    throw notHealthy(campaign, status === undefined ? ['status prints nothing'] : describeProblems(status));
+  }
   await createWorkspace(campaign);
   await Promise.all(allHosts(campaign).map((host) => startLoad(campaign, host)));
 }

@@ -6,7 +6,7 @@ import {USER_OPERATIONS} from './checks/verdict.ts';
 import type {OperationKind, Recovery} from './history.ts';
 import {loadKinds} from './load.ts';
 import {operate} from './operator.ts';
-import {isOk, problemsOf, type Status, type StatusWatch} from './status-watch.ts';
+import {describeProblems, problemsOf, type Status, type StatusWatch} from './status-watch.ts';
 
 const AUTOMATIC_MS = 240_000;
 const AFTER_COMMAND_MS = 120_000;
@@ -31,8 +31,7 @@ export function currentProblems(campaign: Campaign, watch: StatusWatch, since: n
       (kind) => `${kind} operations fail on ${host}`,
     ),
   );
-  const findings = problemsOf(status).map(({code, where, what}) => `${code} (${where}): ${what}`);
-  return [...(isOk(status) ? [] : [`verdict ${status.verdict}`, ...findings]), ...failing];
+  return [...describeProblems(status), ...failing];
 }
 
 /** Returns the moment since which the cluster has been without problems, or undefined if it did not stay so in time. */

@@ -38,6 +38,14 @@ export function isOk(status: Status): boolean {
   return status.verdict === 'ok' || (status.verdict === 'warning' && problemsOf(status).length === 0);
 }
 
+export function describeProblems(status: Status): readonly string[] {
+  if (isOk(status)) return [];
+  return [
+    `verdict ${status.verdict}`,
+    ...problemsOf(status).map(({code, where, what}) => `${code} (${where}): ${what}`),
+  ];
+}
+
 function summaryOf(status: Status): string {
   const notable = status.findings.filter(({level, code}) => level !== 'info' || code === 'SlurmJobsNotSaved');
   const codes = [...new Set(notable.map(({code}) => code))].sort();
