@@ -76,13 +76,20 @@ async function freeCpus(campaign: Campaign, queue: readonly QueuedJob[]): Promis
 
 async function runSample(campaign: Campaign, sample: readonly QueuedJob[]): Promise<void> {
   if (sample.length === 0) return;
-  const ids = sample.map(({jobId}) => jobId).join(',');
-  campaign.log(`releasing ${sample.length} held jobs: ${ids}`);
-  const outcome = await attemptOn(campaign, campaign.nodes[0], asUser(['scontrol', 'release', ids]));
-  if (outcome.exitCode !== 0) campaign.log(`scontrol release: ${failureOf(outcome)}`);
+  const idsOf = (jobs: readonly QueuedJob[]): string => jobs.map(({jobId}) => jobId).join(',');
+  campaign.log(`releasing ${sample.length} held jobs: ${idsOf(sample)}`);
+  let isReleased = false;
   const allStarted = async (): Promise<boolean> => {
     const starts = (await readJobStarts(campaign)).flatMap((read) => ('items' in read ? read.items : []));
-    return sample.every((job) => starts.some(({key}) => key === job.key));
+    const waiting = sample.filter((job) => !starts.some(({key}) => key === job.key));
+    if (waiting.length === 0) return true;
+    // Slurm refuses to update a job while slurmdbd is assigning its database index, so a failed release is repeated.
+    if (!isReleased) {
+      const outcome = await attemptOn(campaign, campaign.nodes[0], asUser(['scontrol', 'release', idsOf(waiting)]));
+      isReleased = outcome.exitCode === 0;
+      if (!isReleased) campaign.log(`scontrol release: ${failureOf(outcome)}`);
+    }
+    return false;
   };
   if (!(await holdsWithin(campaign, SAMPLE_MS, allStarted, 2000)))
     campaign.log(`some released jobs did not start in ${SAMPLE_MS / 1000} s`);
