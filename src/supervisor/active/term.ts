@@ -29,15 +29,15 @@ export type TermContext = ClusterAccess & {
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
 const startTimeoutMs = 300_000;
 
-/** Resolves to what ended the term; null where an operator did. The caller releases the lease. */
+/** Resolves to what ended the term; null where an operator did. It releases the lease in every case. */
 export async function runTerm(context: TermContext): Promise<SupervisorProblem | null> {
   const {settings, replicas, lease} = context;
-  const head = lease.inheritedHead;
-  if (head === null) return {kind: 'state', detail: 'etcd names no saved state'};
   let failure: SupervisorProblem['kind'] = 'host';
   let daemon: Slurmctld | undefined;
   const forward = (name: NodeJS.Signals): void => daemon?.signal(name);
   try {
+    const head = lease.inheritedHead;
+    if (head === null) throw new DamagedStateError('etcd names no saved state');
     const [conf, account] = await Promise.all([refreshDaemonConf(settings), readSlurmAccount()]);
     const [prepared, hasAccounting] = await Promise.all([
       prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),

@@ -60,7 +60,7 @@ export function slurmOn(lab: Lab) {
     /** Waits until a majority has a state that includes the job. */
     async untilSaved(id: string) {
       const nextJobId = async () => JSON.parse(await on('server1', 'cat /run/hpcha-slurm/store.json')).head.nextJobId;
-      await expect.poll(nextJobId, {timeout: 30_000, interval: 500}).toBeGreaterThan(Number(id));
+      await untilHolds(`job ${id} to be saved`, async () => (await nextJobId()) > Number(id), 30_000);
     },
   };
 }

@@ -19,7 +19,8 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
   const {lease, inControl} = slurmView({snapshot, config});
   if (lease === null) return {kind: 'refusal', findings: [objection('SlurmWithoutLease', {})]};
   const {head} = lease;
-  const generations = generationsOnDisks(lease);
+  // The empty state of a new cluster was never saved by a slurmctld, and is nothing to go back to.
+  const generations = generationsOnDisks(lease).filter(({savedAt}) => savedAt > 0);
   const evidence = {
     head: [t('generation'), t('saved at'), t('next job ID'), t('on the disk of')],
     rows: generations.map(({name, savedAt, nextJobId, hosts}) => [

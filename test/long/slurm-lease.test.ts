@@ -1,0 +1,76 @@
+// Repairs and changes of the lease's voters on a real cluster, each with the queue and a running job intact.
+
+import {afterAll, beforeAll, expect, it} from 'vitest';
+import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
+
+let site: OwnLab;
+let slurm: ReturnType<typeof slurmOn>;
+let expectNothingLost: () => Promise<void>;
+
+beforeAll(async () => {
+  const release = process.env['HPCHA_TEST_RELEASE'] ?? 'bookworm';
+  site = await ownLab('hpchalease', '--controllers', '3', '--compute', '1', '--traits', 'quick', '--release', release);
+  site.edit((document) => {
+    for (const index of controllers.keys()) document.setIn(['nodes', 'controllers', index, 'services', 'web'], false);
+  });
+  if (site.isNew) await site.run('setup');
+  slurm = slurmOn(site.lab);
+  const expectLongJobRuns = await slurm.startLongJob('long');
+  const ids = await slurm.submitHeld('kept', 20);
+  await slurm.untilSaved(ids.at(-1));
+  expectNothingLost = async () => {
+    expect(await slurm.queued('kept')).toEqual(ids);
+    await expectLongJobRuns();
+  };
+});
+
+afterAll(async () => {
+  await slurm.on('node001', 'scancel --name=kept; scancel --name=long');
+  await site.end();
+});
+
+const voters = async () => JSON.parse(await slurm.on('server1', 'cat /run/hpcha-slurm/store.json')).votingHosts.length;
+
+it('a standby takes over when the active controller loses power, and the one that returns stays a standby', async () => {
+  const victim = await slurm.active();
+  await site.lab.poweroff(victim);
+  const successor = await slurm.active(controllers.filter((host) => host !== victim));
+  await expectNothingLost();
+  await site.lab.poweron(victim);
+  await site.calm();
+  expect(await slurm.active()).toBe(successor);
+});
+
+it('a voter that lost its etcd data and its replica joins again, and can then run slurmctld', async () => {
+  await slurm.on('server3', 'systemctl stop slurmctld hpcha-slurm-store hpcha-etcd; rm -r /var/lib/hpcha-etcd /var/lib/hpcha-slurm');
+  await site.run('start --phase 4');
+  await expect.poll(voters, {timeout: 20_000}).toBe(3);
+  await site.run('takeover-slurm --to server3', 'server3');
+  expect(await slurm.active()).toBe('server3');
+  await expectNothingLost();
+});
+
+it('after all members lost their data, the steps of "Rebuilding etcd" keep the queue', async () => {
+  for (const host of controllers) await slurm.on(host, 'systemctl stop hpcha-etcd && rm -r /var/lib/hpcha-etcd');
+  const stopped = await site.attempt('start --phase 4');
+  expect(stopped.stdout + stopped.stderr).toContain('etcd names no saved state');
+  await site.run('restore-slurm-state');
+  await site.run('start --phase 4');
+  await expectNothingLost();
+});
+
+it('with one Slurm controller left the state moves to the volume, and with three it moves back', async () => {
+  const setSlurm = (isOn: boolean) =>
+    site.edit((document) => {
+      for (const index of [1, 2]) document.setIn(['nodes', 'controllers', index, 'services', 'slurm'], isOn);
+    });
+  setSlurm(false);
+  await site.run('start --phase 4');
+  expect(await slurm.on('server1', 'scontrol show config')).toMatch(/StateSaveLocation +=.*glusterfs/);
+  await expectNothingLost();
+  setSlurm(true);
+  await site.run('start --phase 4');
+  expect(await slurm.on('server1', 'scontrol show config')).toMatch(/StateSaveLocation +=.*hpcha-slurm/);
+  await expectNothingLost();
+});
