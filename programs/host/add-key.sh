@@ -2,4 +2,5 @@
 set -e; umask 077; @home@; mkdir -p .ssh; file=.ssh/authorized_keys
 if [ -s "$file" ] && [ -n "$(tail -c 1 "$file")" ]; then echo >> "$file"; fi
 printf '%s\n' "$1" >> "$file"
+sync "$file"
 if command -v restorecon >/dev/null; then restorecon -F .ssh "$file"; fi

@@ -14,4 +14,5 @@ if [ "$(sha256sum <"$part")" != "$2  -" ]; then
   exit 1
 fi
 chmod "$4" "$part"
+sync "$part"
 mv -fT "$part" "$1"
