@@ -221,7 +221,7 @@ Real controllers with their real services, in namespaces of this Linux machine. 
   cut HOST | mend HOST                 pull its cable | plug it in again
   save TAG [--orderly]                 copy all disks; running hosts are halted at the same moment, lose no data and boot again,
                                        so that a green cluster comes back green by itself (--orderly: they shut down instead,
-                                       and after each restore the database cluster has to be started: hpcha-tui start)
+                                       and after each restore the database cluster takes about a minute to recover)
   restore TAG                          put the disks of a save back and boot
   chaos [--seed N] [--minutes M]       inject random faults into the deployed cluster under load, and check that nothing is lost
                                        and that it recovers (10 minutes; exit code 1 on a violation)
@@ -257,7 +257,7 @@ Exit codes: 0 done, 1 failed (status: something is not as it should be), 64 usag
   cut HOST | mend HOST                 케이블 분리 | 다시 연결
   save TAG [--orderly]                 모든 디스크 복사. 실행 중인 서버는 데이터 손실 없이 동시에 멈췄다가 다시 부팅하므로
                                        정상이던 클러스터는 스스로 정상으로 돌아옴(--orderly: 정상 종료하며,
-                                       복원할 때마다 데이터베이스 클러스터를 시작해야 함: hpcha-tui start)
+                                       복원할 때마다 데이터베이스 클러스터 복구에 약 1분이 걸림)
   restore TAG                          저장한 디스크를 복원하고 부팅
   chaos [--seed N] [--minutes M]       배포된 클러스터에 부하를 걸고 무작위 장애를 주입한 뒤, 데이터 손실이 없고
                                        복구되는지 검사(기본 10분. 위반이 있으면 종료 코드 1)

@@ -23,6 +23,7 @@ beforeEach(async () => {
     keep: 2,
     settings: ['etc/hostname'],
     state: 'etc/hostname',
+    exportState: '',
   };
   await program('backup', renderPlain('backup/backup.sh', data));
   await program(

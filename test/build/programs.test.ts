@@ -1,14 +1,17 @@
 // Every program that is sent to machines can be read by its interpreter.
 
 import {spawnSync} from 'node:child_process';
-import {globSync} from 'node:fs';
+import {globSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {programText} from '../../src/assets.ts';
 import {agentProgram} from '../../src/transport/agent.ts';
 
 it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))('%s', (name) => {
-  expect(spawnSync('sh', ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');
+  const shell = readFileSync(join(import.meta.dirname, '../../programs', name), 'utf8').includes('It needs bash')
+    ? 'bash'
+    : 'sh';
+  expect(spawnSync(shell, ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');
 });
 
 it('the line that starts the agent', () => {

@@ -43,7 +43,10 @@ it('a standby takes over when the active controller loses power, and the one tha
 });
 
 it('a voter that lost its etcd data and its replica joins again, and can then run slurmctld', async () => {
-  await slurm.on('server3', 'systemctl stop slurmctld hpcha-slurm-store hpcha-etcd; rm -r /var/lib/hpcha-etcd /var/lib/hpcha-slurm');
+  await slurm.on(
+    'server3',
+    'systemctl stop slurmctld hpcha-slurm-store hpcha-etcd; rm -r /var/lib/hpcha-etcd /var/lib/hpcha-slurm',
+  );
   await site.run('start --phase 4');
   await expect.poll(voters, {timeout: 20_000}).toBe(3);
   await site.run('takeover-slurm --to server3', 'server3');

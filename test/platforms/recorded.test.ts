@@ -19,7 +19,11 @@ describe.each([
     ['slurm-wlm-mysql-plugin', '"glusterfs-cli"'],
   ],
   ['bookworm', ['ssl http2 default_server', 'sentinel-pass'], ['slurm-ping', 'snapshot_isolation']],
-  ['trixie', ['http2 on', 'snapshot_isolation', 'slurm-ping', 'valkey-server', '/run/slurmdbd/'], ['redis-tools']],
+  [
+    'trixie',
+    ['http2 on', 'snapshot_isolation', 'etcd-server', 'valkey-server', '/run/slurmdbd/'],
+    ['redis-tools', 'slurm-ping'],
+  ],
 ])('%s', (release, has, lacks) => {
   const kept = JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${release}.json.gz`))).toString());
   const config = configOf(3, kept.config);

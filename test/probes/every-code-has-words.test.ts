@@ -6,10 +6,11 @@ import type {Messages} from '../../src/core/message.ts';
 import {keepalivedMessages} from '../../src/text/findings/keepalived.ts';
 import {redisMessages} from '../../src/text/findings/redis.ts';
 import {slurmMessages} from '../../src/text/findings/slurm.ts';
+import {slurmLeaseMessages} from '../../src/text/findings/slurm-lease.ts';
 
 const cases: readonly {folder: string; messages: Messages}[] = [
   {folder: 'redis', messages: redisMessages},
-  {folder: 'slurm', messages: slurmMessages},
+  {folder: 'slurm', messages: {...slurmMessages, ...slurmLeaseMessages}},
   {folder: 'keepalived', messages: keepalivedMessages},
 ];
 

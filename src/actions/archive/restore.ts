@@ -112,7 +112,7 @@ export function planFromSnapshot(context: Context, database: string | undefined)
 
 function importState(on: HostName, config: ClusterConfig): Part {
   const {state: path} = slurmPaths(config);
-  const title = t('move the state from {path} into the state stores', {path});
+  const title = t('import {path}', {path});
   return part('restore-slurm-import', title, [
     {on, title, ...everyTime(leaseCommand('import', path)), timeoutMs: snapshotTimeoutMs},
   ]);

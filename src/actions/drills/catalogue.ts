@@ -5,12 +5,14 @@ import {vipOwners} from '../../cluster/keepalived.ts';
 import {redisHosts, sentinelView} from '../../cluster/redis.ts';
 import {clusterView} from '../../cluster/redis-cluster.ts';
 import {slurmView} from '../../cluster/slurm.ts';
+import {hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Predictions} from '../../core/drill/drill.ts';
 import type {Text} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
+import {leaseSeconds} from '../../core/slurm-lease.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {accountingHosts} from '../slurm/paths.ts';
@@ -317,7 +319,8 @@ function redisFailover(config: ClusterConfig): number {
   return detect + 1_500;
 }
 
-/** The time-out, the standby's own ping period, and reading the state. */
+/** Under the lease: its expiry, an election in etcd and the start. Else the time-out, the standby's ping period and reading the state. */
 function slurmTakeover(config: ClusterConfig): number {
-  return config.slurm.controller_timeout * 1000 + 4_000;
+  const timeout = config.slurm.controller_timeout;
+  return (hasSlurmLease(config) ? leaseSeconds(timeout) : timeout) * 1000 + 4_000;
 }

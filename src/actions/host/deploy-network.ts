@@ -3,9 +3,11 @@
 import {controllersOf, hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SurveyFacts} from '../../core/facts/host.ts';
+import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {addressBlocks, memoized} from '../../core/many.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {leasePorts} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
 import {check, converge, step, writeStep} from '../step.ts';
@@ -36,6 +38,8 @@ export const peerTcpPorts: readonly string[] = [
     '5173-5175',
   ],
 ];
+/** The helpers that act as root, etcd and the Slurm state store. */
+const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
 /** Galera's multicast variant, Gluster's management, time. */
 export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
@@ -46,7 +50,7 @@ const rulesOf = memoized((config: ClusterConfig) => {
   return render('prepare/firewall.nft', {
     peers: withVip(hostsOf(config)),
     // Jobs run on compute nodes: none of them has anything to ask of the helper that acts as root.
-    ...{controllers: withVip(config.nodes.controllers), peerPort},
+    ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
     ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
   });
 });

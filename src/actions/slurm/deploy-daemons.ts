@@ -42,12 +42,23 @@ function mountedOn(config: ClusterConfig, on: HostName): Check {
 }
 
 /** slurmdbd on both hosts, one after the other (the first makes the tables), then the cluster's entry. */
-export function accountingSteps(config: ClusterConfig): readonly Step[] {
+export function accountingSteps(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const hosts = accountingHosts(config);
   const {bin} = slurmPaths(config);
   const [first] = hosts;
   if (first === undefined) return [];
+  // A slurmdbd that was the backup would go on waiting for its old primary, and never respond.
+  const deployed = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.conf?.accountingHost ?? first.hostname;
+  const outdated = deployed === first.hostname ? [] : hosts.map(({hostname}) => hostname);
   return [
+    ...outdated.map((on) =>
+      step({
+        stage: 'slurm-accounting',
+        on,
+        title: t('stop {unit}', {unit: 'slurmdbd'}),
+        operation: {kind: 'unit', unit: 'slurmdbd.service', state: 'stopped'},
+      }),
+    ),
     ...hosts.map(({hostname}) =>
       startStep('slurm-accounting', hostname, 'slurmdbd', [dbdGate(bin)], accountingTimeoutMs),
     ),

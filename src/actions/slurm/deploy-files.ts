@@ -231,6 +231,7 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
   }
   return render('slurm/daemon-unit.conf', {
     after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target',
+    waitsForDatabase: daemon === 'slurmdbd',
     fenceRules: daemon === 'slurmd' && hasSlurmLease(config) ? leasePaths.fenceRules : '',
   });
 }

@@ -201,7 +201,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...fileSteps(snapshot, config, nodes),
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
-      ...accountingSteps(config),
+      ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
       ...gpuSteps(snapshot, config, nodes),
       ...controllerSteps(config, first),

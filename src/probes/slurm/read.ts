@@ -153,7 +153,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const waits = answers.part(commands.files, (output) => parseWaits(output.stdout));
     const isLeased = state === leasePaths.liveState;
     const [heartbeat, pinged] = await Promise.all([
-      isLeased ? noHeartbeat : readHeartbeat(reader, state, signal),
+      isLeased ? noHeartbeat : readHeartbeat(reader, state, fstype, signal),
       pinging,
     ]);
     // Read last: the ping may have waited for seconds, and a failover takes no longer.
@@ -336,7 +336,12 @@ const noHeartbeat: HeartbeatFacts = {heartbeat: null, heartbeatError: null};
 const heartbeatReads = 4;
 const betweenReadsMs = 200;
 
-async function readHeartbeat(reader: HostReader, state: string | null, signal: AbortSignal): Promise<HeartbeatFacts> {
+async function readHeartbeat(
+  reader: HostReader,
+  state: string | null,
+  fstype: string | null,
+  signal: AbortSignal,
+): Promise<HeartbeatFacts> {
   if (state === null || !state.startsWith('/'))
     return {heartbeat: null, heartbeatError: 'no StateSaveLocation is known'};
   let seen = await findHeartbeat(reader, state, signal);
@@ -346,7 +351,9 @@ async function readHeartbeat(reader: HostReader, state: string | null, signal: A
   }
   const {heartbeat, heartbeatError} = seen;
   const isMissing = heartbeat === null && heartbeatError === null;
-  const hasState = isMissing && (await textOf(reader, slurmStateMarkCommand(state), signal)) !== '';
+  // A state on another file system is a different one, whatever it holds.
+  const hasState =
+    isMissing && fstype === 'fuse.glusterfs' && (await textOf(reader, slurmStateMarkCommand(state), signal)) !== '';
   return {heartbeat, heartbeatError, ...(hasState && {hasState})};
 }
 

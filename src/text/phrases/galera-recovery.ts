@@ -15,5 +15,5 @@ export const galeraRecoveryTexts = definePhrases(() => ({
   'keep the automatic recovery from starting mariadb': '자동 복구가 mariadb를 시작하지 않도록 설정',
   'set up the automatic recovery of Galera': 'Galera 자동 복구 설정',
   'write the settings and units of the automatic recovery': '자동 복구의 설정과 유닛 작성',
-  'restart {unit} if its files have changed': '파일이 변경되었으면 {unit} 재시작',
+  'restart {unit} if its files have changed': '변경 시 {unit} 재시작',
 }));

@@ -87,7 +87,7 @@ test('a missing voter leaves no fault tolerance, although two standbys are ready
 test('a controller that is cut off does not prove that the unreachable ones have no majority', () => {
   const alone = leased({supervisor: standby, store: noQuorum});
   const slurm = {...alone.hosts.slurm, server1: lost('timed out'), server2: lost('timed out')};
-  expect(found(withReadings(alone, 'slurm', slurm))).toContain('unknown SlurmLeaseNoQuorum cluster start');
+  expect(found(withReadings(alone, 'slurm', slurm))).toContain('unknown SlurmLeaseNoQuorum cluster');
 });
 
 test('lost jobs are named with their owners and the place of their scripts', () => {

@@ -51,7 +51,7 @@ export function stateIntoStores(config: ClusterConfig): Part {
       t('Slurm: the first saved state'),
       hosts.slice(0, 1).map((on) => ({
         on,
-        title: t('move the state from {path} into the state stores', {path: slurmPaths(config).state}),
+        title: t('import {path}', {path: slurmPaths(config).state}),
         operation: {
           kind: 'exec',
           argv: leaseCommand('initialize', slurmPaths(config).state),
@@ -105,7 +105,7 @@ export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Par
       t('Slurm: shared state'),
       hosts.slice(0, 1).map((on) => ({
         on,
-        title: t('move the state from the state stores to {path}', {path: state}),
+        title: t('export the state to {path}', {path: state}),
         operation: {kind: 'exec', argv: leaseCommand('export', state), unless: succeeds(['test', '-d', state])},
         before: [volumeIsMounted(config, on), commandSucceeds(hasNoSlurmctld)],
         timeoutMs: timeouts.transfer,
