@@ -61,6 +61,14 @@ test('after an orderly stop the successor has all jobs and skips no job ID', asy
   expect(scriptsIn(b.live)).toEqual(['hash.1/job.1/script', 'hash.2/job.2/script']);
 });
 
+test('an orderly stop whose last save failed counts as a crash, so its job IDs are skipped', async () => {
+  const {a, b, term} = await serving();
+  submit(a.live, 3);
+  await term.save(true);
+  await term.lease.release();
+  expect((await beginTerm(b)).prepared.nextJobId).toBe(10_003);
+});
+
 test('after a power failure the successor finds the unsaved job, and two failures in a row skip two ranges of IDs', async () => {
   const {a, b, c, term, down, expireLeases} = await serving();
   submit(a.live, 3);

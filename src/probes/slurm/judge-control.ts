@@ -217,7 +217,10 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
     found.push({...base, code: 'SlurmStateDirLocal', level, params: stateLocation, evidence});
   }
   if (heartbeatError !== null) {
-    const level = view.inControl?.host === host.host ? 'critical' : 'warning';
+    // Where no controller can read the heartbeat, the active one is among those that run, and it cannot save either.
+    const mayBeActive = view.inControl === null && isRunning(facts.slurmctld);
+    const isRefused = /Input\/output error|not connected/.test(String(heartbeatError));
+    const level = view.inControl?.host === host.host || (mayBeActive && isRefused) ? 'critical' : 'warning';
     const params = {path: stateLocation.path, error: heartbeatError};
     const evidence = {command: `od ${stateLocation.path}/heartbeat`, raw: String(heartbeatError)};
     found.push({...base, code: 'SlurmStateDirUnreadable', level, params, evidence});

@@ -52,7 +52,9 @@ export class StateSaver {
     const captured = await this.#capture.capture(thorough);
     this.#noteUnsavedJob();
     if (captured !== null) {
-      this.#newest = {...this.#newest, ...captured, sequence: this.#newest.sequence + 1, isFinal};
+      // slurmctld also exits with 0 where its last save failed.
+      const isComplete = isFinal && this.#unsavedJob === null;
+      this.#newest = {...this.#newest, ...captured, sequence: this.#newest.sequence + 1, isFinal: isComplete};
       await this.#replicas.local.writeTail(this.#newest);
     }
     if (this.#newest !== this.#committed) await this.#commit([]);

@@ -44,8 +44,8 @@ export const controlRules: Messages = {
     ko: '컨트롤러마다 경로나 하트비트가 다르면 심각, 내용 차이가 한 번뿐이면 경고.',
   },
   SlurmStateDirUnreadable: {
-    en: 'The heartbeat file cannot be read: critical on the controller in control, else warning.',
-    ko: '하트비트 파일을 읽지 못함. 제어 중인 컨트롤러면 심각, 아니면 경고.',
+    en: 'The heartbeat file cannot be read: critical on the active controller, and on every running one if the mount returns an error and none is known to be active. Otherwise it is a warning.',
+    ko: '하트비트 파일을 읽지 못함. 활성 컨트롤러이거나, 마운트가 오류를 반환하고 활성 컨트롤러를 알 수 없으면 심각. 그 외에는 경고.',
   },
   SlurmctldDown: {
     en: 'The unit slurmctld does not run there: warning.',

@@ -44,6 +44,11 @@ it('a heartbeat that is being replaced is no sign of a different state directory
   expect(missing({})).toContain('warning SlurmStateDirDiverged cluster');
 });
 
+it('a state that returns EIO on every controller is critical', () => {
+  const part = judged(everywhere(() => ({heartbeat: null, heartbeatError: 'od: heartbeat: Input/output error'})));
+  expect(found(part)).toContain('critical SlurmStateDirUnreadable server1');
+});
+
 describe('who is in control', () => {
   const unread: Edit = () => ({heartbeat: null, heartbeatError: 'no answer within 3.5 s'});
 
