@@ -14,7 +14,7 @@ beforeAll(async () => {
   site.edit((document) => {
     for (const index of controllers.keys()) document.setIn(['nodes', 'controllers', index, 'services', 'web'], false);
   });
-  if (site.isNew) await site.run('setup');
+  await site.run('setup');
   slurm = slurmOn(site.lab);
   const expectLongJobRuns = await slurm.startLongJob('long');
   const ids = await slurm.submitHeld('kept', 20);

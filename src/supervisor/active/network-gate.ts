@@ -75,8 +75,9 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
   };
 }
 
+/** As an argument, because nft before 1.0 cannot read a standard input that is a socket. It is one transaction all the same. */
 async function nft(commands: string): Promise<void> {
-  await execa('nft', ['-f', '-'], {input: commands, timeout: 10_000});
+  await execa('nft', [commands], {timeout: 10_000});
 }
 
 /** The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result. */
