@@ -37,6 +37,13 @@ describe('setup', () => {
     expect(fileOn(steps, 'node001', '/etc/hpcha-fence.nft')).toContain('ip saddr { 10.0.0.101, 10.0.0.102 }');
   });
 
+  test('restarts changed supervisors first where none of them can start slurmctld, and last where one is active', () => {
+    const early = (snapshot) =>
+      partOf(slurmPhase.plan(snapshot, config)).steps.filter(({stage}) => stage === 'slurm-restart-idle');
+    expect(early(leased({supervisor: down}))).toHaveLength(3);
+    expect(early(leased())).toEqual([]);
+  });
+
   test('warns that two controllers have no lease', () => {
     const two = configOf(2);
     expect(partOf(slurmPhase.plan(bareSnapshot(two), two)).notes.map(({code}) => code)).toContain(

@@ -6,7 +6,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
@@ -98,6 +98,20 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
     const before = hasSlurmLease(config) ? [] : [mountedOn(config, hostname)];
     return [{...start, operation: {...start.operation, ...unmasked}, before}];
   });
+}
+
+/**
+ * While no slurmctld is active, a restart interrupts nothing, and its changes may be what lets one start. The ordinary restarts come
+ * only after Slurm has responded.
+ */
+export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const {isLeased, inControl, nodes} = slurmControl(snapshot, config);
+  if (!isLeased || !hasSlurmLease(config) || inControl !== undefined) return [];
+  return nodes
+    .filter(({facts}) => isRunning(facts?.slurmctld))
+    .map(({host}) =>
+      restartStep('slurm-restart-idle', host, 'slurmctld', [check('unit-active', {unit: 'slurmctld.service'})]),
+    );
 }
 
 /** It answers as a controller, and somebody is in control. */

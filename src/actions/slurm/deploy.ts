@@ -32,6 +32,7 @@ import {
   accountingSteps,
   controllerSteps,
   firstController,
+  idleSupervisorRestarts,
   nodeSteps,
   restartSteps,
   stateSteps,
@@ -166,6 +167,7 @@ const stages: readonly Stage[] = [
   {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-accounting', title: t('Slurm: accounting daemons'), mode: 'rolling'},
   {id: 'slurm-cluster', title: t('Slurm: register the cluster'), mode: 'parallel'},
+  {id: 'slurm-restart-idle', title: t('Slurm: restart slurmctld where it changed'), mode: 'parallel'},
   {id: 'slurm-primary', title: t('Slurm: the first controller'), mode: 'parallel'},
   {id: 'slurm-standbys', title: t('Slurm: the standby controllers'), mode: 'parallel'},
   {id: 'slurm-nodes', title: t('Slurm: compute nodes'), mode: 'parallel', atOnce: hostsAtOnce},
@@ -204,6 +206,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
       ...gpuSteps(snapshot, config, nodes),
+      ...idleSupervisorRestarts(snapshot, config),
       ...controllerSteps(config, first),
       ...nodeSteps(
         config,
