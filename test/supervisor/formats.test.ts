@@ -58,6 +58,12 @@ test('changing the next job ID changes nothing else in job_state', () => {
   );
 });
 
+test('the header of Slurm 20.11 holds the last issued ID', () => {
+  const content = jobState(23);
+  content.writeUInt16BE(36 << 8, 21);
+  expect(readJobStateHeader(content).nextJobId).toBe(24);
+});
+
 test('arbitrary bytes and a truncated header are no job_state', () => {
   const truncated = fc.nat(34).map((length) => jobState(1).subarray(0, length));
   fc.assert(

@@ -7,15 +7,25 @@ const signature = Buffer.from('\0\0\0\x11PROTOCOL_VERSION\0');
 const timeOffset = signature.length + 2;
 const nextJobIdOffset = timeOffset + 8;
 
+/** Before Slurm 21.08 the field holds the last ID that was issued, not the next one. */
+const firstProtocolWithNextId = 37 << 8;
+
 export type JobStateHeader = {readonly savedAt: number; readonly nextJobId: number};
 
 export function readJobStateHeader(content: Buffer): JobStateHeader {
   if (content.length < nextJobIdOffset + 4 || !content.subarray(0, signature.length).equals(signature))
     throw new DamagedStateError(`job_state has no valid header (${content.length} bytes)`);
-  return {savedAt: Number(content.readBigUInt64BE(timeOffset)), nextJobId: content.readUInt32BE(nextJobIdOffset)};
+  const holdsLastId = content.readUInt16BE(signature.length) < firstProtocolWithNextId;
+  return {
+    savedAt: Number(content.readBigUInt64BE(timeOffset)),
+    nextJobId: content.readUInt32BE(nextJobIdOffset) + (holdsLastId ? 1 : 0),
+  };
 }
 
-/** Raising FirstJobId would have the same effect at the start, but Slurm would also wrap around to it at MaxJobId. */
+/**
+ * Raising FirstJobId would have the same effect at the start, but Slurm would also wrap around to it at MaxJobId. Slurm 20.11 continues
+ * one ID later. That is left so, because after an upgrade a newer Slurm reads the same file.
+ */
 export function withNextJobId(content: Buffer, nextJobId: number): Buffer {
   const changed = Buffer.from(content);
   changed.writeUInt32BE(nextJobId, nextJobIdOffset);
