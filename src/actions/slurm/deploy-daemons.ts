@@ -6,7 +6,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
+import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
@@ -108,7 +108,7 @@ export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig
   const {isLeased, inControl, nodes} = slurmControl(snapshot, config);
   if (!isLeased || !hasSlurmLease(config) || inControl !== undefined) return [];
   return nodes
-    .filter(({facts}) => isRunning(facts?.slurmctld))
+    .filter(({facts}) => facts?.lease?.supervisor != null)
     .map(({host}) =>
       restartStep('slurm-restart-idle', host, 'slurmctld', [check('unit-active', {unit: 'slurmctld.service'})]),
     );
