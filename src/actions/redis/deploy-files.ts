@@ -5,7 +5,7 @@ import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {monitorPassword, redisPassword, render} from '../render.ts';
-import {check, step} from '../step.ts';
+import {check, step, writeStep} from '../step.ts';
 
 // What Redis is configured with: one list, from which the seeded files and the convergence by protocol are both made.
 
@@ -148,6 +148,17 @@ export function instanceFiles(
       before: [check('redis-data-is-ours', {file: instance.file, directory: instance.dataDir})],
     }),
     ...dropIn(stage, on, instance.unit, instance.mark, instance.command),
+    ...trimAofSteps(stage, on, instance),
+  ];
+}
+
+/** It matters only at the next start, so it is a drop-in of its own that restarts nothing. */
+function trimAofSteps(stage: string, on: string, {unit, dataDir, port}: Instance): readonly Step[] {
+  const script = '/usr/local/lib/hpcha/redis-trim-aof';
+  const dropInPath = `/etc/systemd/system/${unit}.d/hpcha-aof.conf`;
+  return [
+    ...(port === firstInstance.port ? [writeStep(stage, on, script, render('redis/trim-aof', {}))] : []),
+    writeStep(stage, on, dropInPath, render('redis/trim-aof-unit.conf', {script, dataDir})),
   ];
 }
 
