@@ -69,6 +69,7 @@ describe('takeover-slurm', () => {
     expect(commandsOf(plan)).toEqual(['server3: switchover server3']);
     expect(plan.steps.filter(({operation}) => operation.kind === 'unit')).toEqual([]);
     expect(plan.notes).toEqual([]);
+    expect(plan.steps.flatMap(({undo}) => undo?.argv.slice(2) ?? [])).toEqual(['switchover', 'server1']);
   });
 
   test('passes over a standby that cannot take the lease, and refuses it by name', () => {

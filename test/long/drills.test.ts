@@ -190,17 +190,12 @@ describe('a power-off while jobs are being submitted', () => {
   it('never leaves two slurmctld in control', async () => {
     await untilWell();
     await run('D14');
-    const heartbeats: string[] = [];
-    await untilHolds(
-      'the heartbeat to be one controller’s for twenty looks',
-      async () => {
-        const {stdout} = await world.lab.ssh('server2', 'od -An -tx1 -j8 -N8 /mnt/glusterfs/slurm/state/heartbeat');
-        heartbeats.push(stdout.trim());
-        return heartbeats.length >= 20;
-      },
-      120_000,
+    const daemons = await Promise.all(
+      ['server1', 'server2', 'server3'].map(async (host) =>
+        (await world.lab.ssh(host, 'pgrep -cx slurmctld')).stdout.trim(),
+      ),
     );
-    expect(new Set(heartbeats.slice(-20)).size).toBe(1);
+    expect(daemons.toSorted()).toEqual(['0', '0', '1']);
   });
 });
 

@@ -61,7 +61,7 @@ describe('bringing the address and Slurm together', () => {
     await untilCalm(lab.config, 120_000);
   });
 
-  it('undoes a takeover of Slurm: the first controller is started and takes control back', async () => {
+  it('undoes a switchover of Slurm: slurmctld moves back to the first controller', async () => {
     const result = await acted(lab.config, 'server2', 'takeover-slurm', '--to', 'server2');
     await settledAt({slurm: 'server2'});
     const run = /run ([0-9a-f]{6})/.exec(`${result.stdout}${result.stderr}`)?.[1] ?? '';

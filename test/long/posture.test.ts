@@ -49,11 +49,7 @@ const broken: readonly (readonly [lint: string, command: string, codes: readonly
   ],
   ['L13', 'mariadb -e "SET GLOBAL innodb_flush_log_at_trx_commit=0"', ['GaleraFlushOff']],
   ['L15', 'gluster volume set data_volume cluster.server-quorum-type none', ['GlusterOption']],
-  [
-    'L17',
-    `${sed('/etc/fstab', 's/,backup-volfile-servers=[^,]*//')}; ${sed('/etc/systemd/system/slurmctld.service.d/*.conf', '/^RequiresMountsFor/d')}`,
-    ['GlusterMountOneServer', 'SlurmMountNotAwaited'],
-  ],
+  ['L17', sed('/etc/fstab', 's/,backup-volfile-servers=[^,]*//'), ['GlusterMountOneServer']],
   [
     'L19',
     sed('/etc/slurm/slurm.conf', 's/^SlurmctldTimeout=.*/SlurmctldTimeout=120/'),

@@ -58,7 +58,9 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       title: t('count the jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
     }),
-    ...(control.isLeased ? [switchoverStep('slurm-takeover', to, config)] : backupTakeoverSteps(to, control, config)),
+    ...(control.isLeased
+      ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
+      : backupTakeoverSteps(to, control, config)),
     step({
       stage: 'slurm-kept',
       on: to,

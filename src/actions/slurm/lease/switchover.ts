@@ -1,6 +1,7 @@
 // The step that moves the lease, and with it slurmctld, to another controller.
 
 import type {ClusterConfig} from '../../../config/schema.ts';
+import type {Operation} from '../../../core/operation.ts';
 import type {Step} from '../../../core/plan.ts';
 import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
@@ -8,15 +9,21 @@ import {check, step, succeeds} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
 import {leaseCommand, supervisorIsActive, supervisorIsReady} from './command.ts';
 
-/** The active slurmctld saves its state and stops before the lease moves, so no job is lost. */
-export function switchoverStep(stage: string, to: HostName, config: ClusterConfig): Step {
+function moveTo(host: HostName): Operation {
+  return {kind: 'exec', argv: leaseCommand('switchover', host), unless: succeeds(leaseCommand('is-holder', host))};
+}
+
+/** The active slurmctld, on `from`, saves its state and stops before the lease moves, so no job is lost. */
+export function switchoverStep(stage: string, from: HostName | undefined, to: HostName, config: ClusterConfig): Step {
+  const responds = check('slurm-in-control', {bin: slurmPaths(config).bin});
   return step({
     stage,
     on: to,
     title: t('take control'),
-    operation: {kind: 'exec', argv: leaseCommand('switchover', to), unless: succeeds(leaseCommand('is-holder', to))},
+    operation: moveTo(to),
     before: [supervisorIsReady],
-    after: [supervisorIsActive(to), check('slurm-in-control', {bin: slurmPaths(config).bin})],
+    after: [supervisorIsActive(to), responds],
+    ...(from !== undefined && {undo: moveTo(from), undoAfter: [supervisorIsActive(from), responds]}),
     timeoutMs: 180_000,
   });
 }
