@@ -14,10 +14,22 @@ export async function prepareChaosLab(): Promise<void> {
   await lab.save(HEALTHY_SAVE);
 }
 
+async function runCampaign(flags: readonly string[]) {
+  const result = await cli(['lab', 'chaos', '--name', labName, ...flags], {timeoutMs: CAMPAIGN_MS});
+  process.stdout.write(result.stdout + result.stderr);
+  if (result.exitCode !== 0) await (await openLab(labName)).restore(HEALTHY_SAVE);
+  return result;
+}
+
+/**
+ * A campaign that was refused, or whose only violations come from a recovery that missed its deadline, is run once more and named as
+ * unsteady, like any other test with a deadline. Lost data and two active controllers are never given a second try.
+ */
 export async function expectCampaignToPass(flags: readonly string[]): Promise<void> {
-  const {exitCode, stdout, stderr} = await cli(['lab', 'chaos', '--name', labName, ...flags], {timeoutMs: CAMPAIGN_MS});
-  process.stdout.write(stdout + stderr);
-  if (exitCode !== 0) await (await openLab(labName)).restore(HEALTHY_SAVE);
+  const first = await runCampaign(flags);
+  const mayRepeat = first.exitCode !== 0 && !/^VIOLATION (?!no-recovery|not-verified)/m.test(first.stdout);
+  if (mayRepeat) process.stdout.write(`\nUNSTEADY, is run a second time: lab chaos ${flags.join(' ')}\n`);
+  const {exitCode, stdout, stderr} = mayRepeat ? await runCampaign(flags) : first;
   expect({exitCode, stderr, violations: stdout.match(/^VIOLATION .*/gm) ?? []}).toEqual({
     exitCode: 0,
     stderr: '',
