@@ -36,7 +36,7 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
 
 /**
  * Copies every machine's disk. Machines that run are stopped first and booted again afterwards. They stop all at the same moment,
- * as in a power failure but without losing unsynced data: a green cluster then comes back green by itself (Galera finds its primary component in
+ * as in a power failure but without losing unsynced data: a healthy cluster then recovers automatically (Galera finds its primary component in
  * gvwstate.dat, docs/services.md#galera-facts). With `orderly` they shut down instead; the controllers then have to recover Galera after each restore, which takes about a minute.
  * A save of the same tag is replaced only when the new one is complete.
  */

@@ -12,7 +12,7 @@ import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
 
-/** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal even if nobody asks for one. */
+/** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
 
 /** Refused while entries are in split brain: no heal decides those. */

@@ -116,7 +116,7 @@ function whyEvidence(decision: Decided): Text | undefined {
         hosts: decision.on.join(', '),
       });
     case 'wait':
-      return t('Galera may re-form by itself when its members have found each other ({hosts})', {
+      return t('Galera may re-form automatically when its members have found each other ({hosts})', {
         hosts: decision.on.join(', '),
       });
     case 'await-start':

@@ -47,13 +47,13 @@ function hasJustStarted({host, facts}: SeenNode, {recovery}: BootstrapCase): boo
 function waitsInVain({host, facts}: SeenNode, given: BootstrapCase): boolean {
   const {savedView, serverAgeSeconds = 0} = given.recovery[host] ?? {};
   const savedMembers = savedView?.members.length ?? 0;
-  // `deactivating`: somebody has tried to stop it, and it ignores SIGTERM while it waits.
+  // `deactivating`: a stop was requested, and it ignores SIGTERM while it waits.
   const isWaiting = facts.process === 'running' && ['activating', 'deactivating'].includes(facts.unit.active);
   // An arbitrator that has lost its state comes back under a new identity, so the saved view may count more members than there are servers.
   const running = given.seen.filter((other) => isUp(other.facts)).length;
   const memberIsMissing = running < Math.max(given.hosts.length, savedMembers);
   const viewsDiffer = savedViewIds(given).length > 1;
-  // A server whose gvwstate.dat is torn has no readable view and waits forever too. One whose view names only itself waits for nobody.
+  // A server whose gvwstate.dat is torn has no readable view and waits forever too. One whose view names only itself does not wait.
   const isOverdue = serverAgeSeconds >= startWindowSeconds && savedMembers !== 1;
   return isWaiting && (isOverdue || (savedMembers > 1 && (memberIsMissing || viewsDiffer)));
 }

@@ -279,7 +279,7 @@ export const lossTexts = definePhrases(() => ({
     '{seqno} 이후의 커밋 중 {hosts}에만 있을 수 있는 것을 잃을 수 있습니다. 클러스터가 새 이력을 시작합니다. 다른 모든 노드는 전체 사본을 받고, 나중에 돌아오는 노드도 전체 사본을 받거나 스플릿 브레인으로 표시됩니다.',
   'how far {hosts} came is not known, and only the data themselves can tell':
     '{hosts}의 위치를 알 수 없으며, 데이터 자체에서만 알아낼 수 있습니다',
-  'Galera may re-form by itself when its members have found each other ({hosts})':
+  'Galera may re-form automatically when its members have found each other ({hosts})':
     '멤버({hosts})이 서로를 찾으면 Galera가 스스로 다시 구성될 수 있습니다',
 
   'Nothing now: {action} may be run again on what that run left behind.':
