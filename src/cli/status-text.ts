@@ -4,6 +4,7 @@ import stringWidth from 'string-width';
 import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
 import {remedyCommand} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
+import {formatDateTime} from '../core/quantity.ts';
 import {services as allServices, type ServiceId} from '../core/service.ts';
 import {type Judgement, type ServiceVerdict, vipLocationOf} from '../core/verdict.ts';
 import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
@@ -119,7 +120,7 @@ export function statusText(judgement: Judgement, options: StatusTextOptions): st
 
 function headLines(judgement: Judgement, {language, paint, only}: StatusTextOptions): readonly string[] {
   const verdict = paint.level(judgement.level, `${glyphs[judgement.level]} ${levelText(language, judgement.level)}`);
-  const time = new Date(judgement.at).toISOString().replace('T', ' ').slice(0, 19);
+  const time = formatDateTime(judgement.at);
   return [
     `${paint.bold(judgement.cluster)}  ${verdict} · ${isBare(judgement) ? verdictText(language, 'bare') : mayLoseText(language, judgement.tolerance)}`,
     ...(only === undefined || only === 'keepalived'

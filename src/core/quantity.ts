@@ -86,3 +86,8 @@ export function byteProgress(done: number, total: number): string {
 export function fewOf(items: readonly string[], most: number): string {
   return items.slice(0, most).join(', ') + (items.length > most ? ` (+${items.length - most})` : '');
 }
+
+/** `2026-12-26 07:30:00` in UTC, from milliseconds since 1970. */
+export function formatDateTime(ms: number): string {
+  return new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
+}

@@ -5,7 +5,7 @@ import {compareLevels} from '../core/finding.ts';
 import type {Incident, RoleMove} from '../core/incident.ts';
 import {currentStage, endOf, isOrdered} from '../core/incident.ts';
 import type {Language} from '../core/message.ts';
-import {formatClock, formatDuration} from '../core/quantity.ts';
+import {formatClock, formatDateTime, formatDuration} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {word} from '../text/cells.ts';
@@ -130,7 +130,7 @@ function preventionLines({kind, cause}: Incident, language: Language): readonly 
 /** When, how bad, how long. */
 export function summaryLine(incident: Incident, {language, zoneOffsetMinutes}: Voice): string {
   const end = endOf(incident);
-  const when = new Date(incident.since + zoneOffsetMinutes * 60_000).toISOString().slice(0, 19).replace('T', ' ');
+  const when = formatDateTime(incident.since + zoneOffsetMinutes * 60_000);
   const level = isOrdered(incident) ? incidentText(language, 'ordered') : uiText(language, `level.${incident.worst}`);
   return `${when}  ${level}  ${end === null ? incidentText(language, 'open') : formatDuration(end - incident.since)}`;
 }

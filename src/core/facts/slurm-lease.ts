@@ -1,5 +1,7 @@
 // What the supervisor and the state store of one controller publish about themselves (docs/formats.md#slurm-state).
 
+import {formatDateTime} from '../quantity.ts';
+
 export const supervisorRoles = ['standby', 'starting', 'active', 'paused', 'stopping'] as const;
 export type SupervisorRole = (typeof supervisorRoles)[number];
 
@@ -65,5 +67,5 @@ export type SlurmLeaseFacts = {
 
 /** `2026-12-26 07:30:00 UTC`, for the times above. */
 export function timeText(seconds: number): string {
-  return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  return `${formatDateTime(seconds * 1000)} UTC`;
 }
