@@ -2,46 +2,40 @@
 // another, so each carries both languages (docs/decisions/0025-plans-in-two-languages.md).
 
 import {Phrase, phraseMaker} from '../core/message.ts';
-import {cellTexts, conditionTexts, unseenTexts} from './phrases/cells.ts';
-import {checkTexts} from './phrases/checks.ts';
+import {actionsPhrases} from './phrases/actions.ts';
+import {actionsGlusterfsPhrases} from './phrases/actions-glusterfs.ts';
+import {actionsKeepalivedPhrases} from './phrases/actions-keepalived.ts';
+import {actionsMariadbPhrases} from './phrases/actions-mariadb.ts';
+import {actionsRedisPhrases} from './phrases/actions-redis.ts';
+import {actionsSlurmPhrases} from './phrases/actions-slurm.ts';
+import {cliPhrases} from './phrases/cli.ts';
+import {clusterPhrases} from './phrases/cluster.ts';
 import {commandLineTexts} from './phrases/command-line.ts';
-import {configurationFileTexts, configurationTexts} from './phrases/configuration.ts';
-import {errorTexts, loginTexts, oldLineTexts} from './phrases/errors.ts';
-import {galeraRecoveryTexts} from './phrases/galera-recovery.ts';
-import {glusterRepairTexts} from './phrases/gluster-repair.ts';
-import {adoptTexts, lifecycleTexts} from './phrases/lifecycle.ts';
-import {backupTexts, lossTexts, operationTexts} from './phrases/operations.ts';
-import {groundTexts, serviceTitleTexts} from './phrases/phases.ts';
-import {drillTexts, recordTexts, runTexts} from './phrases/runs.ts';
-import {packageTexts, siteTexts} from './phrases/site.ts';
-import {slurmLeaseTexts} from './phrases/slurm-lease.ts';
+import {configPhrases} from './phrases/config.ts';
+import {consolePhrases} from './phrases/console.ts';
+import {probesPhrases} from './phrases/probes.ts';
+import {runnerPhrases} from './phrases/runner.ts';
+import {statesPhrases} from './phrases/states.ts';
+import {transportPhrases} from './phrases/transport.ts';
+import {webPhrases} from './phrases/web.ts';
 
 const allTexts = () => ({
-  ...errorTexts(),
-  ...checkTexts(),
   ...commandLineTexts(),
-  ...groundTexts(),
-  ...serviceTitleTexts(),
-  ...operationTexts(),
-  ...lossTexts(),
-  ...drillTexts(),
-  ...cellTexts(),
-  ...conditionTexts(),
-  ...unseenTexts(),
-  ...runTexts(),
-  ...recordTexts(),
-  ...configurationTexts(),
-  ...configurationFileTexts(),
-  ...backupTexts(),
-  ...oldLineTexts(),
-  ...loginTexts(),
-  ...adoptTexts(),
-  ...siteTexts(),
-  ...lifecycleTexts(),
-  ...packageTexts(),
-  ...slurmLeaseTexts(),
-  ...glusterRepairTexts(),
-  ...galeraRecoveryTexts(),
+  ...actionsPhrases(),
+  ...actionsGlusterfsPhrases(),
+  ...actionsKeepalivedPhrases(),
+  ...actionsMariadbPhrases(),
+  ...actionsRedisPhrases(),
+  ...actionsSlurmPhrases(),
+  ...cliPhrases(),
+  ...clusterPhrases(),
+  ...configPhrases(),
+  ...consolePhrases(),
+  ...probesPhrases(),
+  ...runnerPhrases(),
+  ...statesPhrases(),
+  ...transportPhrases(),
+  ...webPhrases(),
 });
 
 export type PhraseId = keyof ReturnType<typeof allTexts>;

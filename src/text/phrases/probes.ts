@@ -1,8 +1,28 @@
-// What the checks of a step have seen: the reason why a run waits, or has failed.
+// The Korean for the phrases of the probes, and the checks that steps wait for.
 
 import {definePhrases} from '../../core/message.ts';
 
-export const checkTexts = definePhrases(() => ({
+export const probesPhrases = definePhrases(() => ({
+  'no answer': '응답 없음',
+  'nothing is mounted': '마운트되지 않음',
+  'no such file': '파일 없음',
+  'it said nothing': '응답 내용 없음',
+  'it answered {status}': '응답 코드 {status}',
+  'nothing listens there': '수신 중인 프로그램이 없음',
+  'it closed the connection without an answer': '응답 없이 연결을 닫음',
+  'it closed the connection': '연결을 닫음',
+  'curl ended with {code}': 'curl 종료 코드 {code}',
+  '{command} was not asked': '{command} 조회 안 함',
+  '{command} was cut off': '{command}의 출력이 잘림',
+  '{command} has no answer': '{command} 응답 없음',
+  'given up while waiting': '대기 중에 중단됨',
+  'no answer within {seconds} s': '{seconds}초 안에 응답 없음',
+  'no answer within {seconds} s after the first controller answered':
+    '첫 컨트롤러가 응답한 뒤 {seconds}초 안에 응답 없음',
+  'no answer, and none to the pings of its peers': '응답 없음, 다른 컨트롤러의 ping에도 응답 없음',
+  'no answer, and not waited for any longer while a controller is lost':
+    '응답 없음, 끊긴 컨트롤러가 있어 더 기다리지 않음',
+  'the question was given up': '질문을 포기함',
   '{count} packages are installed': '패키지 {count}개 설치됨',
   '{command} said more than can be read': '{command}의 출력이 너무 김',
   'systemctl does not tell the state of {unit}': 'systemctl이 {unit}의 상태를 알려 주지 않음',
@@ -77,4 +97,35 @@ export const checkTexts = definePhrases(() => ({
   'the same on {hosts}': '{hosts}에서 모두 같음',
   '{path} is gone': '{path} 삭제됨',
   '{hosts} still has {path}': '{hosts}에 {path}이(가) 남아 있음',
+  'its settings could not be read whole': '설정을 모두 읽지 못했습니다',
+  'log in as root, or as an account with full sudo': 'root 또는 sudo 권한이 모두 있는 계정으로 로그인하십시오',
+  'a slow login may need --timeout': '로그인이 느리면 --timeout을 늘리십시오',
+  'the answer of {name} is too long and was cut': '{name}의 응답이 너무 길어 잘렸습니다',
+  'Redis answered {what}': 'Redis 응답: {what}',
+  'Redis on port {port} did not answer within {seconds} s':
+    '{port} 포트의 Redis가 {seconds}초 안에 응답하지 않았습니다',
+  'systemctl show answered for {count} of {total} units': 'systemctl show가 유닛 {total}개 중 {count}개만 응답했습니다',
+  'systemctl show said no state of {unit}': 'systemctl show에 {unit}의 상태가 없습니다',
+  'sinfo wrote a line that is no group of nodes: {line}': 'sinfo 출력에 노드 그룹이 아닌 줄이 있습니다: {line}',
+  'sdiag counted no jobs: {said}': 'sdiag 출력에 작업 수가 없습니다: {said}',
+  'scontrol ping named no controller: {said}': 'scontrol ping 출력에 컨트롤러가 없습니다: {said}',
+  'the heartbeat file has {count} of 16 bytes': 'heartbeat 파일이 16바이트가 아니라 {count}바이트입니다',
+  'date told no time': 'date가 시각을 출력하지 않았습니다',
+  'systemctl show left out a unit of Slurm': 'systemctl show 출력에 Slurm 유닛이 빠져 있습니다',
+  '{command}: not XML': '{command}: XML이 아닙니다',
+  'gluster pool list: localhost is missing': 'gluster pool list에 localhost가 없습니다',
+  'systemctl left out {unit}': 'systemctl 출력에 {unit}이(가) 없습니다',
+  '{command} wrote no such JSON: {said}': '{command}의 출력이 예상한 JSON이 아닙니다: {said}',
+  'ip addr: not a list': 'ip addr: 목록이 아닙니다',
+  'ip addr: not JSON': 'ip addr: JSON이 아닙니다',
+  'df listed no filesystem': 'df 출력에 파일 시스템이 없습니다',
+  '{file} was not in the answer': '응답에 {file}이(가) 없습니다',
+  '{name} has no number: {said}': '{name}이(가) 숫자가 아닙니다: {said}',
+  '{path} does not exist': '{path} 파일 없음',
+  '{path} has an unexpected content': '{path}의 내용이 예상과 다릅니다',
+  'the supervisor of slurmctld publishes no status': 'slurmctld 슈퍼바이저가 상태를 게시하지 않습니다',
+  'the supervisor of slurmctld is {role}': 'slurmctld 슈퍼바이저 상태: {role}',
+  'the state store publishes no status': '상태 저장소가 상태를 게시하지 않습니다',
+  'the state store is ready': '상태 저장소가 준비되었습니다',
+  'etcd on this host is not part of a majority': '이 호스트의 etcd가 과반수에 속하지 않습니다',
 }));

@@ -1,8 +1,57 @@
-// Korean for what a run says of itself, for what the commands about past runs say, and for the titles of drills.
+// The Korean for the phrases of the Runner, its drills and src/core.
 
 import {definePhrases} from '../../core/message.ts';
 
-const accounts = definePhrases(() => ({
+export const runnerPhrases = definePhrases(() => ({
+  failed: '실패',
+  'it was not looked at': '확인하지 않음',
+  'this program knows no check of that name': '이 프로그램에는 그런 이름의 확인 항목이 없음',
+  'when the last drill was cannot be read': '마지막 훈련이 언제였는지 읽을 수 없음',
+  'opening {name}': '{name} 열기',
+  'this report cannot be read': '보고서를 읽을 수 없습니다',
+  'the controllers keep different values of {name}; which one is in use cannot be told from here':
+    '컨트롤러마다 {name} 값이 달라 어느 것이 쓰이는지 알 수 없습니다',
+  'keep {path} on the controller whose service works, remove it on the others, then run the same again':
+    '서비스가 동작하는 컨트롤러의 {path}만 남기고 나머지에서 지운 뒤 다시 실행하십시오',
+  'the Redis instance on port {port} knows no cluster node at {address}':
+    '{port} 포트의 Redis에 {address} 클러스터 노드가 등록되어 있지 않습니다',
+  '{path} is there but no directory': '{path}이(가) 있지만 디렉터리가 아닙니다',
+  'cannot look at {path}: {why}': '{path}을(를) 확인할 수 없습니다: {why}',
+  '{path} holds {files}, which a mount there would hide': '{path}에 마운트하면 그 안의 파일({files})이 가려집니다',
+  'move it away on {host}, or choose another mount point': '{host}에서 파일을 옮기거나 다른 마운트 지점을 지정하십시오',
+  '{path} leads to {real} by a symbolic link, and nothing can be mounted through one at boot':
+    '{path}은(는) {real}의 심볼릭 링크여서 부팅할 때 마운트할 수 없습니다',
+  'set storage.gluster.mount_point: {path}': 'storage.gluster.mount_point를 {path}(으)로 지정하십시오',
+  '{found} is mounted on {path}, where {wanted} belongs': '{path}에 {wanted} 대신 {found}이(가) 마운트되어 있습니다',
+  'unmount it on {host} if it may go: umount {path}': '필요 없으면 {host}에서 해제하십시오: umount {path}',
+  'there is no {name}': '{name}이(가) 없습니다',
+  'no line of {path} matches {pattern}': '{path}에 일치하는 줄이 없습니다: {pattern}',
+  'the job on {host} was stopped from outside (a reboot, or systemctl stop): {what}':
+    '{host}의 명령이 재부팅이나 systemctl stop으로 중단되었습니다: {what}',
+  'still running after {seconds} s as unit {unit}: {what}':
+    '{seconds}초가 지났지만 {unit} 유닛으로 아직 실행 중입니다: {what}',
+  'wait for it to end, then run the same again': '끝난 뒤 같은 명령을 다시 실행하십시오',
+  '"{name}" is not a package name': '패키지 이름이 아닙니다: {name}',
+  'npm run package, then the same again': 'npm run package 뒤에 다시 실행하십시오',
+  'systemctl cannot tell the state of {unit}: {why}': 'systemctl로 {unit}의 상태를 확인할 수 없습니다: {why}',
+  '{user} has uid {uid} and its group gid {gid}; uid {wantedUid} and gid {wantedGid} are wanted':
+    '{user}의 uid/gid가 {uid}/{gid}입니다. 필요한 값은 {wantedUid}/{wantedGid}입니다',
+  'give {user} the same numbers on all machines (usermod -u, groupmod -g, then chown its files)':
+    '모든 서버에서 {user}의 번호를 맞추십시오(usermod -u, groupmod -g, 파일은 chown)',
+  'there is no place for journals: neither XDG_STATE_HOME nor HOME is set':
+    'XDG_STATE_HOME과 HOME이 모두 없어 기록을 저장할 수 없습니다',
+  '{given} could be {runs}': '{given}(으)로 시작하는 실행이 여러 개입니다: {runs}',
+  'runs are kept on the machine that started them': '실행 기록은 실행을 시작한 서버에 있습니다',
+  'the Runner did not start: {why}': '실행 프로세스를 시작하지 못했습니다: {why}',
+  'ask it to stop where it runs: {command}': '실행 중인 곳에서 중단을 요청하십시오: {command}',
+  'no controller is left to ask': '조회할 수 있는 컨트롤러가 남아 있지 않습니다',
+  'its sentinel names {address} as the master': '센티널이 {address}을(를) 마스터로 알고 있습니다',
+  'these alone again: hpcha-tui setup --nodes {nodes}': '이 노드만 다시 실행: hpcha-tui setup --nodes {nodes}',
+  'it is not a line of an audit journal': '감사 기록의 줄이 아님',
+  'run {run} was changed after it was written': '실행 {run}의 기록이 쓰인 뒤에 바뀜',
+  'a line before run {run} was removed or exchanged': '실행 {run} 앞의 줄이 지워졌거나 바뀜',
+  '{other} remembers a line of it from before run {run} that is gone or was rewritten':
+    '{other}이(가) 기억하는 실행 {run} 이전의 줄이 사라졌거나 다시 쓰임',
   'stopped before the next step: {why}': '다음 스텝 전에 멈춤: {why}',
   '{changed} steps changed something, {unchanged} had nothing to change, {skipped} were not begun':
     '변경한 스텝 {changed}개, 바꿀 것이 없던 스텝 {unchanged}개, 시작하지 않은 스텝 {skipped}개',
@@ -18,9 +67,6 @@ const accounts = definePhrases(() => ({
   'the journal cannot be written: {why}': '기록을 쓸 수 없음: {why}',
   'the machine of the Runner is shutting down': '실행기의 서버가 종료되는 중',
   'cancelled by {who}': '{who}이(가) 취소함',
-}));
-
-const steps = definePhrases(() => ({
   'waiting for {checks}, {passed} s of {limit} s: {saw}': '{checks} 대기 중, {passed}초 / {limit}초: {saw}',
   'not begun, because this must hold before:': '먼저 갖춰야 할 조건이 맞지 않아 시작하지 않음:',
   'these did not come true in time:': '제때 이루어지지 않은 것:',
@@ -40,9 +86,6 @@ const steps = definePhrases(() => ({
   'the line "{line}" is missing': '"{line}" 줄이 없습니다',
   'put it back after the last line of that block, or delete the block':
     '그 블록의 마지막 줄 뒤에 다시 넣거나 블록을 지우십시오',
-}));
-
-const locks = definePhrases(() => ({
   'the cluster is locked by {who}': '클러스터가 잠겨 있음: {who}',
   'the cluster is locked by {who}. Its Runner has not given a sign for {age}: the lock is orphaned':
     '클러스터가 잠겨 있음: {who}. 실행기가 {age} 동안 소식이 없어 주인 없는 잠금입니다',
@@ -64,8 +107,6 @@ const locks = definePhrases(() => ({
   'look how far it came (on {host}: {show}), then: {release}':
     '어디까지 했는지 확인한 뒤({host}: {show}) 다음을 실행하십시오: {release}',
   'bring them back, then run the same again': '복구한 뒤 같은 것을 다시 실행하십시오',
-  'make them reachable, then run the same again; nothing was changed':
-    '접속 가능하게 한 뒤 같은 것을 다시 실행하십시오. 바뀐 것은 없습니다',
   'run the same again': '같은 것을 다시 실행하십시오',
   'run the same again: it plans with what is true now': '같은 것을 다시 실행하십시오. 지금 상태로 계획합니다',
   'the cluster changed since the plan was shown: {now}. Nothing was begun':
@@ -78,32 +119,17 @@ const locks = definePhrases(() => ({
   'new: {host} {title}': '새로 생김: {host} {title}',
   'different: {host} {title}': '달라짐: {host} {title}',
   'its Runner gave a sign {ago} ago: {who}': '실행기가 {ago} 전에 소식을 보냄: {who}',
-  'cannot be reached': '접속할 수 없음',
   '{holder}; last said {ago} ago: {doing}': '{holder}; {ago} 전: {doing}',
   '{all}; and by {one}': '{all}; {one}',
   'its console': '실행한 콘솔',
   beginning: '시작하는 중',
-}));
-
-const confirmations = definePhrases(() => ({
-  'nothing was changed': '바뀐 것은 없습니다',
-  'a reason is wanted; nothing was changed': '이유가 필요합니다. 바뀐 것은 없습니다',
-  'that is not {target}; nothing was changed': '{target}이(가) 아닙니다. 바뀐 것은 없습니다',
   'this is disruptive: --yes alone is not enough': '서비스가 잠시 중단되는 작업입니다: --yes만으로는 부족합니다',
   'this is destructive: --yes alone is not enough': '고위험 작업입니다: --yes만으로는 부족합니다',
   'this is disruptive: a reason is wanted': '서비스가 잠시 중단되는 작업입니다. 이유가 필요합니다',
   'this is destructive: a reason is wanted': '고위험 작업입니다. 이유가 필요합니다',
-  '--confirm {given} does not name {target}': '--confirm {given}은(는) {target}이(가) 아닙니다',
-  'there is no terminal to confirm on; nothing was changed': '확인을 입력할 터미널이 없습니다. 바뀐 것은 없습니다',
-  '{flags}, or --dry-run to see what it would do': '{flags} 또는 --dry-run으로 무엇을 할지 확인',
-}));
-
-/** What transports and operations report on the way, often with the host before it. */
-const onTheWay = definePhrases(() => ({
   '{where}: {what}': '{where}: {what}',
   '{name} ended with exit code {code}': '{name}이(가) 종료 코드 {code}(으)로 끝남',
   '{name} ended with exit code {code}: {said}': '{name}이(가) 종료 코드 {code}(으)로 끝남: {said}',
-  'the host stopped answering': '호스트가 응답을 멈춤',
   'connection lost, connecting again': '연결이 끊겨 다시 연결 중',
   'the watcher on {host}: {why}': '{host}의 관찰자: {why}',
   'the final read on {host} failed: {why}': '{host}의 마지막 읽기 실패: {why}',
@@ -119,9 +145,6 @@ const onTheWay = definePhrases(() => ({
   '{seconds} s: heal': '{seconds}초: 회복',
   '{seconds} s: verify': '{seconds}초: 검증',
   '{seconds} s: reported': '{seconds}초: 보고',
-}));
-
-const drillRuns = definePhrases(() => ({
   'waiting for green: {why}': '모두 정상이 되기를 기다림: {why}',
   'not everything is green, so a drill would prove nothing: {why}':
     '모두 정상이 아니어서 훈련으로 증명할 것이 없음: {why}',
@@ -141,10 +164,6 @@ const drillRuns = definePhrases(() => ({
   'no controller is left to watch from': '관찰할 컨트롤러가 남지 않음',
   'copying the program to {host}, once for this build': '{host}에 프로그램 복사 중(이 빌드에 한 번)',
   '{first} (and {count} more)': '{first} (그 밖에 {count}개)',
-}));
-
-/** What the one line of a drill that ended says, and the conditions of its report. */
-const drillEnds = definePhrases(() => ({
   '{drill} passed: {figures}; green {seconds} s after restore': '{drill} 통과: {figures}; 복원 {seconds}초 후 정상',
   '{drill} failed: {figures}; green {seconds} s after restore': '{drill} 실패: {figures}; 복원 {seconds}초 후 정상',
   '{drill} aborted: {figures}; green {seconds} s after restore': '{drill} 중단: {figures}; 복원 {seconds}초 후 정상',
@@ -153,7 +172,6 @@ const drillEnds = definePhrases(() => ({
   '{drill} aborted: {figures}; not green again': '{drill} 중단: {figures}; 다시 정상이 되지 않음',
   '{service} did not come back': '{service} 돌아오지 않음',
   'load of this machine': '이 서버의 부하',
-  attempts: '시도',
   'attempts not kept': '보관하지 않은 시도',
   'not watched: {why}': '관찰하지 않음: {why}',
   'clock of the second vantage': '둘째 관측지의 시계',
@@ -162,88 +180,10 @@ const drillEnds = definePhrases(() => ({
   '{title} ended {result}: {saw}': '{title}: 결과 {result}: {saw}',
   'no more than {title}': '{title}만 수행',
   'NOT refused: {title}': '거부되지 않음: {title}',
-}));
-
-/** An input that no action can take. */
-const inputs = definePhrases(() => ({
-  'there is no action {action}': '{action} 작업이 없습니다',
-  'there is no service {service}': '{service} 서비스가 없습니다',
-  'there is no test {test}': '{test} 시험이 없습니다',
-  '{account} is no name of a Unix account': '{account}은(는) Unix 계정 이름이 아닙니다',
-  'there is no drill {drill}': '{drill} 훈련이 없습니다',
   'there is no run {run}': '실행 {run}이(가) 없습니다',
-  'all, or one of: {names}': 'all 또는 다음 중 하나: {names}',
-  'phases {from} to {to}: expected two numbers from 0 to 7, in order':
-    '단계 {from}~{to}: 0부터 7까지의 두 수를 순서대로',
-  'no drill was named': '훈련을 지정하지 않았습니다',
-  'which controller?': '어느 컨트롤러입니까?',
-}));
-
-export const runTexts = () => ({
-  ...accounts(),
-  ...steps(),
-  ...locks(),
-  ...confirmations(),
-  ...onTheWay(),
-  ...drillRuns(),
-  ...drillEnds(),
-  ...inputs(),
-});
-
-// Korean for what the commands about past runs say: the journal, whether a copy of it was rewritten, the list, the request to stop.
-
-const journal = definePhrases(() => ({
-  'the copy of {name} cannot be read': '{name}의 사본을 읽을 수 없음',
-  'nobody has said that run {run} was looked at: {command}':
-    '실행 {run}을(를) 살펴봤다고 아무도 기록하지 않음: {command}',
-  '✖ {copy}, line {line}: {what}': '✖ {copy}, {line}번째 줄: {what}',
-  '? {copy}: its copy cannot be read': '? {copy}: 사본을 읽을 수 없음',
-  '✔ {count} copies are whole and agree with each other': '✔ 사본 {count}개가 온전하고 서로 일치함',
-  'it is not a line of an audit journal': '감사 기록의 줄이 아님',
-  'run {run} was changed after it was written': '실행 {run}의 기록이 쓰인 뒤에 바뀜',
-  'a line before run {run} was removed or exchanged': '실행 {run} 앞의 줄이 지워졌거나 바뀜',
-  '{other} remembers a line of it from before run {run} that is gone or was rewritten':
-    '{other}이(가) 기억하는 실행 {run} 이전의 줄이 사라졌거나 다시 쓰임',
-}));
-
-const runs = definePhrases(() => ({
-  'no runs yet (they are kept on the machine that started them)': '아직 실행이 없음(시작한 서버에 보관됨)',
-  'unknown, its Runner is gone': '결과를 알 수 없음, 실행기가 사라짐',
-  'asked run {run} to stop after the steps that run now: {command}':
-    '실행 {run}에 지금 도는 스텝까지만 하고 멈추라고 요청함: {command}',
-  'run {run} has ended ({result})': '실행 {run}은(는) 이미 끝남({result})',
-  'the Runner of {run} is gone': '{run}의 실행기가 사라짐',
-  'run {run} is still running here (pid {pid})': '실행 {run}이(가) 이 서버에서 아직 진행 중(pid {pid})',
-  'the lock is held by {who}': '잠금을 가진 쪽: {who}',
-  'not confirmed; nothing was released': '확인되지 않아 아무것도 풀지 않았음',
-  'left out, because its meta.json is damaged: {path}': 'meta.json이 손상되어 목록에서 뺐습니다: {path}',
-  'there is no incident {id}': '{id} 장애 기록이 없습니다',
-  'several incidents fit {id}': '{id}에 해당하는 장애 기록이 여러 건입니다',
-  'it holds no readings that could be judged': '판정할 조회 결과가 들어 있지 않습니다',
-}));
-
-export const recordTexts = () => ({...journal(), ...runs()});
-
-// The titles of drills.
-
-export const drillTexts = definePhrases(() => ({
-  'planned move of the virtual address': 'VIP 계획 이동',
-  'orderly switch of the Redis master and of slurmctld': 'Redis 마스터와 slurmctld 정상 전환',
-  'keepalived killed on the owner of the address': 'VIP 보유 서버의 keepalived 강제 종료',
-  'mariadbd killed on a node that is not the writer': '쓰기 노드가 아닌 곳의 mariadbd 강제 종료',
-  'mariadbd stopped on the owner of the address': 'VIP 보유 서버의 mariadbd 정상 중지',
-  'slurmctld in control killed': '제어 중인 slurmctld 강제 종료',
-  'active slurmdbd stopped': '활성 slurmdbd 중지',
-  'Redis master killed': 'Redis 마스터 강제 종료',
-  'Redis master frozen': 'Redis 마스터 멈춤',
-  'one brick process killed': '브릭 프로세스 하나 종료',
-  'glusterd stopped on one controller': '컨트롤러 하나의 glusterd 중지',
-  'one controller cut off from the others': '컨트롤러 하나를 나머지와 단절',
-  'power of a controller taken away': '컨트롤러 전원 차단',
-  "a database node's disk full": '데이터베이스 노드의 디스크 가득 참',
-  'orderly full stop and cold start': '전체 정상 중지와 콜드 스타트',
-  'every mariadbd killed within a second': '모든 mariadbd를 1초 안에 강제 종료',
-  'trap: a stopped node that claims to be safe to bootstrap': '함정: 부트스트랩이 안전하다고 하는 중지 노드',
-  'the database on the owner of the address frozen': 'VIP 보유 서버의 데이터베이스 멈춤',
-  'drill {drill}, {title}, on {host}': '훈련 {drill} {title}, 대상 {host}',
+  '{size} received so far': '지금까지 {size} 수신',
+  'missing or damaged in the bundle: {names}': '번들에 없거나 손상된 파일: {names}',
+  'correct the source under files: in the configuration': '설정의 files: 아래 source를 고치십시오',
+  'it holds too many files to compare': '비교하기에는 파일이 너무 많습니다',
+  'put them on the shared volume': '공유 볼륨에 두십시오',
 }));
