@@ -12,8 +12,9 @@ import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
+import {check, checkOn, step} from '../step.ts';
 import {isPrimaryAlready, mariadbUnit, serversTogether} from './deploy-server.ts';
+import {bootstrapTimeoutMs, joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 // Steps on grastate.dat before a bootstrap: its copy, the flag of the candidate, and the end of a history that somebody left out knows.
 
@@ -177,7 +178,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
           ? check('galera-new-history', {old: decision.uuid})
           : check('galera-reached', {uuid: decision.uuid, seqno: String(decision.seqno)}),
       ],
-      timeoutMs: timeouts.transfer,
+      timeoutMs: bootstrapTimeoutMs,
     }),
     ...others.flatMap((host) => joinStep(host, on)),
     ...aside.flatMap((host) => [asideStep(stages.join.id, host, historyOn(host)), ...joinStep(host, on)]),
@@ -205,7 +206,7 @@ function holdStep(on: HostName): Step {
     title: t('stop mariadb and mask it'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
-    timeoutMs: 600_000,
+    timeoutMs: serverStopTimeoutMs,
   });
 }
 
@@ -276,7 +277,7 @@ export function joinStep(on: HostName, first: HostName, stage: string = stages.j
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', masked: false, enabled: true, clears: ['mariadb']},
       before: [checkOn(first, 'galera-synced')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
-      ...awaitsTransfer,
+      ...joinerLimits,
     }),
   ];
 }

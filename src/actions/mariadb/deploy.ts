@@ -13,7 +13,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {archiveSetup} from '../archive/deploy.ts';
-import {awaitsTransfer, check, checkOn, step, timeouts} from '../step.ts';
+import {check, checkOn, step} from '../step.ts';
 import {backupProgramSteps} from './backup.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
@@ -26,6 +26,7 @@ import {
   serverSteps,
   serversTogether,
 } from './deploy-server.ts';
+import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
 
 // Steps that make the first component: only on the node the decision names, only while everybody else is at rest.
 
@@ -56,7 +57,7 @@ export function bootstrapSteps(
       },
       before: evidenceChecks(decision, hosts),
       after: [check('galera-primary'), check('galera-synced'), serversTogether(1, config)],
-      timeoutMs: timeouts.transfer,
+      timeoutMs: bootstrapTimeoutMs,
     }),
     step({
       stage,
@@ -145,7 +146,7 @@ export function joinSteps(
       },
       before: running ? [] : [checkOn(first, 'galera-synced'), check('galera-no-foreign-data')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
-      ...awaitsTransfer,
+      ...joinerLimits,
     });
     const prepared = isFirstBootstrap ? [useFirstTransfer(stage, on)] : [];
     return [...prepared, join, endFirstTransfer(stage, on)];
@@ -171,7 +172,7 @@ export function restartSteps(stage: string, up: readonly HostName[], config: Clu
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
         before: complete,
         after: [check('galera-synced'), check('galera-size', {size})],
-        ...awaitsTransfer,
+        ...joinerLimits,
       }),
     );
 }

@@ -10,8 +10,9 @@ import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext, Drain, Make} from '../action.ts';
-import {awaitsTransfer, check, checkOn, converge, step} from '../step.ts';
+import {check, checkOn, converge, step} from '../step.ts';
 import {back, down, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitrator: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
 const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one by one'), mode: 'rolling'};
@@ -24,8 +25,6 @@ const keepStopped: Stage = {
 
 export const lastOutFile = '/var/lib/hpcha/galera-last-out';
 const unit = 'mariadb.service';
-/** A server with a large buffer pool writes it out before it ends. */
-const stopTimeoutMs = 600_000;
 
 /**
  * The last one out keeps `safe_to_bootstrap: 1` and the highest position, and the next start begins with it (row B9,
@@ -87,7 +86,7 @@ function stopStep(on: HostName, last: HostName | undefined): Step {
     operation: {kind: 'unit', unit, state: 'stopped'},
     before: last === undefined ? [] : [checkOn(last, 'galera-synced')],
     after: [check('galera-at-rest'), ...(last === undefined ? [] : [checkOn(last, 'galera-primary')])],
-    timeoutMs: stopTimeoutMs,
+    timeoutMs: serverStopTimeoutMs,
   });
 }
 
@@ -99,7 +98,7 @@ function lastStep(on: HostName): Step {
     operation: {kind: 'unit', unit, state: 'stopped'},
     before: [check('galera-size', {size: 1})],
     after: [check('galera-at-rest'), check('galera-safe-to-bootstrap')],
-    timeoutMs: stopTimeoutMs,
+    timeoutMs: serverStopTimeoutMs,
   });
 }
 
@@ -152,7 +151,7 @@ function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   return down('leave-mariadb', on, 'mariadb.service', {
     before: rest.map(({host}) => checkOn(host, 'galera-synced')),
     after: rest.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: left})),
-    timeoutMs: 600_000,
+    timeoutMs: serverStopTimeoutMs,
   });
 }
 
@@ -174,7 +173,7 @@ export function returnDatabase(on: HostName, peer: Peer): Step {
     return step({stage: 'return-mariadb', on, title: t('unmask mariadb'), operation});
   }
   const same = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
-  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...awaitsTransfer};
+  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...joinerLimits};
 }
 
 export const mariadbDrain: Drain = {

@@ -7,9 +7,10 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {check, checkOn, shellProgram, step, timeouts} from '../step.ts';
+import {check, checkOn, shellProgram, step} from '../step.ts';
 import {asideStep, joinStep, proveSteps} from './bootstrap-steps.ts';
 import {isPrimaryAlready, mariadbUnit, serversTogether} from './deploy-server.ts';
+import {bootstrapTimeoutMs, seqnoRecoveryTimeoutMs, serverStopTimeoutMs} from './timeouts.ts';
 
 export const recoverStage: Stage = {
   id: 'galera-recover',
@@ -50,7 +51,7 @@ export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
       },
       before: [check('galera-at-rest')],
       after: [check('galera-position-recorded')],
-      timeoutMs: timeouts.transfer,
+      timeoutMs: seqnoRecoveryTimeoutMs,
     }),
   );
 }
@@ -181,7 +182,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
         title: t('see all nodes synced in one component'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: [...hosts.map((host) => checkOn(host, 'galera-synced')), serversTogether(hosts.length, config)],
-        timeoutMs: timeouts.transfer,
+        timeoutMs: bootstrapTimeoutMs,
       }),
     ),
     ...hosts.map((on) =>
@@ -195,7 +196,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
           unless: isPrimaryAlready,
         },
         after: [],
-        timeoutMs: 600_000,
+        timeoutMs: serverStopTimeoutMs,
       }),
     ),
     ...(first === undefined ? [] : proveSteps(first, hosts, 'pc-prove')),
@@ -215,7 +216,7 @@ export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
       title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
       after: [check('galera-at-rest')],
-      timeoutMs: 600_000,
+      timeoutMs: serverStopTimeoutMs,
     }),
   );
 }

@@ -25,6 +25,7 @@ import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {asideStep, joinStep} from './bootstrap-steps.ts';
 import {mariadbUnit} from './deploy-server.ts';
+import {serverStopTimeoutMs} from './timeouts.ts';
 
 /** A controller of the side that lives, or the beginning of its uuid; without it the sides are only shown. */
 export type ResolveInput = {readonly keep?: string};
@@ -172,7 +173,7 @@ function stopStep(on: HostName): Step {
     title: t('stop mariadb and mask it'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
-    timeoutMs: 600_000,
+    timeoutMs: serverStopTimeoutMs,
   });
 }
 

@@ -12,8 +12,9 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
-import {awaitsTransfer, check, checkOn, step} from '../step.ts';
+import {check, checkOn, step} from '../step.ts';
 import {mariadbUnit} from './deploy-server.ts';
+import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
@@ -104,7 +105,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
       before: complete,
       after: [check('galera-at-rest'), checkOn(other, 'galera-size', {size: size - 1})],
-      timeoutMs: 600_000,
+      timeoutMs: serverStopTimeoutMs,
     }),
     step({
       stage: stage.id,
@@ -112,7 +113,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
       title: t('start mariadb again'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', clears: ['mariadb']},
       after: [check('galera-synced'), check('galera-same-cluster', {as: other}), check('galera-size', {size})],
-      ...awaitsTransfer,
+      ...joinerLimits,
     }),
   ];
 }

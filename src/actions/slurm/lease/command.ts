@@ -7,6 +7,9 @@ import {supervisorCommand} from '../../../core/slurm-lease.ts';
 import {check} from '../../step.ts';
 import {program} from '../../web/paths.ts';
 
+/** How long an import, export or restore of slurmctld's saved state may take. */
+export const stateCopyTimeoutMs = 900_000;
+
 export function leaseCommand(...args: readonly string[]): Argv {
   return [program, supervisorCommand, ...args];
 }

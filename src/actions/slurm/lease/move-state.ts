@@ -11,10 +11,10 @@ import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {hostnames, inOrder, once, type Part, part} from '../../compose.ts';
 import {plannedComputeNodes} from '../../platform.ts';
-import {checkOn, converge, succeeds, timeouts} from '../../step.ts';
+import {checkOn, converge, succeeds} from '../../step.ts';
 import {unitStops} from '../../unit-steps.ts';
 import {slurmPaths} from '../paths.ts';
-import {commandSucceeds, leaseCommand} from './command.ts';
+import {commandSucceeds, leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
 const hasNoSlurmctld: Argv = ['sh', '-c', '! pgrep -x slurmctld'];
 
@@ -58,7 +58,7 @@ export function stateIntoStores(config: ClusterConfig): Part {
           unless: succeeds(hasState),
         },
         before: [volumeIsMounted(config, on)],
-        timeoutMs: timeouts.transfer,
+        timeoutMs: stateCopyTimeoutMs,
       })),
     ),
   );
@@ -108,7 +108,7 @@ export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Par
         title: t('export the state to {path}', {path: state}),
         operation: {kind: 'exec', argv: leaseCommand('export', state), unless: succeeds(['test', '-d', state])},
         before: [volumeIsMounted(config, on), commandSucceeds(hasNoSlurmctld)],
-        timeoutMs: timeouts.transfer,
+        timeoutMs: stateCopyTimeoutMs,
       })),
     ),
     part(

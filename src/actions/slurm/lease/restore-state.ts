@@ -8,9 +8,9 @@ import type {PlanResult} from '../../../core/plan.ts';
 import {t} from '../../../text/phrases.ts';
 import type {ActionContext} from '../../action.ts';
 import {everyTime, objection, part} from '../../compose.ts';
-import {check, timeouts} from '../../step.ts';
+import {check} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
-import {leaseCommand} from './command.ts';
+import {leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
 /** Without a name: the newest generation that is not the save which fails. */
 export type RestoreStateInput = {readonly generation?: string};
@@ -56,7 +56,7 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
           title,
           ...everyTime(leaseCommand('restore', chosen.name)),
           after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
-          timeoutMs: timeouts.transfer,
+          timeoutMs: stateCopyTimeoutMs,
         },
       ]),
       mayLose: t(
