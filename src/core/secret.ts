@@ -104,6 +104,6 @@ function formed(value: string, form: SecretForm): string {
       // mysql_native_password stores '*' + HEX(SHA1(SHA1(password))) (MariaDB manual, PASSWORD()).
       return `*${createHash('sha1').update(createHash('sha1').update(value).digest()).digest('hex').toUpperCase()}`;
     default:
-      throw new Error(`a secret has no form ${form}`);
+      throw new Error(`unknown secret form ${form}`);
   }
 }

@@ -104,7 +104,7 @@ export async function waitForChecks(
 
 async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortSignal): Promise<CheckResult> {
   const question = deps.checks.get(check.name);
-  if (question === undefined) return {holds: 'unknown', saw: t('this program knows no check of that name')};
+  if (question === undefined) return {holds: 'unknown', saw: t('this version of hpcha-tui has no such check')};
   const host = check.on ?? home;
   const bounded = AbortSignal.any([signal, AbortSignal.timeout(askTimeoutMs)]);
   const context = {host, reader: deps.reader, inspector: deps.inspector};
@@ -200,7 +200,7 @@ class StepRun {
     if (step.before.length > 0) {
       const before = await askChecks(step.before, step.on, deps, signal);
       if (before.holds !== 'yes')
-        return {result: 'failed', saw: joined(t('not begun, because this must hold before:'), before.saw)};
+        return {result: 'failed', saw: joined(t('not started, because these preconditions are not met:'), before.saw)};
     }
     return this.change(inspection);
   }
@@ -245,16 +245,21 @@ class StepRun {
     const inTheDark = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
     if (!inTheDark) return {result: 'failed', saw: errorText(error)};
     if (leavesAsItWas(this.step)) return {result: 'unknown', saw: errorText(error)};
-    this.progress(t('{what}; looking whether it happened all the same', {what: error.what}));
+    this.progress(t('{what}; checking whether the change was applied anyway', {what: error.what}));
     const until = this.deps.clock.now() + Math.min(returnTimeoutMs, Math.max(0, this.left()));
     do {
       try {
         const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
         if (!again.needed)
-          return await this.settled('changed', {saw: t('{what}; it was seen to have happened', {what: error.what})});
+          return await this.settled('changed', {
+            saw: t('{what}; verified that the change was applied anyway', {what: error.what}),
+          });
         return {
           result: 'unknown',
-          saw: joined(errorText(error), t('it is not done (yet): running the same again is safe')),
+          saw: joined(
+            errorText(error),
+            t('the change has not been applied so far; it is safe to run the command again'),
+          ),
         };
       } catch (thrown) {
         this.progress(toHpchaError(thrown, this.step.on).text);
@@ -265,7 +270,7 @@ class StepRun {
       result: 'unknown',
       saw: joined(
         errorText(error),
-        t('{host} did not answer again: whether it happened is not known', {host: this.step.on}),
+        t('{host} is still not responding, so it is unknown whether the change was applied', {host: this.step.on}),
       ),
     };
   }
@@ -279,17 +284,20 @@ class StepRun {
       const seen = await waitForChecks(this.step.after, this.step.on, options, this.deps, this.signal);
       const stop = this.deps.stopRequested();
       if (seen.holds !== 'yes' && stop !== null && this.left() > 0) {
-        const what = joined(applied.saw, stop, t('these were not waited for any longer:'), seen.saw);
+        const what = joined(applied.saw, stop, t('stopped waiting for these checks:'), seen.saw);
         return {result: leavesAsItWas(this.step) ? 'skipped' : 'unknown', saw: what};
       }
       if (seen.holds !== 'yes') {
-        const what = joined(applied.saw, t('these did not come true in time:'), seen.saw);
+        const what = joined(applied.saw, t('timed out waiting for these checks:'), seen.saw);
         return {result: seen.holds === 'no' ? 'failed' : 'unknown', saw: what};
       }
     } else if (result === 'changed' && provesItself(this.step)) {
       const open = await this.stillNeeded();
       if (open !== null)
-        return {result: 'failed', saw: joined(applied.saw, t('the command ended well, but nothing came of it:'), open)};
+        return {
+          result: 'failed',
+          saw: joined(applied.saw, t('the command succeeded, but the change did not take effect:'), open),
+        };
     }
     for (const mark of applied.clears ?? []) await clearMark(mark, this.acting(), this.signal);
     return {result, ...saw};
@@ -300,7 +308,8 @@ class StepRun {
     for (;;) {
       const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
       if (!again.needed) return null;
-      if (this.deps.clock.now() >= until || this.signal.aborted) return again.diff ?? t('it is still needed');
+      if (this.deps.clock.now() >= until || this.signal.aborted)
+        return again.diff ?? t('the host is still not in the expected state');
       await this.deps.clock.sleep(300, this.signal);
     }
   }

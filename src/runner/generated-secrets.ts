@@ -143,8 +143,8 @@ function conflict(name: string, hosts: readonly HostName[]): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: hosts.join(', '),
-    what: t('the controllers keep different values of {name}; which one is in use cannot be told from here', {name}),
-    hint: t('keep {path} on the controller whose service works, remove it on the others, then run the same again', {
+    what: t('the secret {name} differs between the controllers, so the value in use is unknown', {name}),
+    hint: t('keep {path} on the controller whose service works, delete it on the others, then run the command again', {
       path: fileOf(name),
     }),
   });

@@ -34,7 +34,7 @@ export function phaseLogText(plan: Plan, phase: number, events: readonly RunEven
     for (const detail of [event.diff, event.saw]) if (detail !== undefined) lines.push(indented(String(detail)));
   }
   const text = `${lines.join('\n')}\n`;
-  return text.length <= longest ? text : `${text.slice(0, longest)}\n… cut; the journal of the run has the rest\n`;
+  return text.length <= longest ? text : `${text.slice(0, longest)}\n… truncated; the run log has the rest\n`;
 }
 
 /** Copies the log of a phase to every controller that answers; resolves to those that did not take it. */

@@ -38,7 +38,7 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
   const {counts, bad, results, stoppedBy} = execution;
   // One cause once, with all its machines.
   const causes = bad.map(({step, result, saw}) => {
-    const how = result === 'unknown' ? t('it is not known how it ended') : t('failed');
+    const how = result === 'unknown' ? t('outcome unknown') : t('failed');
     const here = `${step.on}: `;
     const seen = mapText(saw, (text) => (text.startsWith(here) ? text.slice(here.length) : text));
     return {on: step.on, cause: concat`${step.title}: ${how}: ${seen}`};
@@ -49,34 +49,32 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
   const nodes = new Set(plan.failAlone);
   const failed = bad.map(({step}) => step.on).sort();
   if (failed.length > 0 && failed.every((host) => nodes.has(host)))
-    lines.push(t('these alone again: hpcha-tui setup --nodes {nodes}', {nodes: `'${foldHosts(failed)}'`}));
+    lines.push(t('to retry only these nodes: hpcha-tui setup --nodes {nodes}', {nodes: `'${foldHosts(failed)}'`}));
   if (stoppedBy !== null) lines.push(t('stopped before the next step: {why}', {why: stoppedBy}));
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),
   );
   const open = plan.stages.filter((stage) => !done.includes(stage));
   lines.push(
-    t('{changed} steps changed something, {unchanged} had nothing to change, {skipped} were not begun', {
+    t('steps: {changed} changed, {unchanged} unchanged, {skipped} not started', {
       changed: counts.changed,
       unchanged: counts.unchanged,
       skipped: counts.skipped,
     }),
   );
-  if (open.length > 0) lines.push(t('not finished: {titles}', {titles: few(open.map((stage) => stage.title))}));
+  if (open.length > 0) lines.push(t('unfinished stages: {titles}', {titles: few(open.map((stage) => stage.title))}));
   for (const [host, marks] of pending) {
-    if (marks === null) lines.push(t('{host} does not answer: what is true there is not known', {host}));
+    if (marks === null) lines.push(t('{host} does not respond, so its state is unknown', {host}));
     else if (marks.length > 0)
-      lines.push(
-        t('{host}: still to be restarted because its configuration changed: {units}', {host, units: marks.join(', ')}),
-      );
+      lines.push(t('{host}: restart pending after a configuration change: {units}', {host, units: marks.join(', ')}));
   }
-  lines.push(t('nothing is rolled back; running the same again does what is still missing'));
+  lines.push(t('nothing was rolled back; run the same command again to complete the remaining steps'));
   return joinTexts(lines, '\n');
 }
 
 /** The first few by name: what comes after them is known from the plan. */
 function few(titles: readonly Text[]): Text {
-  const rest = titles.length <= 4 ? [] : [t('and {count} stages after that', {count: titles.length - 4})];
+  const rest = titles.length <= 4 ? [] : [t('and {count} later stages', {count: titles.length - 4})];
   return joinTexts([...titles.slice(0, 4), ...rest], '; ');
 }
 

@@ -49,7 +49,7 @@ class Runner {
   private readonly stops: StopReasons;
   private readonly startedAt: number;
   private meta: RunMeta | null = null;
-  private doing: Text = t('beginning');
+  private doing: Text = t('starting the run');
 
   constructor(request: RunRequest, deps: RunnerDeps, signal: AbortSignal) {
     this.request = request;
@@ -115,7 +115,7 @@ class Runner {
     permit: Permit,
     lock: LockHeartbeat,
   ): Promise<Ended> {
-    this.doing = t('comparing the plan with fresh evidence');
+    this.doing = t('checking the plan against the current cluster state');
     mustStillFit(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
     this.doing = t('reading generated secrets');
     const provide = async (plan: Plan, signal: AbortSignal): Promise<void> => {
@@ -172,7 +172,7 @@ class Runner {
   /** While the lock is held, so that nobody appends to the copies beside us. What cannot be written is said, and fails nothing. */
   private async audit(ended: Ended, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
     const {counts, stop, result} = this.outcome(ended);
-    this.doing = t('writing the audit journal');
+    this.doing = t('writing the audit log');
     const redact = redactor(this.secrets);
     const body = auditBody(this.request, this.journal.events(), redact);
     const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
@@ -236,9 +236,7 @@ function planDifference(before: Plan, now: Plan): Text {
   const keys = [...new Set([...Object.keys(before.decidedBy), ...Object.keys(now.decidedBy)])];
   const facts = keys
     .filter((key) => before.decidedBy[key] !== now.decidedBy[key])
-    .map(
-      (key) => `${key}: ${String(before.decidedBy[key] ?? 'not known')} → ${String(now.decidedBy[key] ?? 'not known')}`,
-    );
+    .map((key) => `${key}: ${String(before.decidedBy[key] ?? 'unknown')} → ${String(now.decidedBy[key] ?? 'unknown')}`);
   const all = [...facts, ...stepDifferences(before.steps, now.steps)];
   if (all.length === 0) return t('its stages are arranged differently');
   const rest = all.length <= shown ? [] : [t('and {count} more', {count: all.length - shown})];
@@ -251,13 +249,13 @@ function stepDifferences(before: readonly Step[], now: readonly Step[]): readonl
   return [
     ...before
       .filter((step) => !fresh.has(step.id))
-      .map((step) => t('no longer: {host} {title}', {host: step.on, title: step.title})),
+      .map((step) => t('removed step: {host} {title}', {host: step.on, title: step.title})),
     ...now
       .filter((step) => !old.has(step.id))
-      .map((step) => t('new: {host} {title}', {host: step.on, title: step.title})),
+      .map((step) => t('added step: {host} {title}', {host: step.on, title: step.title})),
     ...now
       .filter((step) => old.has(step.id) && JSON.stringify(old.get(step.id)) !== JSON.stringify(step))
-      .map((step) => t('different: {host} {title}', {host: step.on, title: step.title})),
+      .map((step) => t('changed step: {host} {title}', {host: step.on, title: step.title})),
   ];
 }
 
@@ -266,15 +264,15 @@ function mustStillFit(confirmed: Plan, hash: string, fresh: PlanResult): void {
   if (fresh.kind !== 'refusal' && planHash(fresh.plan) === hash) return;
   const now =
     fresh.kind === 'refusal'
-      ? t('it is now refused: {why}', {why: joinTexts(fresh.findings.map(findingPhrase), '; ')})
-      : t('another plan would be made now ({difference})', {difference: planDifference(confirmed, fresh.plan)});
+      ? t('the operation is now refused: {why}', {why: joinTexts(fresh.findings.map(findingPhrase), '; ')})
+      : t('the plan is now different ({difference})', {difference: planDifference(confirmed, fresh.plan)});
   throw new HpchaError({
     code: 'refused',
     where: confirmed.target,
-    what: t('the cluster changed since the plan was shown: {now}. Nothing was begun', {
+    what: t('the cluster changed since the plan was shown: {now}. No step was started', {
       now: mapText(now, (text) => text.replace(/\.$/, '')),
     }),
-    hint: t('run the same again: it plans with what is true now'),
+    hint: t('run the command again to get a plan for the current state'),
   });
 }
 

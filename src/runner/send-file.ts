@@ -196,7 +196,7 @@ async function changed(
       code: 'missing',
       where: source,
       what: cause.message,
-      hint: t('correct the source under files: in the configuration'),
+      hint: t('correct the source path under files: in the configuration file'),
       cause,
     });
   });
@@ -209,8 +209,8 @@ async function changed(
     throw new HpchaError({
       code: 'refused',
       where: path,
-      what: t('it holds too many files to compare'),
-      hint: t('put them on the shared volume'),
+      what: t('the directory contains too many files to compare'),
+      hint: t('store these files on the shared volume instead'),
     });
   const there = new Set(stdout.split('\n'));
   return items.filter((item) => !there.has(`${item.size} ${item.seconds} ${Number(mode)} ${item.path}`));

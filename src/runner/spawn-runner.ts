@@ -47,7 +47,7 @@ export function ownCommand(): readonly [string, ...string[]] {
   if (isSea()) return [process.execPath];
   const main = process.argv[1];
   if (main === undefined) {
-    throw new HpchaError({code: 'bug', where: 'runner', what: 'cannot tell how this program was started'});
+    throw new HpchaError({code: 'bug', where: 'runner', what: 'cannot determine how this program was started'});
   }
   return [process.execPath, ...process.execArgv, main];
 }
@@ -71,20 +71,22 @@ export async function spawnRunner(
 ): Promise<SpawnedRunner> {
   const directory = await makeRunDirectory(state, runId);
   const child = startChild(runId, directory, env);
-  let ended: string | null = null;
+  let ended: Text | null = null;
   const end = new Promise<void>((resolve) => {
-    const settle = (how: string): void => {
+    const settle = (how: Text): void => {
       ended ??= how;
       resolve();
     };
     child.once('error', ({message}) => settle(message));
-    child.once('exit', (code) => settle(`it ended with ${code ?? 'a signal'}`));
+    child.once('exit', (code) =>
+      settle(code === null ? t('it was killed by a signal') : t('it exited with code {code}', {code})),
+    );
   });
   // A child that dies before it has read all breaks the pipe; its exit says more than the pipe does.
   child.stdin?.once('error', () => undefined);
   child.stdin?.end(input);
   if (!(await journalAppears(directory, () => ended !== null, timeoutMs))) {
-    const why = ended ?? `it said nothing for ${timeoutMs / 1000} s`;
+    const why = ended ?? t('it wrote no run log within {seconds} s', {seconds: timeoutMs / 1000});
     child.kill('SIGKILL');
     await end;
     // One that had just begun is a run that was cut off: its journal tells that better than we do.

@@ -47,10 +47,10 @@ export class StopReasons {
 
   stop(): RunStop | null {
     const failure = this.journal.failure();
-    if (failure !== null)
-      return {code: 'command', what: t('the journal cannot be written: {why}', {why: failure.what})};
+    if (failure !== null) return {code: 'command', what: t('cannot write the run log: {why}', {why: failure.what})};
     if (this.lost !== null) return {code: 'locked', what: this.lost};
-    if (this.signal.aborted) return {code: 'cancelled', what: t('the machine of the Runner is shutting down')};
+    if (this.signal.aborted)
+      return {code: 'cancelled', what: t('the Runner received a termination signal; its host may be shutting down')};
     return this.cancelledBy === null
       ? null
       : {code: 'cancelled', what: t('cancelled by {who}', {who: this.cancelledBy})};

@@ -3,10 +3,9 @@
 import type {Moments} from '../core/drill/measure.ts';
 import type {DrillReport, ServiceReport} from '../core/drill/report.ts';
 import type {SliceKind, Timeline} from '../core/drill/timeline.ts';
-import {defineTexts, type Language, translate} from '../core/message.ts';
+import {defineTexts, type Language, type Messages, translate} from '../core/message.ts';
 import {levelText, runText} from './commands.ts';
 import {findingText} from './findings.ts';
-import {phraseOf} from './phrases.ts';
 
 export const drillText = defineTexts({
   'result.passed': {en: 'passed', ko: '통과'},
@@ -17,45 +16,45 @@ export const drillText = defineTexts({
     ko: '클러스터 {cluster}, 대상 {target}, {kind}등급',
   },
   started: {en: '{at}, by {by}{because} (run {run})', ko: '{at}, 실행자 {by}{because} (실행 {run})'},
-  watched: {en: 'watched from this machine and {observer}', ko: '이 서버와 {observer}에서 관찰'},
+  watched: {en: 'observed from this host and from {observer}', ko: '이 서버와 {observer}에서 관측'},
   watchedAlone: {
-    en: 'watched from this machine and from nowhere else ({why})',
-    ko: '이 서버에서만 관찰 (다른 관측지 없음: {why})',
+    en: 'observed from this host only ({why})',
+    ko: '이 서버에서만 관측 ({why})',
   },
-  notPossible: {en: 'not possible', ko: '불가능'},
+  notPossible: {en: 'no second observer was available', ko: '두 번째 관측 서버 없음'},
   green: {
-    en: 'all green {afterRestore} after restore, {afterFault} after the fault',
-    ko: '복원 후 {afterRestore}, 장애 후 {afterFault}에 모두 정상',
+    en: 'healthy {afterRestore} after the fault was undone, {afterFault} after it was injected',
+    ko: '원상 복구 {afterRestore} 후, 장애 주입 {afterFault} 후에 정상',
   },
-  notGreen: {en: 'all green was not seen again', ko: '다시 모두 정상이 되는 것을 보지 못함'},
+  notGreen: {en: 'the cluster did not become healthy again', ko: '클러스터가 정상으로 돌아오지 않음'},
   columns: {
-    en: 'service|predicted|this machine|controller|aim|acknowledged|lost|unexpected|recovered|second interruptions',
-    ko: '서비스|예상|이 서버|컨트롤러|목표|응답|유실|예상 밖|응답 없이 남음|재중단',
+    en: 'service|predicted|this host|controller|target|acknowledged|lost|unexpected|stored without ack|failback outages',
+    ko: '서비스|예상|이 서버|컨트롤러|목표|완료 응답|유실|예상 밖|응답 없이 저장됨|복귀 시 중단',
   },
-  notBack: {en: 'did not come back', ko: '돌아오지 않음'},
+  notBack: {en: 'did not recover', ko: '복구되지 않음'},
   notInterrupted: {en: 'not interrupted', ko: '중단 없음'},
   agrees: {
-    en: 'No finding: prediction and measurement agree, nothing was lost.',
-    ko: '진단 결과 없음: 예상과 측정이 일치하고 잃은 것이 없습니다.',
+    en: 'No findings: the measurements match the predictions, and no writes were lost.',
+    ko: '진단 결과 없음: 측정값이 예상과 일치하고 유실된 쓰기가 없습니다.',
   },
-  seen: {en: 'Seen meanwhile: {codes}', ko: '그동안 확인된 것: {codes}'},
-  nothing: {en: 'nothing', ko: '없음'},
+  seen: {en: 'Findings during the drill: {codes}', ko: '훈련 중 진단 결과: {codes}'},
+  nothing: {en: 'none', ko: '없음'},
   states: {en: 'States: {states}', ko: '상태: {states}'},
   conditions: {en: 'Conditions: {conditions}', ko: '조건: {conditions}'},
   legend: {
-    en: 'one column is {seconds} s; F fault, R restore, G all green; █ acknowledged, ▓ in part, · not',
-    ko: '한 칸 {seconds}초; F 장애, R 복원, G 모두 정상; █ 응답, ▓ 일부, · 없음',
+    en: 'one column is {seconds} s; F fault, R fault undone, G healthy; █ acknowledged, ▓ partly, · not acknowledged',
+    ko: '한 칸 {seconds}초; F 장애, R 원상 복구, G 정상; █ 완료 응답, ▓ 일부 응답, · 응답 없음',
   },
   row: {en: 'lost {lost}  healed {healed}', ko: '유실 {lost}  회복 {healed}'},
   never: {en: 'never', ko: '안 됨'},
   trend: {en: 'median {median}, last {last} ({runs} runs)', ko: '중앙값 {median}, 최근 {last} ({runs}회)'},
   noDrills: {
-    en: 'no drills yet (they are kept on the machine that ran them)',
-    ko: '아직 훈련이 없음 (실행한 서버에 보관됩니다)',
+    en: 'no drills yet (reports are stored on the host that ran the drill)',
+    ko: '장애 훈련 기록이 아직 없습니다 (보고서는 훈련을 실행한 서버에 저장됩니다)',
   },
   labOnly: {en: 'lab only', ko: '시험 환경 전용'},
   target: {en: 'target {target}; predicted: {predicted}', ko: '대상 {target}; 예상: {predicted}'},
-  allAway: {en: 'everything is away until it is brought back', ko: '복구할 때까지 모두 중단'},
+  allAway: {en: 'all services are down until they are recovered', ko: '복구할 때까지 모든 서비스 중단'},
   noInterruption: {en: 'no interruption', ko: '중단 없음'},
   classes: {
     en: 'P: safe in a maintenance window. W: a brief outage is expected. L: lab only.',
@@ -63,13 +62,29 @@ export const drillText = defineTexts({
   },
 });
 
+const englishNames: Readonly<Record<string, string>> = {
+  vipOwner: 'VIP owner',
+  redisMaster: 'Redis master',
+  slurmControl: 'active slurmctld',
+  slurmdbd: 'active slurmdbd',
+  bystander: 'a controller without the VIP',
+};
+
+/** Labels for the keys of `DrillReport.conditions`, which are stored and cannot be reworded. */
+const conditionLabels: Messages = {
+  'load of this machine': {en: 'load average of this host', ko: '이 서버의 평균 부하'},
+  attempts: {en: 'attempts', ko: '시도 횟수'},
+  'attempts not kept': {en: 'attempts not recorded', ko: '기록하지 못한 시도'},
+  'clock of the second vantage': {en: 'clock of the second observer', ko: '두 번째 관측 서버의 시계'},
+};
+
 const koreanNames: Readonly<Record<string, string>> = {
   preflight: '사전 점검',
   baseline: '기준 측정',
   armed: '자동 복구 예약',
   inject: '장애 주입',
   observe: '관찰',
-  restore: '복원',
+  restore: '원상 복구',
   heal: '회복',
   verify: '검증',
   reported: '보고',
@@ -82,7 +97,7 @@ const koreanNames: Readonly<Record<string, string>> = {
 
 /** A state or a role, which English calls by its id. */
 export function drillName(language: Language, id: string): string {
-  return (language === 'ko' ? koreanNames[id] : undefined) ?? id;
+  return (language === 'ko' ? koreanNames : englishNames)[id] ?? id;
 }
 
 /** Complete Markdown, ending in a newline. */
@@ -149,7 +164,8 @@ function details(
   const codes = seen.map(({code, where, at}) => `${code} (${where}, ${seconds(at)})`);
   const passed = states.map(({state, at}) => `${drillName(language, state)} ${seconds(at)}`);
   const held = Object.entries(conditions).map(
-    ([name, value]) => `${phraseOf(name)[language]} ${typeof value === 'number' ? value : translate(value, language)}`,
+    ([name, value]) =>
+      `${translate(conditionLabels[name] ?? name, language)} ${typeof value === 'number' ? value : translate(value, language)}`,
   );
   return [
     ...(list.length === 0 ? [drillText(language, 'agrees')] : list),

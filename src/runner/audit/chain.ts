@@ -104,13 +104,13 @@ function linesOf(text: string): readonly (AuditLine | null)[] {
 function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readonly AuditProblem[] {
   return lines.flatMap((line, index): readonly AuditProblem[] => {
     const at = {copy, line: index + 1};
-    if (line === null) return [{...at, what: t('it is not a line of an audit journal')}];
+    if (line === null) return [{...at, what: t('not a valid audit log entry')}];
     const {prev, hash, ...body} = line;
     if (auditHash(prev, body) !== hash)
-      return [{...at, what: t('run {run} was changed after it was written', {run: line.opId})}];
+      return [{...at, what: t('the entry of run {run} was modified after it was written', {run: line.opId})}];
     const before = lines.slice(0, index).findLast((each) => each !== null);
     if (before === undefined || before.hash === prev) return [];
-    return [{...at, what: t('a line before run {run} was removed or exchanged', {run: line.opId})}];
+    return [{...at, what: t('an entry before run {run} was removed or replaced', {run: line.opId})}];
   });
 }
 
@@ -133,10 +133,13 @@ function forgotten(
         missing.set(remembered, {
           copy,
           line: 0,
-          what: t('{other} remembers a line of it from before run {run} that is gone or was rewritten', {
-            other: other.name,
-            run: line.opId,
-          }),
+          what: t(
+            'an entry from before run {run} is missing or was rewritten; the audit log of {other} still has its hash',
+            {
+              other: other.name,
+              run: line.opId,
+            },
+          ),
         });
     }
   }

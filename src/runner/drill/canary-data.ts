@@ -94,7 +94,9 @@ export async function readEach(
       try {
         return [[host, await read(host)] as const];
       } catch (thrown) {
-        deps.progress(t('the final read on {host} failed: {why}', {host, why: toHpchaError(thrown, host).text}));
+        deps.progress(
+          t('cannot read the canary data back on {host}: {why}', {host, why: toHpchaError(thrown, host).text}),
+        );
         return [];
       }
     }),

@@ -55,7 +55,7 @@ export async function readCanaryStores(
   const wired = (text: string): readonly string[] => {
     const [wire = '', seq = ''] = text.split('#');
     const stream = names.get(wire);
-    return stream === undefined ? [`${text} of nobody`] : [`${stream}#${seq}`];
+    return stream === undefined ? [`${text} of an unknown stream`] : [`${stream}#${seq}`];
   };
   const [mariadb, glusterfs, redis, slurm] = await Promise.all([
     readEach(hostsOf(deps, 'mariadb'), deps, async (host) => (await readRows(host, deps, signal)).flatMap(wired)),
@@ -139,7 +139,9 @@ export async function clearCanaryStores(
       try {
         await act();
       } catch (thrown) {
-        deps.progress(t('cleaning up on {host}: {why}', {host, why: toHpchaError(thrown, host).text}));
+        deps.progress(
+          t('cannot remove the canary data on {host}: {why}', {host, why: toHpchaError(thrown, host).text}),
+        );
       }
     }),
   );

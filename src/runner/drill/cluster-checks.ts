@@ -31,12 +31,9 @@ export async function checkPreflight(spec: DrillSpec, deps: DrillDeps, signal: A
     if (greenSince !== null && performance.now() - greenSince >= spec.waits.preflightMs) return;
     const why = deps.stopRequested();
     if (why !== null) throw refused(spec, why);
-    if (!green) deps.progress(t('waiting for green: {why}', {why: whatIsWrong(judged, deps)}));
+    if (!green) deps.progress(t('waiting for the cluster to be healthy: {why}', {why: whatIsWrong(judged, deps)}));
     if (performance.now() - begun > spec.waits.preflightMs + patienceMs) {
-      throw refused(
-        spec,
-        t('not everything is green, so a drill would prove nothing: {why}', {why: whatIsWrong(judged, deps)}),
-      );
+      throw refused(spec, t('a drill needs a healthy cluster: {why}', {why: whatIsWrong(judged, deps)}));
     }
     await pause(Math.min(5_000, Math.max(500, spec.waits.preflightMs / 10)), signal);
   }
@@ -82,13 +79,13 @@ export function leftToOperator(judged: Judged, deps: DrillDeps): readonly Findin
 export function whatIsWrong(judged: Judged, deps: DrillDeps): Text {
   const found = blockers(judged, deps);
   const [worst] = found;
-  if (worst === undefined) return t('the verdict is {level}', {level: judged.level});
+  if (worst === undefined) return t('the cluster status is {level}', {level: judged.level});
   const first = concat`${worst.code}: ${findingPhrase(worst)}`;
   return found.length > 1 ? t('{first} (and {count} more)', {first, count: found.length - 1}) : first;
 }
 
 function refused(spec: DrillSpec, what: Text): HpchaError {
-  return new HpchaError({code: 'refused', where: spec.drill, what, hint: t('nothing was broken')});
+  return new HpchaError({code: 'refused', where: spec.drill, what, hint: t('no fault was injected')});
 }
 
 // What is seen of the cluster while a drill lasts, and whether it is such that the drill has to end at once.
@@ -135,7 +132,7 @@ export class Impact {
       const worst = this.#take(await this.#deps.support.read(signal));
       this.#found ??= worst;
     } catch (thrown) {
-      this.#deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, 'drill').text}));
+      this.#deps.progress(t('a status check failed: {why}', {why: toHpchaError(thrown, 'drill').text}));
     }
   }
 
@@ -201,7 +198,7 @@ function isHarmless(answer: PlanResult): boolean {
 function answerText(answer: PlanResult): Text {
   if (answer.kind === 'refusal') return `refused: ${answer.findings.map(({code}) => code).join(', ')}`;
   return isHarmless(answer)
-    ? t('no more than {title}', {title: answer.plan.title})
+    ? t('only a safe plan: {title}', {title: answer.plan.title})
     : t('NOT refused: {title}', {title: answer.plan.title});
 }
 
@@ -227,7 +224,7 @@ export async function waitUntilHealed(
   const until = now() + spec.waits.healMs;
   let green = 0;
   let first: number | null = null;
-  let wrong: Text = t('it was not looked at');
+  let wrong: Text = t('the cluster status could not be read');
   while (now() < until) {
     const at = now();
     const judged = await readOrNull(spec, deps, signal);
@@ -261,7 +258,7 @@ async function readOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSign
     return await deps.support.read(signal);
   } catch (thrown) {
     if (signal.aborted) throw thrown;
-    deps.progress(t('a look failed: {why}', {why: toHpchaError(thrown, drill).text}));
+    deps.progress(t('a status check failed: {why}', {why: toHpchaError(thrown, drill).text}));
     return null;
   }
 }

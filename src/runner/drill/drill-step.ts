@@ -29,13 +29,13 @@ function summary({drill, result, services, healMs}: DrillReport): Text {
   const each = services.map((report) => {
     const {service, loss} = report;
     const rto = worstRto(report);
-    const back = rto === null ? t('{service} did not come back', {service}) : `${service} ${(rto / 1000).toFixed(2)} s`;
+    const back = rto === null ? t('{service} did not recover', {service}) : `${service} ${(rto / 1000).toFixed(2)} s`;
     return loss === null ? back : t('{back}, lost {lost} of {acked}', {back, lost: loss.lost, acked: loss.acked});
   });
   const figures = joinTexts(each, '; ');
   return healMs === null
-    ? t(`{drill} ${result}: {figures}; not green again`, {drill, figures})
-    : t(`{drill} ${result}: {figures}; green {seconds} s after restore`, {
+    ? t(`{drill} ${result}: {figures}; the cluster did not become healthy again`, {drill, figures})
+    : t(`{drill} ${result}: {figures}; healthy {seconds} s after the fault was undone`, {
         drill,
         figures,
         seconds: (healMs / 1000).toFixed(1),
@@ -95,6 +95,6 @@ async function carryOut(
   throw new HpchaError({
     code: 'command',
     where: 'drill',
-    what: t('{title} ended {result}: {saw}', {title: plan.title, result, saw}),
+    what: t('{title}: the result was {result}: {saw}', {title: plan.title, result, saw}),
   });
 }

@@ -129,7 +129,7 @@ export async function readReport(state: string, runId: string): Promise<DrillRep
     return parseAnyStored(await readFile(path, 'utf8')) as DrillReport;
   } catch (thrown) {
     if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
-    throw new HpchaError({code: 'bad-data', where: path, what: t('this report cannot be read'), cause: thrown});
+    throw new HpchaError({code: 'bad-data', where: path, what: t('cannot read this drill report'), cause: thrown});
   }
 }
 

@@ -44,7 +44,11 @@ class Drill {
   readonly #findings: Finding[] = [];
   readonly #stopWatching = new AbortController();
   #watching: Promise<void> = Promise.resolve();
-  #vantage: ControllerObserver = {why: t('not begun'), stop: async () => undefined, offset: () => null};
+  #vantage: ControllerObserver = {
+    why: t('the observer was not started'),
+    stop: async () => undefined,
+    offset: () => null,
+  };
   #armed: Armed | null = null;
   #injectAt: number | null = null;
   #restoreAt: number | null = null;
@@ -95,7 +99,7 @@ class Drill {
     if (vantage !== null) {
       const wish = {host: vantage, password, places: locations, mostMs};
       this.#vantage = await watchFromController(wish, this.#watch, this.#deps, this.#signal);
-    } else this.#vantage = {...this.#vantage, why: t('no controller is left to watch from')};
+    } else this.#vantage = {...this.#vantage, why: t('no other controller can act as an observer')};
     this.#watching = this.#watchAll(locations);
     this.#state('baseline');
     if (this.#vantage.why === null) this.#steady.withController();
@@ -162,10 +166,17 @@ class Drill {
   #refuseToGoOn(): void {
     const why = this.#deps.stopRequested();
     if (why !== null)
-      throw new HpchaError({code: 'refused', where: this.#spec.drill, what: t('ended early: {why}', {why})});
+      throw new HpchaError({
+        code: 'refused',
+        where: this.#spec.drill,
+        what: t('the drill was stopped early: {why}', {why}),
+      });
     const {found} = this.#impact;
     if (found === null) return;
-    const what = t('aborted and restored: {code} on {host} was seen', {code: found.code, host: found.where});
+    const what = t('{code} was detected on {host}; aborting the drill and undoing the fault', {
+      code: found.code,
+      host: found.where,
+    });
     throw new HpchaError({code: 'refused', where: this.#spec.drill, what});
   }
 
@@ -324,10 +335,12 @@ export function composeReport(input: ReportInput): DrillReport {
       'load of this machine': input.machine.load.map((load) => load.toFixed(1)).join(' '),
       attempts: attempts.length,
       ...Object.fromEntries(
-        Object.entries(spec.unwatched ?? {}).map(([service, why]) => [service, t('not watched: {why}', {why})]),
+        Object.entries(spec.unwatched ?? {}).map(([service, why]) => [service, t('not measured: {why}', {why})]),
       ),
       ...(input.dropped === 0 ? {} : {'attempts not kept': input.dropped}),
-      ...(input.clockOffset === null ? {} : {'clock of the second vantage': t('mapped by its shortest message')}),
+      ...(input.clockOffset === null
+        ? {}
+        : {'clock of the second vantage': t('aligned using the message with the lowest latency')}),
     },
   };
 }

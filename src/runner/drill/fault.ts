@@ -67,7 +67,7 @@ export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: Abor
   const probeScript = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
   const output = await deps.connection(host).inspector.inspect(['sh', '-c', probeScript], {timeoutMs: 10_000}, signal);
   if (output.exitCode !== 0)
-    throw new HpchaError({code: 'command', where: host, what: t('when the last drill was cannot be read')});
+    throw new HpchaError({code: 'command', where: host, what: t('cannot read the time of the last drill')});
   const text = output.stdout.trim();
   return text === '' ? null : Number(text);
 }
@@ -116,10 +116,13 @@ async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSi
     const {inspector} = deps.connection(on);
     const answer = inspector.inspect(['true'], {timeoutMs: 2_000}, signal);
     await answer.catch((thrown: unknown) => {
-      const what = t('after the fault {host} no longer answers us ({why}); its dead-man restores it', {
-        host: on,
-        why: toHpchaError(thrown, on).what,
-      });
+      const what = t(
+        '{host} stopped responding after the fault was injected ({why}); its dead-man timer will undo the fault',
+        {
+          host: on,
+          why: toHpchaError(thrown, on).what,
+        },
+      );
       throw new HpchaError({code: 'unreachable', where: on, what});
     });
   }
@@ -156,7 +159,7 @@ async function again(act: () => Promise<void>, deps: DrillDeps, until: number): 
       return await act();
     } catch (thrown) {
       if (performance.now() > until) throw thrown;
-      deps.progress(t('restoring failed, trying again: {why}', {why: toHpchaError(thrown, 'drill').text}));
+      deps.progress(t('undoing the fault failed, retrying: {why}', {why: toHpchaError(thrown, 'drill').text}));
       await pause(2_000, AbortSignal.timeout(60_000));
     }
   }
@@ -168,6 +171,6 @@ function powerOf(spec: DrillSpec, deps: DrillDeps): Power {
   throw new HpchaError({
     code: 'refused',
     where: spec.drill,
-    what: t('nobody here can take power from a controller and give it back: only a lab on this machine can'),
+    what: t('this drill powers a controller off and on, which is possible only in a lab on this host'),
   });
 }

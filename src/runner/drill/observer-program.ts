@@ -86,7 +86,7 @@ export class NetworkLink implements Link {
   }
 
   async exec(): Promise<RawOutput> {
-    throw new HpchaError({code: 'bug', where: this.host, what: 'there is no way to run a command there'});
+    throw new HpchaError({code: 'bug', where: this.host, what: 'a network link cannot run commands'});
   }
 
   /** A unix socket is this machine's own. */
@@ -183,7 +183,7 @@ async function canaryOf(order: ObserverOrder, {kind, index, timeoutMs}: OrderedS
       };
     case 'knock':
     case 'web':
-      throw new HpchaError({code: 'bug', where: 'vantage', what: 'asking is no writing'});
+      throw new HpchaError({code: 'bug', where: 'vantage', what: 'this kind of stream has no writing canary'});
   }
 }
 

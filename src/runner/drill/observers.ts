@@ -37,7 +37,7 @@ export async function bringProgram(
   if (there.exitCode === 0) return path;
   const same = await inspector.inspect(digestCommand(deployed), {timeoutMs: 30_000}, signal);
   if (same.exitCode === 0 && same.stdout.startsWith(digest)) return deployed;
-  deps.progress(t('copying the program to {host}, once for this build', {host}));
+  deps.progress(t('uploading the hpcha-tui executable to {host} (once per build)', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);
   await writer.run(script('hpcha-drill-tidy', tidy, path), deps.permit, {timeoutMs: 30_000}, signal);
   return path;
@@ -105,7 +105,7 @@ function start(
   const running = writer
     .run(argv, deps.permit, {stdin, timeoutMs: mostMs + 30_000, onLine: take}, signal)
     .catch((thrown: unknown) =>
-      deps.progress(t('the watcher on {host}: {why}', {host, why: toHpchaError(thrown, host).text})),
+      deps.progress(t('the observer on {host} failed: {why}', {host, why: toHpchaError(thrown, host).text})),
     );
   return {
     why: null,
@@ -115,7 +115,7 @@ function start(
       await writer
         .run(end, deps.permit, {timeoutMs: 15_000}, AbortSignal.timeout(20_000))
         .catch((thrown: unknown) =>
-          deps.progress(t('the watcher on {host}: {why}', {host, why: toHpchaError(thrown, host).text})),
+          deps.progress(t('the observer on {host} failed: {why}', {host, why: toHpchaError(thrown, host).text})),
         );
       await running;
     },
@@ -219,7 +219,11 @@ function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, 
     case 'knock':
     case 'web':
     case 'sql-vip':
-      throw new HpchaError({code: 'bug', where: stream.id, what: 'this machine has no such way'});
+      throw new HpchaError({
+        code: 'bug',
+        where: stream.id,
+        what: 'the console has no writing canary for this kind of stream',
+      });
   }
 }
 

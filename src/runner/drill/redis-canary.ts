@@ -70,7 +70,11 @@ async function findMaster(
 ): Promise<Location> {
   const first = asked[turn % Math.max(1, asked.length)];
   if (first === undefined)
-    throw new HpchaError({code: 'missing', where: 'redis', what: t('no controller is left to ask')});
+    throw new HpchaError({
+      code: 'missing',
+      where: 'redis',
+      what: t('no other controller can be queried for the Redis master'),
+    });
   if (mode === 'cluster') return {host: first, port: 6379 + (turn % 2)};
   const reply = await ask(first, 26_379, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName], signal);
   const address = Array.isArray(reply) ? reply[0] : null;
@@ -79,7 +83,7 @@ async function findMaster(
   throw new HpchaError({
     code: 'missing',
     where: first,
-    what: t('its sentinel names {address} as the master', {address: String(address)}),
+    what: t('Sentinel reports {address} as the master, which is not a Redis controller', {address: String(address)}),
   });
 }
 

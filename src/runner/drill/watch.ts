@@ -137,7 +137,7 @@ export class Steady {
       if (since >= baselineMs + patienceMs.mute) this.#muteSilent(open);
       // All machines of a lab are one machine, which may have other work.
       if (since < baselineMs + (this.#deps.support.config.lab ? patienceMs.mostInLab : patienceMs.most)) continue;
-      const what = t('nothing was broken: before the fault these canaries were not steady: {canaries}', {
+      const what = t('no fault was injected, because these canaries were not stable during the baseline: {canaries}', {
         canaries: open.join(', '),
       });
       const hint = 'hpcha-tui status; hpcha-tui test --all';
@@ -154,7 +154,9 @@ export class Steady {
     if (unresponsive.length === 0) return;
     this.#mute = new Set([...this.#mute, ...unresponsive.map(({id}) => id)]);
     this.#deps.progress(
-      t('nothing gets through from here, so it is not watched: {canaries}', {canaries: [...this.#mute].join(', ')}),
+      t('these canaries never reached their service and are left out: {canaries}', {
+        canaries: [...this.#mute].join(', '),
+      }),
     );
   }
 }

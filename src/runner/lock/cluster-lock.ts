@@ -121,8 +121,8 @@ async function whoHolds(request: LockRequest, signal: AbortSignal): Promise<Hpch
   return new HpchaError({
     code: 'locked',
     where: 'lock',
-    what: t('another operation held the lock and has just ended'),
-    hint: t('run the same again'),
+    what: t('another operation held the lock and has just finished'),
+    hint: t('run the command again'),
   });
 }
 
@@ -138,12 +138,15 @@ function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly At
   throw new HpchaError({
     code: 'unreachable',
     where: 'lock',
-    what: t('the lock needs {majority} of {count} controllers and every one that will be changed; {why}', {
-      majority,
-      count: controllers.length,
-      why: what,
-    }),
-    hint: lost[0]?.error.hint ?? t('bring them back, then run the same again'),
+    what: t(
+      'cannot acquire the cluster lock: it needs {majority} of {count} controllers, including all that the plan changes; {why}',
+      {
+        majority,
+        count: controllers.length,
+        why: what,
+      },
+    ),
+    hint: lost[0]?.error.hint ?? t('recover these controllers, then run the command again'),
   });
 }
 
@@ -281,7 +284,7 @@ export function keepHeartbeat(
       report(t('waiting until a majority of the controllers confirms the lock'));
       await wait(patience.onward, () => stops.reason() !== null);
       if (!isSure() && stops.reason() === null)
-        stops.lockLost(t('a majority of the controllers does not answer: whether the lock is still held is not known'));
+        stops.lockLost(t('too few controllers respond to confirm that this run still holds the lock'));
     },
     async isTaken() {
       // Once a run: a service may stand still until its ways back are gone, and the others may be dead for good.
@@ -308,11 +311,11 @@ export async function releaseOrphan(
     throw new HpchaError({
       code: 'refused',
       where: 'lock',
-      what: t('its Runner gave a sign {ago} ago: {who}', {
+      what: t('the lock is in use; its Runner sent a heartbeat {ago} ago: {who}', {
         ago: span(holder.lock.heartbeatSeconds),
         who: holderText(holder),
       }),
-      hint: t('ask it to stop where it runs: {command}', {
+      hint: t('cancel the run on the host that started it: {command}', {
         command: `hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
       }),
     });
@@ -364,7 +367,10 @@ export async function recordOrphan(
     planHash: record.planHash,
     decidedBy: {},
     result: 'unknown',
-    stop: `its Runner was lost while: ${lock.doing}; its lock was released by ${actorText(currentActor(env))}`,
+    stop: t('the Runner was lost (last status: {doing}); its lock was released by {who}', {
+      doing: lock.doing,
+      who: actorText(currentActor(env)),
+    }).en,
     counts: {unknown: 1},
     tookMs: lock.ageSeconds * 1000,
     saw: [],

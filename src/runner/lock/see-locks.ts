@@ -149,7 +149,7 @@ export function holders(sights: readonly LockSight[]): readonly Holder[] {
 export function holderText({lock, hosts: holding}: Holder): Text {
   const {record, doing} = lock;
   const hosts = holding.join(', ');
-  if (record === null) return t('something that does not say what it is, on {hosts}', {hosts});
+  if (record === null) return t('an unidentified holder on {hosts} (its lock record cannot be read)', {hosts});
   const {operator: who, action, opId: run, startedAt: at, reason} = record;
   const about = {who, action, run, at, age: span(lock.ageSeconds), hosts};
   const holder =
@@ -158,7 +158,7 @@ export function holderText({lock, hosts: holding}: Holder): Text {
       : t('{who}: {action}, run {run}, since {at} ({age}), reason: {reason}, on {hosts}', {...about, reason});
   return String(doing) === ''
     ? holder
-    : t('{holder}; last said {ago} ago: {doing}', {holder, ago: span(lock.heartbeatSeconds), doing});
+    : t('{holder}; last status, {ago} ago: {doing}', {holder, ago: span(lock.heartbeatSeconds), doing});
 }
 
 /** What a second run says when it finds the lock held. */
@@ -167,16 +167,16 @@ export function lockedError(found: readonly Holder[]): HpchaError {
   const first = found[0]?.lock.record;
   const id = first?.opId ?? '';
   const who = found.map(holderText).reduce((all, one) => (all === '' ? one : t('{all}; and by {one}', {all, one})), '');
-  const host = first?.consoleHost ?? t('its console');
+  const host = first?.consoleHost ?? t('the host that started it');
   const command = (verb: string): string => `hpcha-tui runs ${verb} ${id}`.trim();
   const age = span(found[0]?.lock.heartbeatSeconds ?? 0);
   const text = orphaned
     ? {
-        what: t('the cluster is locked by {who}. Its Runner has not given a sign for {age}: the lock is orphaned', {
+        what: t('the cluster is locked by {who}. The lock is orphaned: its Runner has sent no heartbeat for {age}', {
           who,
           age,
         }),
-        hint: t('look how far it came (on {host}: {show}), then: {release}', {
+        hint: t('check how far the run got (on {host}: {show}), then release the lock: {release}', {
           host,
           show: command('show'),
           release: command('release'),
@@ -184,7 +184,7 @@ export function lockedError(found: readonly Holder[]): HpchaError {
       }
     : {
         what: t('the cluster is locked by {who}', {who}),
-        hint: t('wait for it, or watch it on {host}: {command}', {host, command: command('attach')}),
+        hint: t('wait for that run to finish, or follow it on {host}: {command}', {host, command: command('attach')}),
       };
   return new HpchaError({code: 'locked', where: 'lock', ...text});
 }

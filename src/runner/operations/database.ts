@@ -73,7 +73,7 @@ async function reveal(word: RedisWord, port: number, context: ApplyContext, sign
   const reply = replyText(await context.inspector.redis(port, ['CLUSTER', 'NODES'], signal));
   const id = nodeId(reply, word.nodeIdOf);
   if (id !== null) return id;
-  const what = t('the Redis instance on port {port} knows no cluster node at {address}', {
+  const what = t('CLUSTER NODES of the Redis instance on port {port} lists no usable node at {address}', {
     port,
     address: word.nodeIdOf,
   });

@@ -65,8 +65,8 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
   if (output.exitCode !== 0 || mode === undefined || owner === undefined || group === undefined) {
     const what =
       text === 'other'
-        ? t('{path} is there but no directory', {path})
-        : t('cannot look at {path}: {why}', {path, why: lastLines(output.stderr, 3)});
+        ? t('{path} exists but is not a directory', {path})
+        : t('cannot inspect {path}: {why}', {path, why: lastLines(output.stderr, 3)});
     throw new HpchaError({code: 'command', where: inspector.host, what});
   }
   return {kind: 'directory', mode, owner, group, immutable: immutable === 'yes', holds: rest.join('|').trim()};
@@ -76,8 +76,11 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
 function refuseHiding(wanted: DirectoryOperation, seen: Extract<Seen, {kind: 'directory'}>, host: string): void {
   // One that is immutable already was taken as a mount point before, and nothing has been added since.
   if (wanted.immutableWhenUnmounted !== true || seen.immutable || seen.holds === '') return;
-  const what = t('{path} holds {files}, which a mount there would hide', {path: wanted.path, files: seen.holds});
-  const hint = t('move it away on {host}, or choose another mount point', {host});
+  const what = t('the mount point {path} is not empty; mounting there would hide {files}', {
+    path: wanted.path,
+    files: seen.holds,
+  });
+  const hint = t('move these files elsewhere on {host}, or choose another mount point', {host});
   throw new HpchaError({code: 'refused', where: host, what, hint});
 }
 
@@ -143,7 +146,7 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
   const real = output.stdout.replace(/\n$/, '');
   if (real === path) return;
-  const what = t('{path} leads to {real} by a symbolic link, and nothing can be mounted through one at boot', {
+  const what = t('{path} resolves to {real} through a symbolic link, so systemd cannot mount it at boot', {
     path,
     real,
   });
@@ -156,12 +159,12 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
 }
 
 function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
-  const what = t('{found} is mounted on {path}, where {wanted} belongs', {
+  const what = t('{found} is mounted on {path}; expected {wanted}', {
     found: mounted,
     path: mount.path,
     wanted: mount.source,
   });
-  const hint = t('unmount it on {host} if it may go: umount {path}', {host, path: mount.path});
+  const hint = t('if that mount is no longer needed, run on {host}: umount {path}', {host, path: mount.path});
   return new HpchaError({code: 'refused', where: host, what, hint});
 }
 

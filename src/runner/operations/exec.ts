@@ -77,7 +77,7 @@ async function verifyRedis(act: RedisAct, context: ApplyContext, signal: AbortSi
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.code !== 'command' || !tolerated.test(String(thrown.what))) throw thrown;
       // Expected of a replica. In Redis' own words, once for each command, it reads like a failure of the deployment.
-      saw.add(`left to the instance that takes it (${tolerated.exec(String(thrown.what))?.[0]})`);
+      saw.add(`skipped: another instance accepts this write (${tolerated.exec(String(thrown.what))?.[0]})`);
     }
   }
   return {saw: [...saw].join('\n')};
@@ -95,6 +95,6 @@ export const drillKind: OperationKind<DrillOperation> = {
 
   async apply({spec}, {drill, writer}, signal) {
     if (drill !== undefined) return drill(spec, signal);
-    throw new HpchaError({code: 'bug', where: writer.host, what: 'this Runner was not given what a drill takes'});
+    throw new HpchaError({code: 'bug', where: writer.host, what: 'this Runner was started without drill support'});
   },
 };

@@ -26,7 +26,7 @@ const telltale =
 export function maskedDiff(path: string, before: string | null, after: Content): string {
   const next = maskContent(after);
   const previous = before === null ? '' : maskOld(before, after, next);
-  if (before !== null && previous === next) return `${path}: only a secret in it changes (•••)\n`;
+  if (before !== null && previous === next) return `${path}: only a secret value changes (•••)\n`;
   const patch = createTwoFilesPatch(before === null ? '/dev/null' : path, path, previous, next, '', '', {context: 2});
   return cut(patch);
 }
@@ -47,7 +47,7 @@ function maskOld(before: string, after: Content, next: string): string {
       if (wantedLines.has(line)) return line;
       const same = holes.find((hole) => hole.pattern.test(line));
       if (same !== undefined) return same.line;
-      return secretive ? '••• (a line of a file that holds secrets)' : maskValue(line);
+      return secretive ? '••• (hidden: this file contains secrets)' : maskValue(line);
     })
     .join('\n');
 }
@@ -196,7 +196,11 @@ export const lineKind: OperationKind<LineOperation> = {
 async function existing(operation: LineOperation, inspector: HostInspector, signal: AbortSignal) {
   const there = await inspector.readFile(operation.path, signal);
   if (there !== null) return there;
-  throw new HpchaError({code: 'missing', where: inspector.host, what: t('there is no {name}', {name: operation.path})});
+  throw new HpchaError({
+    code: 'missing',
+    where: inspector.host,
+    what: t('the file to edit, {name}, does not exist', {name: operation.path}),
+  });
 }
 
 function withLine(content: string, operation: LineOperation, host: string): string {
@@ -266,7 +270,7 @@ function spanOf(text: string, {name, path}: BlockOperation): {readonly from: num
       code: 'bad-data',
       where: path,
       what: t('the line "{line}" is missing', {line: end(name)}),
-      hint: t('put it back after the last line of that block, or delete the block'),
+      hint: t('add this line again after the last line of the block, or delete the block'),
     });
   const newline = text.indexOf('\n', last);
   return {from, to: newline === -1 ? text.length : newline + 1};

@@ -140,7 +140,7 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
       return seen;
     }
     if (seen.kind === 'gone') {
-      const what = t('the job on {host} was stopped from outside (a reboot, or systemctl stop): {what}', {
+      const what = t('the command on {host} was interrupted by a reboot or by systemctl stop; last output: {what}', {
         host: context.writer.host,
         what: seen.tail,
       });
@@ -158,7 +158,7 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
     code: 'timeout',
     where: context.writer.host,
     what,
-    hint: t('wait for it to end, then run the same again'),
+    hint: t('wait for the unit to finish, then run the command again'),
   });
 }
 
@@ -177,7 +177,7 @@ async function inspectJob(id: string, context: ApplyContext, deadline: number, s
     const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
     if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
     await pauseUnlessAborted(1000, signal);
-    return {kind: 'running', tail: t('connection lost, connecting again')};
+    return {kind: 'running', tail: t('connection lost, reconnecting')};
   }
 }
 
@@ -252,19 +252,19 @@ export const programKind: OperationKind<ProgramOperation> = {
   async apply({path}, context, signal) {
     const {writer, permit} = context;
     const local = await localProgram(context);
-    context.progress(t('copying the program, once for this build'));
+    context.progress(t('uploading the hpcha-tui executable (once per build)'));
     await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
     return {saw: `sha256 ${(await digestOf(local)).slice(0, 12)}`};
   },
 };
 
 async function localProgram({program, inspector}: InspectContext): Promise<string> {
-  const source = (await program?.()) ?? {path: null, why: 'this run was not given the program to send'};
+  const source = (await program?.()) ?? {path: null, why: t('this run has no hpcha-tui executable to upload')};
   if (source.path !== null) return source.path;
   throw new HpchaError({
     code: 'missing',
     where: inspector.host,
     what: source.why,
-    hint: t('npm run package, then the same again'),
+    hint: t('build the executable with npm run package, then run the command again'),
   });
 }

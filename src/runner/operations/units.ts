@@ -45,7 +45,7 @@ export async function seeUnits(
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   const [first, ...others] = output.stdout.split('\n\n').flatMap((block) => readState(block) ?? []);
   if (output.exitCode === 0 && first !== undefined && others.length === units.length - 1) return [first, ...others];
-  const what = t('systemctl cannot tell the state of {unit}: {why}', {
+  const what = t('cannot read the state of {unit} with systemctl: {why}', {
     unit: units.join(', '),
     why: lastLines(output.stderr, 3),
   });

@@ -54,14 +54,14 @@ function refuseOtherNumbers(user: UserOperation, seen: Seen, host: string): void
   const wrongUid = seen.uid !== null && user.uid !== undefined && seen.uid !== user.uid;
   const wrongGid = seen.gid !== null && user.gid !== undefined && seen.gid !== user.gid;
   if (!wrongUid && !wrongGid) return;
-  const what = t('{user} has uid {uid} and its group gid {gid}; uid {wantedUid} and gid {wantedGid} are wanted', {
+  const what = t('{user} has UID {uid} and GID {gid}; expected UID {wantedUid} and GID {wantedGid}', {
     user: user.name,
     uid: String(seen.uid),
     gid: String(seen.gid),
     wantedUid: user.uid ?? 'any',
     wantedGid: user.gid ?? 'any',
   });
-  const hint = t('give {user} the same numbers on all machines (usermod -u, groupmod -g, then chown its files)', {
+  const hint = t('give {user} the same UID and GID on all hosts (usermod -u, groupmod -g, then chown its files)', {
     user: user.name,
   });
   throw new HpchaError({code: 'refused', where: host, what, hint});

@@ -24,7 +24,7 @@ export function stateDirectory(env: Environment): string {
   throw new HpchaError({
     code: 'config',
     where: 'hpcha-tui',
-    what: t('there is no place for journals: neither XDG_STATE_HOME nor HOME is set'),
+    what: t('cannot store run logs, because neither XDG_STATE_HOME nor HOME is set to an absolute path'),
     hint: 'export HOME=/root',
   });
 }
@@ -146,12 +146,17 @@ export async function findRun(state: string, given: string | undefined): Promise
     code: 'usage',
     where: 'runs',
     what:
-      only === undefined
-        ? t('there is no run {run}', {run: given ?? 'yet'})
-        : t('{given} could be {runs}', {given: String(given), runs: matching.map((m) => m.runId).join(' or ')}),
+      given === undefined
+        ? t('no runs have been recorded yet')
+        : only === undefined
+          ? t('no run ID starts with {run}', {run: given})
+          : t('more than one run ID starts with {given}: {runs}', {
+              given,
+              runs: matching.map((m) => m.runId).join(', '),
+            }),
     hint:
       known.length === 0
-        ? t('runs are kept on the machine that started them')
+        ? t('a run log is stored on the host where the run was started')
         : `hpcha-tui runs list (newest: ${known.join(', ')})`,
   });
 }
