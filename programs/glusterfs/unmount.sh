@@ -1,4 +1,5 @@
-# Unmounts the volume. A check that looks at it keeps it busy for a moment; whoever stays longer is a reason to fail.
+# Unmounts the volume. A health check can keep it busy for a moment, so the script retries for 10 s. It fails if a
+# process uses the mount for longer.
 # usage: PATH
 for try in $(seq 20); do
   umount "$1" 2>/dev/null && exit 0

@@ -1,4 +1,4 @@
-# Called by src/actions/keepalived/leave.ts.
+# Clears the maintenance flag, so that this controller takes part in the VRRP election again.
 d=/run/hpcha
 mkdir -p "$d"
 echo 0 > "$d/vrrp.maint"

@@ -1,5 +1,7 @@
-# Who and why come from the lock's own record on that controller (op.json), so that a plan needs no names and no clock in it.
-# The note is written before the flag: whoever sees the flag can read whose it is. $1: seconds until it expires; $2: a reason.
+# Sets the maintenance flag. The operator and the reason come from the record of the cluster lock (op.json), so that a
+# plan contains no names and no times. The details are written before the flag, so a reader of the flag always finds
+# them.
+# usage: SECONDS_UNTIL_EXPIRY DEFAULT_REASON
 set -e
 d=/run/hpcha
 field() { sed -n 's/.*"'"$1"'":"\(\([^"\\]\|\\.\)*\)".*/\1/p' "$d/op.json" 2>/dev/null | head -n 1; }

@@ -1,4 +1,5 @@
-# Pings the address $1 fifty times a second, for at most 90 s.
+# Pings the VIP 50 times a second in the background, for at most 90 s.
+# usage: VIP
 systemctl stop hpcha-vip-watch 2>/dev/null
 mkdir -p /run/hpcha; rm -f /run/hpcha/vip-watch.out
 systemd-run --quiet --collect --unit=hpcha-vip-watch --property=RuntimeMaxSec=90 \

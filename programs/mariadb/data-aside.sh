@@ -1,4 +1,5 @@
-# Moves the data directory aside, under the label $1. Nothing is deleted.
+# Moves the contents of the data directory to /var/lib/hpcha-aside. Nothing is deleted.
+# usage: LABEL
 set -e
 d=/var/lib/hpcha-aside/mysql-$1-$(date -u +%Y%m%dT%H%M%SZ)
 mkdir -p -m 0700 "$d"

@@ -1,4 +1,4 @@
-# Sets durations of Galera, such as evs.install_timeout=PT7.5S, on a running server.
+# Sets Galera timeouts, such as evs.install_timeout=PT7.5S, on a running server.
 # usage: check|set NAME=VALUE...
 set -eu
 verb=$1

@@ -1,7 +1,8 @@
-# The server's own recovery, as every start of it does first (docs/services.md#galera-facts): not read-only, so never beside a server.
+# Runs galera_recovery, as every start of the server does, and records the state UUID and seqno
+# (docs/services.md#galera-facts). The recovery writes to the data directory, so it must never run while a server does.
 set -u
 mkdir -p -m 0755 /run/hpcha/galera
-if pgrep -x 'mariadbd|mysqld' >/dev/null; then echo "a database server runs here" >&2; exit 1; fi
+if pgrep -x 'mariadbd|mysqld' >/dev/null; then echo "cannot recover the seqno while MariaDB is running on this host" >&2; exit 1; fi
 said=$(galera_recovery 2>/run/hpcha/galera/recovery.log)
 rc=$?
 position=$(printf '%s\n' "$said" | sed -n 's/.*--wsrep_start_position=//p' | tail -n 1)

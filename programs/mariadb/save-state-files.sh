@@ -1,4 +1,4 @@
-# Copies Galera's state files before any is edited, keeps the last ten copies, and prints where.
+# Backs up Galera's state files before they are edited, and prints the directory. The last ten backups are kept.
 set -e
 d=/var/lib/hpcha/galera/$(date -u +%Y%m%dT%H%M%SZ)
 mkdir -p -m 0700 "$d"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Whether this machine's server takes these options: one that it does not know keeps it from starting.
+# Checks that this host's MariaDB accepts the options. An unknown option would prevent the server from starting.
 # usage: --NAME=VALUE...
 empty=$(mktemp -d) || exit
 trap 'rm -rf "$empty"' EXIT

@@ -1,15 +1,17 @@
-# If enough of the last Primary's members find each other again, Galera makes them Primary without anybody's help. Thirty
-# seconds without that, with the same members all the time, are recorded; any change begins them anew.
+# Waits for Galera to become Primary automatically, which happens when enough members of the last Primary component
+# reconnect. If that has not happened after SECONDS with the same members, the script records the wait. A change of
+# membership restarts the count.
+# usage: SECONDS
 set -u
 mkdir -p -m 0755 /run/hpcha/galera
 look() { mariadb --connect-timeout=2 -N -B -e "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status','wsrep_cluster_size','wsrep_incoming_addresses')"; }
 value() { printf '%s\n' "$now" | awk -v key="$1" '$1 == key {print $2}'; }
 before=; since=$(date +%s); end=$((since + 90))
 while [ "$(date +%s)" -lt $end ]; do
-  now=$(look) || { echo "the database does not answer" >&2; exit 1; }
+  now=$(look) || { echo "MariaDB does not respond" >&2; exit 1; }
   if [ "$(value wsrep_cluster_status)" = Primary ]; then
     rm -f /run/hpcha/galera/waited
-    echo "Galera re-formed its Primary component by itself: nothing has to be bootstrapped"
+    echo "Galera recovered its Primary component automatically; no bootstrap is needed"
     exit 0
   fi
   members="$(value wsrep_cluster_size) $(value wsrep_incoming_addresses | tr ',' '\n' | LC_ALL=C sort | paste -sd, -)"
@@ -22,5 +24,5 @@ while [ "$(date +%s)" -lt $end ]; do
   fi
   sleep 1
 done
-echo "its members kept changing for 90 s: a link between them flaps" >&2
+echo "the membership kept changing for 90 s; check the network between the nodes" >&2
 exit 1

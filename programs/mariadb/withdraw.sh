@@ -1,4 +1,5 @@
-# Stops a server that did not become Primary. One that still waits for its saved view ignores SIGTERM and has not opened its data.
+# Stops a server that did not become Primary. A server that still waits for the members of its saved view ignores
+# SIGTERM. It has not opened its data, so it is killed.
 set -u
 if [ "$(systemctl show --value -p ActiveState mariadb.service)" = activating ] &&
   ! pgrep -x 'wsrep_sst_.*|mariabackup|mariadb-backup|mbstream' >/dev/null; then

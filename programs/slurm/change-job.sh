@@ -1,5 +1,5 @@
 #!/bin/sh
-# Requeues what has begun of a job, or changes its limits, and prints what Slurm shows of it afterwards.
+# Requeues the parts of a job that have started, or changes the job's limits. Then prints the job as squeue shows it.
 # usage: BIN ID-FOR-SQUEUE requeue | BIN ID-FOR-SQUEUE update JobId=ID SETTING...
 set -e
 bin=$1 job=$2

@@ -1,7 +1,7 @@
 #!/bin/sh
-# A QOS, an account or a user of the accounting database with these settings. Removes nothing.
-# sacctmgr prints values in other words than it takes them, so what it printed after the last change is kept: where that, or the wish, has
-# changed since, the settings are given again.
+# Ensures that a QOS, account or user exists in the accounting database with these settings. Nothing is removed.
+# sacctmgr prints values in a different form than it accepts, so its output after the last change is stored. The
+# settings are applied again if that output or the requested settings have changed since.
 # usage: check|set SACCTMGR qos|account|user NAME ACCOUNT-OF-A-USER SETTING...
 mode=$1 sacctmgr=$2 kind=$3 name=$4 of=${5:+account=$5}
 shift 5
@@ -19,7 +19,7 @@ if [ "$mode" = check ]; then
   exit
 fi
 [ -n "$now" ] || "$sacctmgr" -i add "$kind" name="$name" $of || exit
-# One by one: a setting that holds already makes some versions drop those beside it.
+# Apply one setting at a time: if one is unchanged, some versions ignore the others in the same command.
 for setting; do
   said=$("$sacctmgr" -i modify "$kind" where name="$name" set "$setting" 2>&1) && continue
   case $said in

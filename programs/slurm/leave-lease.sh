@@ -1,4 +1,5 @@
-# Switches off etcd and the state store on a cluster that no longer has three voters. The replica is kept under another name.
+# Disables etcd and the state store on a cluster that no longer has three voters. The replica is kept under another
+# name.
 # usage: check|leave DATA-DIRECTORY ETCD-DIRECTORY UNIT...
 set -eu
 verb=$1 data=$2 etcd=$3

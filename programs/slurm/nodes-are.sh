@@ -1,5 +1,6 @@
 #!/bin/sh
-# Whether all these nodes are drained, or all take jobs: by their flags, because sinfo's words differ by version and hide each other.
+# Succeeds if all these nodes are drained (drain), or if all accept jobs (resume). It reads the state flags, because the
+# state names of sinfo differ between versions and hide each other.
 # usage: SCONTROL NODES drain|resume
 shown=$("$1" --oneliner show node "$2") || exit 1
 printf '%s\n' "$shown" | awk -v mode="$3" '

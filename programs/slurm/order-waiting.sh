@@ -1,6 +1,7 @@
-# $1 squeue, $2 the job's number, $3 scontrol, $4 hold or release. Of an array only what waits: scontrol reports an error for each task that has
-# ended. Its list of tasks knows neither a limit nor a step width. Not `--array`: that leaves out the last task of a list with a step width
-# (bitstring.c, bitfmt2int, 20.11 to 26.05).
+# Holds or releases a job. Of a job array, only the pending tasks are named, because scontrol reports an error for each
+# finished task. Its task list accepts neither a limit (%) nor a step (:), so both are expanded here. `squeue --array`
+# is not used, because it omits the last task of a list with a step (bitstring.c, bitfmt2int, Slurm 20.11 to 26.05).
+# usage: SQUEUE JOB_ID SCONTROL hold|release
 tasks=$(SLURM_BITSTR_LEN=0 "$1" --noheader --states=PENDING --jobs="$2" --format=%K | awk '
   function add(tasks) { list = list (list == "" ? "" : ",") tasks }
   !/^[0-9]/ { next }

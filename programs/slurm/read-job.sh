@@ -1,5 +1,7 @@
-# $1 squeue, $2 whom it is asked for, $3 the part that counts: nothing (all), `+1`, `waiting`, or tasks `1,3-5`; $4 what is ordered. An array is
-# held when what still waits of it is held: tasks that run or have ended have no say in that.
+# Prints "STATE PRIORITY;" for the selected tasks of a job, or "gone" if there are none. SELECTION is empty (all tasks),
+# a component such as +1, "waiting", or tasks such as 1,3-5. A job array counts as held when its pending tasks are held;
+# running and finished tasks are ignored.
+# usage: SQUEUE JOB_ID SELECTION hold|release|cancel
 if out=$("$1" --noheader --array --states=all --jobs="$2" --format="%i|%K|%T %Q;" 2>&1)
 then printf '%s\n' "$out" | awk -F'|' -v part="$3" -v order="$4" '
   function isMeant(n, i, ranges, ends) {

@@ -49,7 +49,7 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
   return step({
     stage,
     on,
-    title: t('make the mount point, unwritable while nothing is mounted'),
+    title: t('create the mount point (immutable while unmounted)'),
     operation: {
       kind: 'directory',
       path,
@@ -92,7 +92,7 @@ function readySteps(stage: string, on: HostName, config: ClusterConfig): readonl
     step({
       stage,
       on,
-      title: t('write the wait for quorum'),
+      title: t('write the script that waits for quorum'),
       operation: {
         kind: 'file',
         path: readyScript,
@@ -165,15 +165,9 @@ function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, partOf}: K
   const file = (title: Text, path: string, template: string, data: object, mode: string): Step =>
     step({stage, on, title, operation: {kind: 'file', path, content: render(template, data), mode, ...owned}});
   return [
+    file(t('write the remount script'), script, 'glusterfs/keep-mounted.sh', {mount, alsoFailed, seconds: 5}, '0755'),
     file(
-      t('write what keeps it mounted'),
-      script,
-      'glusterfs/keep-mounted.sh',
-      {mount, alsoFailed, seconds: 5},
-      '0755',
-    ),
-    file(
-      t('write the unit of what keeps it mounted'),
+      t('write the unit of the remount service'),
       `/etc/systemd/system/${keeperUnit}`,
       'glusterfs/keep-mounted.service',
       {script, partOf},
@@ -182,14 +176,14 @@ function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, partOf}: K
     step({
       stage,
       on,
-      title: t('start what keeps it mounted'),
+      title: t('start the remount service'),
       operation: {kind: 'unit', unit: keeperUnit, state: 'started', enabled: true, clears: [keeperMark]},
       after: [check('unit-active', {unit: keeperUnit})],
     }),
     step({
       stage,
       on,
-      title: t('restart what keeps it mounted if it changed'),
+      title: t('restart the remount service if it changed'),
       operation: {kind: 'restart', unit: keeperUnit, mark: keeperMark, how: 'restart'},
     }),
   ];
@@ -227,7 +221,7 @@ export function writeCheckSteps(
     step({
       stage,
       on,
-      title: t('write the write check'),
+      title: t('install the write-check script'),
       operation: {
         kind: 'file',
         path: writeCheckScript,
@@ -239,7 +233,7 @@ export function writeCheckSteps(
     step({
       stage,
       on,
-      title: t('write the unit of the write check'),
+      title: t('install the write-check unit'),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${writeCheckUnit}`,

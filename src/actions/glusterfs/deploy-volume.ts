@@ -80,7 +80,7 @@ export function brickSteps(stage: string, config: ClusterConfig): readonly Step[
     step({
       stage,
       on: hostname,
-      title: t('make the brick directory'),
+      title: t('create the brick directory'),
       operation: {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'},
     }),
   );
@@ -136,7 +136,7 @@ function lackingStep(stage: string, on: HostName, config: ClusterConfig): Step {
   return step({
     stage,
     on,
-    title: t('start what the volume lacks'),
+    title: t('start offline bricks and self-heal daemons'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'start', volume, 'force'),
@@ -251,7 +251,7 @@ function granularStep(stage: string, on: HostName, config: ClusterConfig, text: 
   return step({
     stage,
     on,
-    title: t('heal directories by their entries'),
+    title: t('enable granular-entry-heal'),
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'heal', volume, 'granular-entry-heal', 'enable'),

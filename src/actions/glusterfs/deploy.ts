@@ -50,7 +50,7 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
       step({
         stage,
         on: first.hostname,
-        title: t('probe {host}', {host: other.hostname}),
+        title: t('add {host} as a peer', {host: other.hostname}),
         operation: {
           kind: 'exec',
           argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
@@ -79,7 +79,7 @@ function nameFirstStep(
   return step({
     stage,
     on: second.hostname,
-    title: t('know {host} by its name', {host: first.hostname}),
+    title: t('register {host} by host name', {host: first.hostname}),
     operation: {
       kind: 'exec',
       argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
@@ -193,8 +193,8 @@ function finding<Code extends FindingCode>(
 
 const stages = {
   daemon: {id: 'glusterfs-daemon', title: t('install and start glusterd'), mode: 'parallel'},
-  peers: {id: 'glusterfs-peers', title: t('form the pool'), mode: 'parallel'},
-  names: {id: 'glusterfs-names', title: t('know the first member by its name'), mode: 'parallel'},
+  peers: {id: 'glusterfs-peers', title: t('form the trusted storage pool'), mode: 'parallel'},
+  names: {id: 'glusterfs-names', title: t('register the first peer by host name'), mode: 'parallel'},
   volume: {id: 'glusterfs-volume', title: t('create and start the volume'), mode: 'parallel'},
   mount: {id: 'glusterfs-mount', title: t('mount the volume'), mode: 'parallel'},
   nodes: {
@@ -298,7 +298,7 @@ function awaitAddressStep(on: string, address: string): Step {
   return step({
     stage: stages.daemon.id,
     on,
-    title: t('let glusterd wait for the address of this machine'),
+    title: t("make glusterd wait for the host's IP address"),
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/glusterd.service.d/hpcha.conf',

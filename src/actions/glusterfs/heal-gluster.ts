@@ -29,8 +29,8 @@ export function planHeal(context: ActionContext<object>): PlanResult {
     return {kind: 'refusal', findings, evidence: tableOf(volume)};
   }
   const stages: readonly Stage[] = [
-    {id: 'heal-bricks', title: t('start bricks that lack a process'), mode: 'parallel'},
-    {id: 'heal-run', title: t('heal'), mode: 'rolling'},
+    {id: 'heal-bricks', title: t('start offline bricks'), mode: 'parallel'},
+    {id: 'heal-run', title: t('heal the volume'), mode: 'rolling'},
     {id: 'heal-confirm', title: t('confirm that nothing is left to heal'), mode: 'parallel'},
   ];
   const bricks = offline.map(({host}) => host).join(', ');
@@ -80,7 +80,7 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
       step({
         stage: 'heal-run',
         on,
-        title: t('heal what is pending'),
+        title: t('heal pending entries'),
         operation: {kind: 'verify', act: {via: 'exec', argv, showsProgress: true}},
         timeoutMs: healTimeoutMs,
       }),
@@ -159,15 +159,15 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
     kind: 'plan',
     plan: {
       action: 'settle-gluster-entry',
-      title: t('keep the copy of {path} on {host}', {path: input.path, host: input.keep}),
+      title: t('keep the version of {path} on {host}', {path: input.path, host: input.keep}),
       danger: 'destructive',
       target: config.cluster.name,
-      stages: [{id: 'settle', title: t('settle the entry'), mode: 'parallel'}],
+      stages: [{id: 'settle', title: t('resolve the split-brain entry'), mode: 'parallel'}],
       steps: [
         step({
           stage: 'settle',
           on: askedOf,
-          title: t('take {source} as the source of {path}', {source, path: input.path}),
+          title: t('heal {path} from {source}', {source, path: input.path}),
           operation: {kind: 'verify', act: {via: 'exec', argv: repairCommand('settle', config, input.path, source)}},
           // The other versions are copied first, and may be large.
           timeoutMs: healTimeoutMs,

@@ -137,7 +137,7 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'leave-gluster',
       on,
-      title: t('end the brick and the self-heal daemon'),
+      title: t('stop the brick and the self-heal daemon'),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', endBricks, 'hpcha-end-bricks'],
@@ -152,7 +152,7 @@ function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'leave-gluster',
     on,
-    title: t('wait until everything is healed'),
+    title: t('wait for self-heal to finish'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [checkOn(other, 'gluster-brick-spare', {volume: config.storage.gluster.volume_name, leaving: on})],
     timeoutMs: 600_000,
@@ -190,7 +190,7 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
     step({
       stage: 'return-gluster',
       on,
-      title: t('wait until everything is healed'),
+      title: t('wait for self-heal to finish'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [check('gluster-caught-up', {volume, path: brick})],
       timeoutMs: 1_800_000,
@@ -208,9 +208,12 @@ export function awayBricks(snapshot: Snapshot, config: ClusterConfig, on: HostNa
 
 export const glusterDrain: Drain = {
   effects: volumeEffects,
-  out: {stages: [{id: 'leave-gluster', title: t('take it out of GlusterFS'), mode: 'rolling'}], steps: leaveGluster},
+  out: {
+    stages: [{id: 'leave-gluster', title: t('stop GlusterFS on the controller'), mode: 'rolling'}],
+    steps: leaveGluster,
+  },
   back: {
-    stages: [{id: 'return-gluster', title: t('bring it back into GlusterFS'), mode: 'rolling', group: 'gluster'}],
+    stages: [{id: 'return-gluster', title: t('start GlusterFS on the controller'), mode: 'rolling', group: 'gluster'}],
     steps: (on, config, snapshot) => healLast(returnGluster(on, config), awayBricks(snapshot, config, on).length === 0),
     notes(where, config, snapshot) {
       const away = awayBricks(snapshot, config, where).join(', ');

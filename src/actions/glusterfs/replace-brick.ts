@@ -50,20 +50,20 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
   } as const;
   return {
     action: 'replace-brick',
-    title: t('fill the replaced disk of {host} from the other copies', {host: brick.host}),
+    title: t('rebuild the brick of {host} from the other bricks', {host: brick.host}),
     danger: 'destructive' as const,
     target: config.cluster.name,
     stages: [
-      {id: 'brick-reset', title: t('take the brick out'), mode: 'parallel'},
-      {id: 'brick-place', title: t('make its place'), mode: 'parallel'},
-      {id: 'brick-commit', title: t('take it in again'), mode: 'parallel'},
-      {id: 'brick-fill', title: t('fill it'), mode: 'parallel'},
+      {id: 'brick-reset', title: t('take the brick offline'), mode: 'parallel'},
+      {id: 'brick-place', title: t('create the brick directory'), mode: 'parallel'},
+      {id: 'brick-commit', title: t('bring the brick online'), mode: 'parallel'},
+      {id: 'brick-fill', title: t('heal the brick'), mode: 'parallel'},
     ] satisfies readonly Stage[],
     steps: [
       step({
         stage: 'brick-reset',
         on: helper,
-        title: t('reset {brick}', {brick: name}),
+        title: t('start reset-brick for {brick}', {brick: name}),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('reset-brick', volume.name, name, 'start')}},
         before: [
           checkOn(brick.host, 'gluster-brick-unused', {path: brick.path}),
@@ -74,13 +74,13 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       step({
         stage: 'brick-place',
         on: brick.host,
-        title: t('make {path}', {path: brick.path}),
+        title: t('create the directory {path}', {path: brick.path}),
         operation: {kind: 'directory', path: brick.path, mode: '0755', owner: 'root', group: 'root'},
       }),
       step({
         stage: 'brick-commit',
         on: helper,
-        title: t('take {brick} in again', {brick: name}),
+        title: t('commit reset-brick for {brick}', {brick: name}),
         operation: {
           kind: 'exec',
           argv: gluster('reset-brick', volume.name, name, name, 'commit', 'force'),
@@ -93,13 +93,13 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       step({
         stage: 'brick-fill',
         on: helper,
-        title: t('heal everything onto it'),
+        title: t('run a full heal'),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('heal', volume.name, 'full')}},
         after: [check('gluster-heal-zero', {volume: volume.name})],
         timeoutMs: healTimeoutMs,
       }),
     ],
-    mayLose: t('Nothing that the other copies have; {path} on {host} must be empty.', {
+    mayLose: t('Nothing that is on the other bricks. {path} on {host} must be empty.', {
       path: brick.path,
       host: brick.host,
     }),
@@ -120,7 +120,7 @@ function keepAllowed(stage: string, on: HostName, {name, options}: Volume): read
     step({
       stage,
       on,
-      title: t('keep the list of allowed clients'),
+      title: t('restore auth.allow if it changed'),
       operation: {
         kind: 'exec',
         argv: ['gluster', '--mode=script', 'volume', 'set', name, 'auth.allow', allowed],

@@ -45,8 +45,8 @@ export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>):
     reading.kind === 'lost'
       ? reading.error.what
       : reading.kind === 'none'
-        ? t('it is not deployed')
-        : t('the pool has no such volume');
+        ? t('GlusterFS is not deployed')
+        : t('the volume does not exist in the storage pool');
   return blocker('GlusterVolumeNotRead', 'cluster', {why});
 }
 
@@ -62,7 +62,7 @@ export function brickName({host, path, registeredAs}: Volume['bricks'][number]):
 /** One row a brick. */
 export function tableOf(volume: Volume): EvidenceTable {
   return {
-    head: [t('brick'), t('process'), t('to heal'), t('split brain')],
+    head: [t('brick'), t('process'), t('pending heals'), t('split brain')],
     rows: volume.bricks.map(({host, path, online, healPending, splitBrain}) => [
       `${host}:${path}`,
       t(online ? 'online' : 'OFFLINE'),

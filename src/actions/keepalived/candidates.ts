@@ -75,13 +75,13 @@ function mountBlockers(host: string, snapshot: Snapshot): readonly Text[] {
     case undefined:
       return [];
     case 'missing':
-      return [t('nothing is mounted')];
+      return [t('the volume is not mounted')];
     case 'foreign':
-      return [t('{fstype} is mounted in its place', {fstype: fault.fstype})];
+      return [t('{fstype} is mounted instead of the volume', {fstype: fault.fstype})];
     case 'hangs':
       return [fault.error];
     case 'refuses-writes':
-      return [t('the last write that succeeded is {seconds} s old', {seconds: fault.seconds})];
+      return [t('the last successful write was {seconds} s ago', {seconds: fault.seconds})];
   }
 }
 
@@ -130,7 +130,11 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
     const reading = readingOf(snapshot, 'keepalived', controller.hostname);
     const facts = reading.kind === 'seen' ? reading.value : null;
     const unseen =
-      facts !== null ? null : reading.kind === 'lost' ? reading.error.what : t('keepalived is not deployed there');
+      facts !== null
+        ? null
+        : reading.kind === 'lost'
+          ? reading.error.what
+          : t('keepalived is not deployed on this host');
     return {
       host: controller.hostname,
       priority: controller.priority,
@@ -158,18 +162,18 @@ export function predictedWinner(candidates: readonly VipCandidate[]): VipCandida
 /** One row a controller, with the codes that speak against it, so that nobody has to guess why it was not chosen. */
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', t('controller'), t('priority'), 'VRRP', t('address'), t('against it')],
+    head: ['', t('controller'), t('priority'), 'VRRP', t('VIP'), t('blockers')],
     rows: candidates.map(({host, priority, facts, unseen, owns, blockers}) => [
       host === chosen ? '▶' : '',
       host,
       String(priority),
       facts === null
-        ? t('NOT SEEN: {why}', {why: unseen ?? ''})
+        ? t('NOT READ: {why}', {why: unseen ?? ''})
         : facts.maintenance === null
           ? (facts.vrrpState ?? '?')
           : t('{state} (maintenance)', {state: facts.vrrpState ?? '?'}),
-      owns ? t('holds it') : '-',
-      owns ? '' : blockers.map(({code}) => code).join(' ') || t('nothing'),
+      owns ? t('owner') : '-',
+      owns ? '' : blockers.map(({code}) => code).join(' ') || t('none'),
     ]),
   };
 }

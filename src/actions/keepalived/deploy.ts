@@ -190,10 +190,10 @@ const unit = 'keepalived.service';
 
 const stages: readonly Stage[] = [
   {id: 'vip-files', title: t('Keepalived: packages and configuration'), mode: 'parallel'},
-  {id: 'vip-peers', title: t('Keepalived: reload where the configuration changed'), mode: 'rolling'},
-  {id: 'vip-first', title: t('Keepalived: the first owner of the address'), mode: 'parallel'},
-  {id: 'vip-others', title: t('Keepalived: the other controllers'), mode: 'parallel'},
-  {id: 'vip-reload', title: t('Keepalived: reload where the configuration changed'), mode: 'rolling'},
+  {id: 'vip-peers', title: t('Keepalived: reload if the configuration changed'), mode: 'rolling'},
+  {id: 'vip-first', title: t('Keepalived: start the first VIP owner'), mode: 'parallel'},
+  {id: 'vip-others', title: t('Keepalived: start the other controllers'), mode: 'parallel'},
+  {id: 'vip-reload', title: t('Keepalived: reload if the configuration changed'), mode: 'rolling'},
 ];
 
 export const keepalivedPhase: Phase = {
@@ -242,14 +242,14 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
     step({
       stage,
       on,
-      title: t('let peers ask this controller'),
+      title: t('start the witness socket'),
       operation: {kind: 'unit', unit: witnessSocket, state: 'started', enabled: true, clears: ['hpcha-witness']},
       after: [check('unit-active', {unit: witnessSocket})],
     }),
     step({
       stage,
       on,
-      title: t('restart what peers ask if it has changed'),
+      title: t('restart the witness socket if it changed'),
       operation: {kind: 'restart', unit: witnessSocket, mark: 'hpcha-witness', how: 'restart'},
       after: [check('unit-active', {unit: witnessSocket})],
     }),

@@ -17,13 +17,13 @@ import {clearFlag, setFlag} from './leave.ts';
 // Steps that move the virtual address to one controller by maintenance flags, watch the move, prove it, and leave no flag behind.
 
 export const moveStages: readonly Stage[] = [
-  {id: 'vip-watch', title: t('watch the address from the neighbours, 50 times a second'), mode: 'parallel'},
-  {id: 'vip-hold', title: t('hold back who would win it instead'), mode: 'parallel'},
-  {id: 'vip-move', title: t('let the owner give it away'), mode: 'parallel'},
-  {id: 'vip-clear', title: t('take the flags away again'), mode: 'parallel', when: 'always'},
-  {id: 'vip-prove', title: t('see it from every controller'), mode: 'parallel'},
-  {id: 'vip-measure', title: t('measure the gap'), mode: 'parallel', when: 'always'},
-  {id: 'vip-rescue', title: t('see that somebody holds it'), mode: 'rolling', when: 'after-failure'},
+  {id: 'vip-watch', title: t('monitor the VIP from the other controllers'), mode: 'parallel'},
+  {id: 'vip-hold', title: t('exclude higher-priority controllers from the election'), mode: 'parallel'},
+  {id: 'vip-move', title: t('move the VIP'), mode: 'parallel'},
+  {id: 'vip-clear', title: t('clear the maintenance flags'), mode: 'parallel', when: 'always'},
+  {id: 'vip-prove', title: t('verify the VIP from every controller'), mode: 'parallel'},
+  {id: 'vip-measure', title: t('measure the downtime'), mode: 'parallel', when: 'always'},
+  {id: 'vip-rescue', title: t('ensure that a controller holds the VIP'), mode: 'rolling', when: 'after-failure'},
 ];
 
 export type Move = {
@@ -60,7 +60,7 @@ export function moveSteps(move: Move): readonly Step[] {
   const held = heldBack(move);
   const vipArgs = {vip: view.vip, hosts: view.candidates.filter(({facts}) => facts !== null).map(({host}) => host)};
   const owned = check('vip-owned-by', {...vipArgs, owner: to.host});
-  const reason = t('the address moves to {host}', {host: to.host});
+  const reason = t('the VIP is moving to {host}', {host: to.host});
   const watchers = view.candidates.filter(({host, facts}) => facts !== null && host !== from.host && host !== to.host);
   return [
     ...watchers.map(({host}) => watchStep(host, view.vip)),
@@ -70,7 +70,7 @@ export function moveSteps(move: Move): readonly Step[] {
       on: from.host,
       reason: move.reason ?? reason,
       seconds: move.seconds ?? 300,
-      title: t('give the address away'),
+      title: t('release the VIP'),
       before: [
         check('vip-owned-by', {...vipArgs, owner: from.host}),
         {...check('vrrp-state', {state: 'BACKUP'}), on: to.host},
@@ -85,7 +85,7 @@ export function moveSteps(move: Move): readonly Step[] {
       step({
         stage: 'vip-rescue',
         on,
-        title: t('start keepalived where it does not run'),
+        title: t('start keepalived if it is stopped'),
         operation: {kind: 'unit', unit: 'keepalived.service', state: 'started'},
         after: [check('vip-owned-once', vipArgs)],
         timeoutMs: 30_000,
@@ -100,7 +100,7 @@ function watchStep(on: HostName, vip: string): Step {
   return step({
     stage: 'vip-watch',
     on,
-    title: t('ping the address 50 times a second'),
+    title: t('ping the VIP 50 times a second'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-watch', vip]}},
     after: [check('vip-answers', {vip})],
   });
@@ -112,7 +112,7 @@ function measureStep(on: HostName): Step {
   return step({
     stage: 'vip-measure',
     on,
-    title: t('read the watch'),
+    title: t('report the measured downtime'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-measure']}},
   });
 }
@@ -122,7 +122,7 @@ function proveStep(on: HostName, owner: HostName, vip: string, hosts: readonly H
   return step({
     stage: 'vip-prove',
     on,
-    title: t('see the address on {host} alone, three times', {host: owner}),
+    title: t('verify three times that only {host} holds the VIP', {host: owner}),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [
       check('vip-stays', {vip, hosts, owner, samples: 3}),
@@ -177,7 +177,7 @@ function compose(
     target: to.host,
     stages: moveStages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: t('Nothing stored: connections through {vip} break once, for about {ms} ms.', {
+    mayLose: t('No stored data. Connections through {vip} are interrupted once, for about {ms} ms.', {
       vip: view.vip,
       ms: predictedGapMs(to, config.network.advert_interval),
     }),

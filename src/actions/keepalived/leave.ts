@@ -16,7 +16,7 @@ import {check, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {predictedWinner, vipView} from './candidates.ts';
 
-const stage: Stage = {id: 'stop-keepalived', title: t('let go of the virtual address'), mode: 'rolling'};
+const stage: Stage = {id: 'stop-keepalived', title: t('stop keepalived and release the VIP'), mode: 'rolling'};
 
 export function stopKeepalived({snapshot, config}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'keepalived').map(({hostname}) => hostname);

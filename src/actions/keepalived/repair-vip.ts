@@ -16,12 +16,12 @@ import {clearFlag, setFlag} from './leave.ts';
 export const repairVipNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
 const stages: readonly Stage[] = [
-  {id: 'vip-quiet', title: t('let the surplus owner go'), mode: 'rolling'},
-  {id: 'vip-off', title: t('take the address off where no daemon holds it'), mode: 'rolling'},
-  {id: 'vip-daemon', title: t('start keepalived where it does not run'), mode: 'rolling'},
-  {id: 'vip-tell', title: t('tell the neighbours who holds it'), mode: 'rolling'},
-  {id: 'vip-flags', title: t('take the flags away again'), mode: 'parallel', when: 'always'},
-  {id: 'vip-see', title: t('see one owner, three times, from every controller'), mode: 'parallel'},
+  {id: 'vip-quiet', title: t('release the duplicate VIP'), mode: 'rolling'},
+  {id: 'vip-off', title: t('remove the VIP where keepalived is stopped'), mode: 'rolling'},
+  {id: 'vip-daemon', title: t('start keepalived if it is stopped'), mode: 'rolling'},
+  {id: 'vip-tell', title: t('update the ARP caches on the network'), mode: 'rolling'},
+  {id: 'vip-flags', title: t('clear the maintenance flags'), mode: 'parallel', when: 'always'},
+  {id: 'vip-see', title: t('verify the VIP from every controller'), mode: 'parallel'},
 ];
 
 export function planRepairVip({snapshot, config}: ActionContext<object>): PlanResult {
@@ -47,7 +47,7 @@ function compose(
   steps: readonly Step[],
 ): Plan {
   const used = new Set(steps.map(({stage}) => stage));
-  const keeps = survivor === undefined ? t('the election decides') : t('{host} keeps it', {host: survivor.host});
+  const keeps = survivor === undefined ? t('VRRP elects the owner') : t('{host} keeps the VIP', {host: survivor.host});
   const danger: Danger = surplus.some(runs) ? 'disruptive' : 'safe';
   return {
     action: 'repair-vip',
@@ -56,7 +56,7 @@ function compose(
     target: surplus.find(runs)?.host ?? survivor?.host ?? view.hosts[0] ?? '',
     stages: stages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: t('Nothing stored: connections through {vip} to {hosts} break.', {
+    mayLose: t('No stored data. Connections through {vip} to {hosts} are dropped.', {
       vip: view.vip,
       hosts: surplus.map(({host}) => host).join(', ') || t('nobody'),
     }),
@@ -125,7 +125,7 @@ function foreignBlockers(view: VipView): readonly Finding[] {
 
 function quietStep(on: HostName, vip: string): Step {
   const after = [check('vip-not-here', {vip})];
-  return setFlag({stage: 'vip-quiet', on, reason: t('two controllers held the address'), seconds: 300, after});
+  return setFlag({stage: 'vip-quiet', on, reason: t('two controllers held the VIP'), seconds: 300, after});
 }
 
 /** Only where no daemon runs: a running one would notice and put it back, or be right. */
@@ -134,7 +134,7 @@ function offStep({host, facts}: VipCandidate, vip: string): Step {
   return step({
     stage: 'vip-off',
     on: host,
-    title: t('take {vip} off {interface}', {vip, interface: facts?.vipOn ?? t('its interface')}),
+    title: t('remove {vip} from {interface}', {vip, interface: facts?.vipOn ?? t('its interface')}),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script, 'hpcha-vip-off', vip],
@@ -166,7 +166,7 @@ function announceStep({host, facts}: VipCandidate, vip: string): Step {
   return step({
     stage: 'vip-tell',
     on: host,
-    title: t('announce the address'),
+    title: t('send gratuitous ARP for the VIP'),
     operation: {
       kind: 'verify',
       act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-tell', vip, facts?.vipOn ?? '']},
@@ -190,7 +190,7 @@ function seeStep(on: HostName, owner: HostName | undefined, {vip, candidates}: V
   return step({
     stage: 'vip-see',
     on,
-    title: t('see one owner'),
+    title: t('verify that the VIP has exactly one owner'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [
       stays,

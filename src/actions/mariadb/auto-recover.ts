@@ -62,7 +62,7 @@ function retryObjections({snapshot, past = []}: ActionContext<object>): readonly
 
 /** Written before anything is stopped or started, so that the next attempt can tell what an interrupted one has left. */
 function recordIntent(decision: Decided, hosts: readonly HostName[]): Part {
-  const title = t('record what the automatic recovery is about to do');
+  const title = t('record the intent of the automatic recovery');
   const record = (on: readonly HostName[], ...candidate: readonly HostName[]): Part => {
     const operation = act(shellProgram('mariadb/record-intent', heldFile, candidateDirectory, ...candidate));
     return part(

@@ -95,11 +95,11 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
   const nightly =
     at === false ? ({state: 'stopped', enabled: false} as const) : ({state: 'started', enabled: true} as const);
   return [
-    step({stage, on, title: t('write the program that copies the databases'), operation: {kind: 'files', files}}),
+    step({stage, on, title: t('install the backup script and timer'), operation: {kind: 'files', files}}),
     step({
       stage,
       on,
-      title: at === false ? t('copy them only when asked to') : t('copy them every night'),
+      title: at === false ? t('disable nightly backups') : t('enable nightly backups'),
       operation: {kind: 'unit', unit: backupTimer, ...nightly},
     }),
   ];
@@ -126,8 +126,8 @@ function relative(path: string): string {
 
 export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
 
-const program: Stage = {id: 'backup-program', title: t('the program that copies'), mode: 'parallel'};
-const take: Stage = {id: 'backup-take', title: t('copy databases and settings'), mode: 'rolling'};
+const program: Stage = {id: 'backup-program', title: t('install the backup script'), mode: 'parallel'};
+const take: Stage = {id: 'backup-take', title: t('back up databases and settings'), mode: 'rolling'};
 
 /** Each controller has a whole copy of its own, so that the loss of one takes none away. Refused where no database is up to date. */
 export function planBackup({snapshot, config}: ActionContext<object>): PlanResult {
@@ -141,15 +141,15 @@ export function planBackup({snapshot, config}: ActionContext<object>): PlanResul
     kind: 'plan',
     plan: {
       action: 'backup',
-      title: t('copy the databases to {path}', {path: config.backup.path}),
+      title: t('back up the databases to {path}', {path: config.backup.path}),
       danger: 'safe',
       target: config.cluster.name,
       stages: [program, take],
       steps: [
         ...hosts.flatMap((on) => backupProgramSteps(program.id, on, config)),
-        ...hosts.map((on) => takeStep(take.id, on, t('copy databases and settings'))),
+        ...hosts.map((on) => takeStep(take.id, on, t('back up databases and settings'))),
       ],
-      mayLose: t('Nothing: each controller keeps its newest {keep} copies.', {keep: config.backup.keep}),
+      mayLose: t('Nothing. Each controller keeps its newest {keep} backups.', {keep: config.backup.keep}),
       notes: others.length === 0 ? [] : [about('BackupLeftOut', 'warning', {hosts: others.join(', ')})],
       decidedBy: {hosts: hosts.join(' ')},
     },
@@ -168,11 +168,11 @@ export type RestoreInput = {readonly from?: string; readonly host?: string; read
 export const restoreNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb', 'slurm'];
 
 const stages = {
-  look: {id: 'restore-look', title: t('the copy is complete and undamaged'), mode: 'parallel'},
-  aside: {id: 'restore-aside', title: t('copy what is there now'), mode: 'parallel'},
-  pause: {id: 'restore-pause', title: t('accounting pauses'), mode: 'parallel'},
-  load: {id: 'restore-load', title: t('bring the databases back'), mode: 'parallel'},
-  resume: {id: 'restore-resume', title: t('accounting goes on'), mode: 'rolling', when: 'always'},
+  look: {id: 'restore-look', title: t('verify the backup'), mode: 'parallel'},
+  aside: {id: 'restore-aside', title: t('back up the current data'), mode: 'parallel'},
+  pause: {id: 'restore-pause', title: t('pause accounting'), mode: 'parallel'},
+  load: {id: 'restore-load', title: t('restore the databases'), mode: 'parallel'},
+  resume: {id: 'restore-resume', title: t('resume accounting'), mode: 'rolling', when: 'always'},
 } as const satisfies Record<string, Stage>;
 
 type Copy = {readonly on: HostName; readonly name: string};
@@ -185,12 +185,12 @@ export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const copy = chosenCopy(context, members);
   if ('code' in copy) return {kind: 'refusal', findings: [copy], evidence};
   const {database} = input;
-  const what = database ?? t('every database');
+  const what = database ?? t('all databases');
   const accounting = database === undefined || database === 'slurm_acct_db' ? writersOf(snapshot, config) : [];
   const steps = [
     ...backupProgramSteps(stages.look.id, copy.on, config),
     inspectStep(copy, database),
-    takeStep(stages.aside.id, copy.on, t('copy what is there now'), copy.name),
+    takeStep(stages.aside.id, copy.on, t('back up the current data'), copy.name),
     ...accounting.map((on) => accountingStep(stages.pause.id, on, 'stopped', config)),
     loadStep(copy, database, members),
     ...accounting.map((on) => accountingStep(stages.resume.id, on, 'started', config)),
@@ -199,13 +199,13 @@ export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: t('bring back {database} as of {name}', {database: what, name: copy.name}),
+      title: t('restore {database} from backup {name}', {database: what, name: copy.name}),
       danger: 'destructive',
       target: config.cluster.name,
       stages: Object.values(stages).filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
       mayLose: t(
-        'What was written to {what} after {name}. What is there now is copied first and can be brought back the same way.',
+        'Changes to {what} after backup {name}. The current data is backed up first and can be restored the same way.',
         {what, name: copy.name},
       ),
       notes: [],
@@ -240,7 +240,7 @@ function copiesTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
     const newest = [...copiesOn(snapshot, host)].sort().reverse();
     return [host, newest.length === 0 ? '-' : newest.join(' ')];
   });
-  return {head: [t('controller'), t('copies, the newest first')], rows};
+  return {head: [t('controller'), t('backups (newest first)')], rows};
 }
 
 function namesOf(config: ClusterConfig): readonly HostName[] {
@@ -266,7 +266,7 @@ function inspectStep(copy: Copy, database: string | undefined): Step {
   return step({
     stage: stages.look.id,
     on: copy.on,
-    title: t('look at the copy {name}', {name: copy.name}),
+    title: t('verify backup {name}', {name: copy.name}),
     operation: {kind: 'verify', act: {via: 'exec', argv: [backupProgram, 'check', ...argsOf(copy, database)]}},
     timeoutMs: 1_800_000,
   });
@@ -276,7 +276,7 @@ function loadStep(copy: Copy, database: string | undefined, members: readonly Ho
   return step({
     stage: stages.load.id,
     on: copy.on,
-    title: t('bring back {database}', {database: database ?? t('every database')}),
+    title: t('restore {database}', {database: database ?? t('all databases')}),
     operation: {
       kind: 'exec',
       argv: [backupProgram, 'restore', ...argsOf(copy, database)],

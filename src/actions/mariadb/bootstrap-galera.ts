@@ -40,7 +40,7 @@ import {
 /** node, what runs, history, seqno, last-out flag, recovered position, and how it was reached. */
 export function evidenceTable(given: BootstrapCase, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe'), t('recovered'), t('reach')],
+    head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe flag'), t('recovered'), t('probe')],
     rows: given.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, given)]),
   };
 }
@@ -49,12 +49,12 @@ function cells(host: HostName, given: BootstrapCase): readonly Text[] {
   const node = given.seen.find((each) => each.host === host);
   if (node !== undefined) return seenCells(node, given);
   const unseen = given.unseen.find((each) => each.host === host);
-  if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('seen')];
+  if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('read')];
   const {why, answersTo} = unseen;
   const reach =
     answersTo.length === 0
-      ? t('NOT SEEN: {why}', {why})
-      : t('NOT SEEN: {why}, its database answers {hosts}', {why, hosts: answersTo.join(', ')});
+      ? t('NOT READ: {why}', {why})
+      : t('NOT READ: {why}; its MariaDB responds to {hosts}', {why, hosts: answersTo.join(', ')});
   return ['?', '?', '?', '?', '?', reach];
 }
 
@@ -74,7 +74,7 @@ function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly Text[] {
       : recovered.kind === 'error'
         ? t('failed: {why}', {why: recovered.why})
         : `${shortUuid(recovered.uuid)}:${recovered.seqno}`,
-    t('seen'),
+    t('read'),
   ];
 }
 
@@ -112,11 +112,11 @@ function whyEvidence(decision: Decided): Text | undefined {
     case 'stop':
       return decision.why;
     case 'recover':
-      return t('how far {hosts} came is not known, and only the data themselves can tell', {
+      return t('the seqno of {hosts} is unknown and must be recovered from the data directory', {
         hosts: decision.on.join(', '),
       });
     case 'wait':
-      return t('Galera may re-form automatically when its members have found each other ({hosts})', {
+      return t('Galera may become Primary automatically once its members reconnect ({hosts})', {
         hosts: decision.on.join(', '),
       });
     case 'await-start':
@@ -158,27 +158,27 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
   switch (decision.kind) {
     case 'recover':
       return {
-        title: t('recover the positions of {hosts}', {hosts: decision.on.join(', ')}),
+        title: t('recover the seqno of {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'safe',
         stages: [recoverStage],
         steps: recoverSteps(decision.on),
-        mayLose: t('Nothing: each stopped server recovers its own data, as its next start would do anyway.'),
+        mayLose: t('Nothing. Each stopped server runs the crash recovery that its next start would run anyway.'),
       };
     case 'stop':
       return {
-        title: t('stop the databases of {hosts}, which serve nobody', {hosts: decision.on.join(', ')}),
+        title: t('stop non-Primary MariaDB on {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'disruptive',
         stages: [idleStage],
         steps: decision.row === 'B3' ? endWaitingSteps(decision.on, decision.viewTried) : idleSteps(decision.on),
-        mayLose: t('Nothing: they serve nobody, and their data keep what they have.'),
+        mayLose: t('Nothing. These servers serve no clients, and their data is kept.'),
       };
     case 'wait':
       return {
-        title: t('wait whether Galera becomes Primary by itself'),
+        title: t('wait for Galera to become Primary'),
         danger: 'safe',
         stages: [waitStage],
         steps: waitSteps(decision.on, config.lab ? labWaitSeconds : waitSeconds),
-        mayLose: t('Nothing: this only watches.'),
+        mayLose: t('Nothing. This plan only waits.'),
       };
     case 'await-start':
       return {
@@ -186,25 +186,25 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         danger: 'safe',
         stages: [waitStage],
         steps: awaitStartSteps(decision.on),
-        mayLose: t('Nothing: this only watches.'),
+        mayLose: t('Nothing. This plan only waits.'),
       };
     case 'join':
       return {
-        title: t('start {hosts} into the running cluster', {hosts: decision.missing.join(', ')}),
+        title: t('join {hosts} to the running cluster', {hosts: decision.missing.join(', ')}),
         danger: 'safe',
         stages: bootstrapStages,
         steps: joinSteps(decision, given, config),
-        mayLose: t('Nothing: {primary} already serve, so nothing is bootstrapped.', {
+        mayLose: t('Nothing. A Primary component already runs on {primary}, so no node is bootstrapped.', {
           primary: decision.primary.join(', '),
         }),
       };
     case 'pc-recovery':
       return {
-        title: t('start {hosts} together, so that their component re-forms', {hosts: decision.hosts.join(', ')}),
+        title: t('start {hosts} together to recover the Primary component', {hosts: decision.hosts.join(', ')}),
         danger: 'safe',
         stages: pcRecoveryStages,
         steps: pcRecoverySteps(decision, config),
-        mayLose: t('Nothing: Galera itself re-forms the component that all of them saved; no file is edited.'),
+        mayLose: t('Nothing. Galera restores the Primary component that all nodes have saved. No file is edited.'),
       };
     case 'pc-bootstrap':
       return {
@@ -215,12 +215,12 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         mayLose: lossOf(
           decision.seqno,
           decision.without,
-          t('Nothing: no other node can be ahead of this component, and every node was seen.'),
+          t('Nothing. Every node was read, and none can be ahead of this component.'),
         ),
       };
     case 'bootstrap':
       return {
-        title: t('bootstrap {cluster} from {host} at {seqno} ({row}: {because})', {
+        title: t('bootstrap {cluster} from {host} at seqno {seqno} ({row}: {because})', {
           cluster: config.cluster.name,
           host: decision.on,
           seqno: String(decision.seqno),
@@ -232,7 +232,7 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         steps: bootstrapSteps(decision, given, config),
         mayLose:
           decision.row === 'B14' && decision.without.length === 0
-            ? t('Whatever the data of {host} lack. Those of the others are kept in /var/lib/hpcha-aside.', {
+            ? t('Any data that {host} does not have. The data of the other nodes is kept in /var/lib/hpcha-aside.', {
                 host: decision.on,
               })
             : decision.isNewHistory
@@ -240,7 +240,7 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
               : lossOf(
                   decision.seqno,
                   decision.without,
-                  t('Nothing: {host} is as far as the furthest of all nodes, and every node was seen.', {
+                  t('Nothing. Every node was read, and none has a higher seqno than {host}.', {
                     host: decision.on,
                   }),
                 ),
@@ -251,13 +251,16 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
 /** One sentence about what may be lost. */
 function lossOf(seqno: bigint, without: readonly HostName[], sure: Text): Text {
   if (without.length === 0) return sure;
-  return t('Commits after {seqno} that only {hosts} may hold.', {seqno: String(seqno), hosts: without.join(', ')});
+  return t('Commits after seqno {seqno} that may exist only on {hosts}.', {
+    seqno: String(seqno),
+    hosts: without.join(', '),
+  });
 }
 
 /** Every other node copies all data then: that takes longer, and nobody may be surprised by it. */
 function newHistoryLoss(seqno: bigint, without: readonly HostName[]): Text {
   return t(
-    'Commits after {seqno} that only {hosts} may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.',
+    'Commits after seqno {seqno} that may exist only on {hosts}. The cluster gets a new state UUID, so every other node needs an SST. A node that returns later either receives an SST too or is reported as a split brain.',
     {seqno: String(seqno), hosts: without.join(', ')},
   );
 }

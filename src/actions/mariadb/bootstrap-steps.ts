@@ -24,7 +24,7 @@ export function keepStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('copy grastate.dat and gvwstate.dat aside'),
+    title: t('back up grastate.dat and gvwstate.dat'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-galera-keep']}},
   });
 }
@@ -63,7 +63,7 @@ export function forgetHistoryStep(stage: string, on: HostName, leads: boolean): 
   return step({
     stage,
     on,
-    title: t('forget the old history in grastate.dat'),
+    title: t('reset the state UUID in grastate.dat'),
     operation: stateFile(zeroUuid, leads),
     before: [check('galera-at-rest')],
   });
@@ -108,7 +108,7 @@ export function asideStep(stage: string, on: HostName, uuid: string | undefined)
   return step({
     stage,
     on,
-    title: t('put the data directory aside'),
+    title: t('move the data to /var/lib/hpcha-aside'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script, 'hpcha-aside', shortUuid(uuid)],
@@ -123,13 +123,13 @@ type Bootstrap = Extract<BootstrapDecision, {kind: 'bootstrap'}>;
 type Join = Extract<BootstrapDecision, {kind: 'join'}>;
 
 const stages = {
-  hold: {id: 'bootstrap-hold', title: t('hold the other database nodes down'), mode: 'parallel'},
-  clear: {id: 'bootstrap-clear', title: t('remove what could make another start a bootstrap'), mode: 'parallel'},
-  keep: {id: 'bootstrap-keep', title: t('keep a copy of every node’s state'), mode: 'parallel'},
-  flag: {id: 'bootstrap-flag', title: t('mark the candidate'), mode: 'parallel'},
-  first: {id: 'bootstrap-first', title: t('start the candidate as the first'), mode: 'parallel'},
-  join: {id: 'bootstrap-join', title: t('join the others one by one'), mode: 'rolling'},
-  prove: {id: 'bootstrap-prove', title: t('write on one node and read on all'), mode: 'rolling'},
+  hold: {id: 'bootstrap-hold', title: t('stop and mask the other database nodes'), mode: 'parallel'},
+  clear: {id: 'bootstrap-clear', title: t('remove leftovers that would cause a second bootstrap'), mode: 'parallel'},
+  keep: {id: 'bootstrap-keep', title: t('back up the Galera state files of every node'), mode: 'parallel'},
+  flag: {id: 'bootstrap-flag', title: t('mark the bootstrap node'), mode: 'parallel'},
+  first: {id: 'bootstrap-first', title: t('start the bootstrap node'), mode: 'parallel'},
+  join: {id: 'bootstrap-join', title: t('join the other nodes one at a time'), mode: 'rolling'},
+  prove: {id: 'bootstrap-prove', title: t('verify replication'), mode: 'rolling'},
 } as const satisfies Record<string, Stage>;
 
 export const bootstrapStages: readonly Stage[] = Object.values(stages);
@@ -156,7 +156,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
     step({
       stage: stages.first.id,
       on,
-      title: t('let systemd start mariadb here'),
+      title: t('unmask mariadb'),
       // An attempt that ended half-way may have held this very node down.
       operation: {kind: 'unit', unit: mariadbUnit, masked: false, clears: []},
       before: rest,
@@ -164,7 +164,7 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
     step({
       stage: stages.first.id,
       on,
-      title: t('bootstrap the cluster from here'),
+      title: t('bootstrap the cluster from this node'),
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
@@ -237,7 +237,7 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
   const leftovers = step({
     stage: stages.clear.id,
     on,
-    title: t('remove what an aborted bootstrap left'),
+    title: t('remove leftovers of an aborted bootstrap'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', script],
@@ -256,7 +256,7 @@ export function membersStep(stage: string, on: HostName, facts: GaleraFacts | un
   return step({
     stage,
     on,
-    title: t('name all members in the settings'),
+    title: t('list all members in wsrep_cluster_address'),
     operation: {
       kind: 'line',
       path: facts?.addressFile ?? '/etc/mysql/mariadb.conf.d/70-hpcha.cnf',
@@ -273,7 +273,7 @@ export function joinStep(on: HostName, first: HostName, stage: string = stages.j
     step({
       stage,
       on,
-      title: t('let mariadb start and join'),
+      title: t('start mariadb and join the cluster'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', masked: false, enabled: true, clears: ['mariadb']},
       before: [checkOn(first, 'galera-synced')],
       after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
@@ -293,7 +293,7 @@ export function proveSteps(on: HostName, hosts: readonly HostName[], stage: stri
     step({
       stage,
       on,
-      title: t('write a row and read it on every node'),
+      title: t('write a test row and read it on every node'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', canary]}},
       after: [check('verify-same-row', {hosts}), check('galera-at-least', {size: hosts.length})],
       timeoutMs: 60_000,
@@ -301,7 +301,7 @@ export function proveSteps(on: HostName, hosts: readonly HostName[], stage: stri
     step({
       stage,
       on,
-      title: t('drop the row again'),
+      title: t('drop the test database'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_verify']}},
     }),
   ];

@@ -56,7 +56,7 @@ function transferAccountStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('let state transfers log in by socket'),
+    title: t('create the SST account (unix_socket)'),
     operation: {
       kind: 'sql',
       look: {
@@ -79,7 +79,7 @@ function databaseStep(stage: string, on: HostName, databases: readonly string[])
   return step({
     stage,
     on,
-    title: t('make the databases'),
+    title: t('create the databases'),
     operation: {
       kind: 'sql',
       look: {
@@ -105,7 +105,7 @@ function accountStep(stage: string, on: HostName, account: Account): Step {
   return step({
     stage,
     on,
-    title: t('make the account {account}', {account: user}),
+    title: t('create the account {account}', {account: user}),
     operation: {
       kind: 'sql',
       look: {query: [accountQuery(account, hosts)], expect: expected(hosts, password)},

@@ -69,7 +69,7 @@ function foreign(seen: readonly Seen[], clusterName: string): GaleraDecision | u
       return [finding('GaleraOtherCluster', host, {found: name, wanted: clusterName})];
     }
     if (!holdsForeignData(facts)) return [];
-    const databases = facts.databases?.join(', ') || t('unknown names');
+    const databases = facts.databases?.join(', ') || t('names unknown');
     return [finding('GaleraForeignData', host, {databases})];
   });
   return findings.length === 0 ? undefined : refuse('B7', findings);
@@ -177,7 +177,7 @@ function positions(seen: readonly Seen[]): string {
 }
 
 function shortUuid(uuid: string | undefined): Text {
-  return uuid === undefined ? t('no history') : uuid.slice(0, 8);
+  return uuid === undefined ? t('no state UUID') : uuid.slice(0, 8);
 }
 
 function refuse(row: string, findings: readonly Finding[]): GaleraDecision {

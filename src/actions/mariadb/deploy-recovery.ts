@@ -23,7 +23,7 @@ import {program, scripts, system} from '../web/paths.ts';
 
 export const recoveryStage: Stage = {
   id: 'mariadb-recovery',
-  title: t('set up the automatic recovery of Galera'),
+  title: t('set up automatic Galera recovery'),
   mode: 'parallel',
 };
 

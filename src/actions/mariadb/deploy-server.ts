@@ -61,7 +61,7 @@ export function arbitratorSteps(
     step({
       stage,
       on,
-      title: t('let the arbitrator remember who it is'),
+      title: t("make the arbitrator's identity persistent"),
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${unit}.d/hpcha.conf`,
@@ -164,7 +164,7 @@ function tryOptions(stage: string, on: HostName, {database}: ClusterConfig): rea
     step({
       stage,
       on,
-      title: t('let MariaDB read the own settings'),
+      title: t('validate database.options with MariaDB'),
       operation: {kind: 'verify', act: {via: 'exec', argv}},
     }),
   ];
@@ -178,7 +178,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
   return step({
     stage,
     on: hostname,
-    title: t('let it join a cluster that serves before it makes one of its own'),
+    title: t('write the systemd drop-in for mariadb'),
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/mariadb.service.d/hpcha.conf',
@@ -194,7 +194,7 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
 function markDirectoryStep(stage: string, on: HostName): Step {
   const path = '/var/lib/hpcha/pending';
   const operation = {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'} as const;
-  return step({stage, on, title: t('make the place of restart marks'), operation});
+  return step({stage, on, title: t('create the directory for restart markers'), operation});
 }
 
 /** What the template needs; exported for its test. */
@@ -227,7 +227,7 @@ function stopStandaloneStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('stop the server that is in no cluster'),
+    title: t('stop the standalone MariaDB server'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
     before: [check('galera-not-primary'), check('galera-no-foreign-data')],
     after: [check('unit-inactive', {unit: mariadbUnit})],
@@ -255,7 +255,7 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
     step({
       stage,
       on,
-      title: t('remove the environment of an aborted bootstrap'),
+      title: t('unset _WSREP_NEW_CLUSTER in systemd'),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'unset-environment', '_WSREP_NEW_CLUSTER'],

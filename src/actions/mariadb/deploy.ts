@@ -49,7 +49,7 @@ export function bootstrapSteps(
       title:
         decision.kind === 'first-bootstrap'
           ? t('bootstrap the new cluster')
-          : t('start the last node out as the first'),
+          : t('bootstrap from the node that stopped last'),
       operation: {
         kind: 'exec',
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
@@ -62,7 +62,7 @@ export function bootstrapSteps(
     step({
       stage,
       on,
-      title: t('keep the first node over a boot'),
+      title: t('enable mariadb at boot'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', enabled: true, clears: [mariadbMark]},
     }),
   ];
@@ -90,7 +90,7 @@ export function useFirstTransfer(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('let the first transfer use rsync'),
+    title: t('use rsync for the first SST'),
     operation: {
       kind: 'file',
       path: file,
@@ -107,7 +107,7 @@ export function endFirstTransfer(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('go back to the configured transfer method'),
+    title: t('restore the configured SST method'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', `rm -f ${file} && systemctl daemon-reload`],
@@ -201,8 +201,8 @@ function note<Code extends FindingCode>(code: Code, params: FindingParams<Code>)
 
 const stages = {
   server: {id: 'mariadb-server', title: t('install and configure MariaDB'), mode: 'parallel'},
-  bootstrap: {id: 'mariadb-bootstrap', title: t('bring the first database node up'), mode: 'parallel'},
-  accounts: {id: 'mariadb-accounts', title: t('make the databases and accounts'), mode: 'parallel'},
+  bootstrap: {id: 'mariadb-bootstrap', title: t('start the first database node'), mode: 'parallel'},
+  accounts: {id: 'mariadb-accounts', title: t('create the databases and accounts'), mode: 'parallel'},
   join: {id: 'mariadb-join', title: t('join the other database nodes'), mode: 'rolling'},
   arbitrator: {id: 'mariadb-arbitrator', title: t('start the arbitrator'), mode: 'parallel'},
   restart: {id: 'mariadb-restart', title: t('restart database nodes whose settings changed'), mode: 'rolling'},

@@ -15,11 +15,11 @@ import {back, down, type StopInput, type StopPart, unitStops} from '../unit-step
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitrator: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
-const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one by one'), mode: 'rolling'};
-const record: Stage = {id: 'stop-mariadb-record', title: t('record the last database node'), mode: 'parallel'};
+const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one at a time'), mode: 'rolling'};
+const record: Stage = {id: 'stop-mariadb-record', title: t('record which node stopped last'), mode: 'parallel'};
 const keepStopped: Stage = {
   id: 'stop-mariadb-recovery',
-  title: t('keep the automatic recovery from starting mariadb'),
+  title: t('prevent automatic recovery of mariadb'),
   mode: 'parallel',
 };
 
@@ -75,7 +75,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
 function keepStoppedSteps(stage: string, evidence: GaleraEvidence): readonly Step[] {
   if (evidence.kind !== 'seen' || isPrimary(evidence.facts)) return [];
   const operation = converge('mariadb/keep-stopped', 'keep', heldFile);
-  return [step({stage, on: evidence.host, title: t('keep the automatic recovery from starting mariadb'), operation})];
+  return [step({stage, on: evidence.host, title: t('prevent automatic recovery of mariadb'), operation})];
 }
 
 function stopStep(on: HostName, last: HostName | undefined): Step {
@@ -94,7 +94,7 @@ function lastStep(on: HostName): Step {
   return step({
     stage: servers.id,
     on,
-    title: t('stop mariadb, the last one out'),
+    title: t('stop mariadb on the last node'),
     operation: {kind: 'unit', unit, state: 'stopped'},
     before: [check('galera-size', {size: 1})],
     after: [check('galera-at-rest'), check('galera-safe-to-bootstrap')],
@@ -107,7 +107,7 @@ function recordSteps(last: HostName, hosts: readonly HostName[]): readonly Step[
     step({
       stage: record.id,
       on,
-      title: t('record the last database node'),
+      title: t('record which node stopped last'),
       operation: {kind: 'file', path: lastOutFile, content: [`${last}\n`], mode: '0644', owner: 'root', group: 'root'},
     }),
   );
@@ -179,7 +179,7 @@ export function returnDatabase(on: HostName, peer: Peer): Step {
 export const mariadbDrain: Drain = {
   effects: databaseEffects,
   out: {
-    stages: [{id: 'leave-mariadb', title: t('take it out of Galera'), mode: 'rolling'}],
+    stages: [{id: 'leave-mariadb', title: t('leave the Galera cluster'), mode: 'rolling'}],
     steps: (on, config, snapshot) => [
       leaveDatabase(on, config, snapshot),
       ...galeraEvidence(snapshot, config).flatMap((each) =>
@@ -188,7 +188,7 @@ export const mariadbDrain: Drain = {
     ],
   },
   back: {
-    stages: [{id: 'return-mariadb', title: t('bring it back into Galera'), mode: 'rolling', group: 'mariadb'}],
+    stages: [{id: 'return-mariadb', title: t('rejoin the Galera cluster'), mode: 'rolling', group: 'mariadb'}],
     steps: (on, config, snapshot) => [returnDatabase(on, databasePeer(on, config, snapshot))],
     notes: (where, config, snapshot) =>
       databasePeer(where, config, snapshot).kind === 'nobody'

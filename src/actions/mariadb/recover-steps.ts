@@ -14,12 +14,12 @@ import {bootstrapTimeoutMs, seqnoRecoveryTimeoutMs, serverStopTimeoutMs} from '.
 
 export const recoverStage: Stage = {
   id: 'galera-recover',
-  title: t('ask the data of stopped database nodes how far they came'),
+  title: t('recover the seqno of stopped database nodes'),
   mode: 'parallel',
 };
 export const waitStage: Stage = {
   id: 'galera-wait',
-  title: t('give Galera the time in which it re-forms by itself'),
+  title: t('wait for Galera to recover automatically'),
   mode: 'parallel',
 };
 
@@ -31,7 +31,7 @@ export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
     step({
       stage: recoverStage.id,
       on,
-      title: t('recover the position'),
+      title: t('recover the seqno (galera_recovery)'),
       operation: {
         kind: 'verify',
         act: {
@@ -63,7 +63,7 @@ export function waitSteps(hosts: readonly HostName[], seconds: number): readonly
     step({
       stage: waitStage.id,
       on,
-      title: t('wait whether Galera becomes Primary by itself'),
+      title: t('wait for Galera to become Primary'),
       operation: {
         kind: 'verify',
         act: {via: 'exec', argv: ['sh', '-c', waitScript, 'hpcha-galera-wait', String(seconds)]},
@@ -94,8 +94,8 @@ type PcRecovery = Extract<BootstrapDecision, {kind: 'pc-recovery'}>;
 
 export const pcStages: readonly Stage[] = [
   {id: 'pc-bootstrap', title: t('make the component Primary'), mode: 'parallel'},
-  {id: 'pc-join', title: t('join the stopped nodes one by one'), mode: 'rolling'},
-  {id: 'pc-prove', title: t('write on one node and read on all'), mode: 'rolling'},
+  {id: 'pc-join', title: t('join the stopped nodes one at a time'), mode: 'rolling'},
+  {id: 'pc-prove', title: t('verify replication'), mode: 'rolling'},
 ];
 
 /** On exactly one node; the whole component follows. Nobody is restarted: the component lives in their memory. */
@@ -136,11 +136,11 @@ export function pcBootstrapSteps(
 }
 
 export const pcRecoveryStages: readonly Stage[] = [
-  {id: 'pc-note', title: t('note that this view is tried'), mode: 'parallel'},
+  {id: 'pc-note', title: t('record this recovery attempt'), mode: 'parallel'},
   {id: 'pc-start', title: t('start all database nodes together'), mode: 'parallel'},
-  {id: 'pc-formed', title: t('see the component re-formed'), mode: 'rolling'},
-  {id: 'pc-withdraw', title: t('stop the attempt again'), mode: 'parallel', when: 'after-failure'},
-  {id: 'pc-prove', title: t('write on one node and read on all'), mode: 'rolling'},
+  {id: 'pc-formed', title: t('verify the recovered component'), mode: 'rolling'},
+  {id: 'pc-withdraw', title: t('stop the nodes after a failed attempt'), mode: 'parallel', when: 'after-failure'},
+  {id: 'pc-prove', title: t('verify replication'), mode: 'rolling'},
 ];
 
 function noteViewStep(stage: string, on: HostName, view: string): Step {
@@ -148,7 +148,7 @@ function noteViewStep(stage: string, on: HostName, view: string): Step {
   return step({
     stage,
     on,
-    title: t('note the saved view'),
+    title: t('record which saved view was tried'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', note, 'hpcha-galera-view', view]}},
   });
 }
@@ -162,7 +162,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-start',
         on,
-        title: t('start mariadb with the others'),
+        title: t('start mariadb together with the other nodes'),
         operation: {
           kind: 'unit',
           unit: mariadbUnit,
@@ -179,7 +179,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-formed',
         on,
-        title: t('see all nodes synced in one component'),
+        title: t('verify that all nodes are Synced'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: [...hosts.map((host) => checkOn(host, 'galera-synced')), serversTogether(hosts.length, config)],
         timeoutMs: bootstrapTimeoutMs,
@@ -189,7 +189,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
       step({
         stage: 'pc-withdraw',
         on,
-        title: t('stop mariadb again if it did not become Primary'),
+        title: t('stop mariadb if it did not become Primary'),
         operation: {
           kind: 'exec',
           argv: shellProgram('mariadb/withdraw'),
@@ -205,7 +205,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
 
 // Steps that stop servers which run and serve nobody, so that the decision can be made from what lies on the disks.
 
-export const idleStage: Stage = {id: 'galera-idle', title: t('stop the databases that serve nobody'), mode: 'parallel'};
+export const idleStage: Stage = {id: 'galera-idle', title: t('stop the non-Primary nodes'), mode: 'parallel'};
 
 /** Servers that answer SQL without a Primary: a clean stop writes their positions down. */
 export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
@@ -233,7 +233,7 @@ export function endWaitingSteps(hosts: readonly HostName[], viewTried?: string):
     step({
       stage: idleStage.id,
       on,
-      title: t('end mariadb, which waits in vain'),
+      title: t('kill mariadb, which is stuck starting'),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', endScript, 'hpcha-galera-end'],

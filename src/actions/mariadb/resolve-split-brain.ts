@@ -33,9 +33,9 @@ export type ResolveInput = {readonly keep?: string};
 export const resolveNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
 
 const stages: readonly Stage[] = [
-  {id: 'split-stop', title: t('stop the databases of the other sides'), mode: 'parallel'},
-  {id: 'split-aside', title: t('put their data aside'), mode: 'parallel'},
-  {id: 'split-join', title: t('join them one by one, with a full copy'), mode: 'rolling'},
+  {id: 'split-stop', title: t('stop MariaDB on the discarded sides'), mode: 'parallel'},
+  {id: 'split-aside', title: t('move their data to /var/lib/hpcha-aside'), mode: 'parallel'},
+  {id: 'split-join', title: t('rejoin them one at a time by SST'), mode: 'rolling'},
 ];
 
 export function planResolve({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
@@ -69,7 +69,7 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
     kind: 'plan',
     plan: {
       action: 'resolve-split-brain',
-      title: t('keep the data of {hosts} and put aside those of {others}', {
+      title: t('keep the data of {hosts} and replace the data of {others}', {
         hosts: namesOf(keep.nodes),
         others: namesOf(losers),
       }),
@@ -78,7 +78,7 @@ export function planResolve({snapshot, config, input, overrides}: ActionContext<
       stages: stages.filter(({id}) => used.has(id)),
       steps,
       mayLose: t(
-        'Everything that was written on {hosts} alone leaves the cluster; their data stay in /var/lib/hpcha-aside there.',
+        'Writes that exist only on {hosts} are removed from the cluster. The old data is kept there in /var/lib/hpcha-aside.',
         {hosts: namesOf(losers)},
       ),
       notes: [
@@ -151,7 +151,7 @@ function historyOfData(node: SeenNode, given: BootstrapCase): string | undefined
 /** What helps to choose: who serves, how far each side is. */
 function sidesTable(given: BootstrapCase): EvidenceTable {
   return {
-    head: [t('history'), t('node'), t('serves'), t('position'), t('members it sees')],
+    head: [t('state UUID'), t('node'), t('Primary'), t('seqno'), t('visible members')],
     rows: given.seen.map((node) => {
       const position = positionOf(node, given.recovery[node.host]);
       const {status} = node.facts;

@@ -18,7 +18,7 @@ import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
-const stage = {id: 'galera-restart', title: t('restart the database nodes one by one'), mode: 'rolling'} as const;
+const stage = {id: 'galera-restart', title: t('restart the database nodes one at a time'), mode: 'rolling'} as const;
 
 export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const {snapshot, config} = context;
@@ -34,12 +34,12 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'restart-galera',
-      title: t('restart Galera node by node: {hosts}', {hosts: order.join(', ')}),
+      title: t('rolling restart of Galera: {hosts}', {hosts: order.join(', ')}),
       danger: 'disruptive',
       target: config.cluster.name,
       stages: [stage],
       steps: order.flatMap((host) => restartSteps(host, hosts, size)),
-      mayLose: t('Nothing stored: connections to the node that restarts break, the others serve on.'),
+      mayLose: t('No stored data. Connections to the restarting node are dropped; the other nodes keep serving.'),
       notes: accepted.map((finding): Finding => ({...finding, level: 'warning'})),
       decidedBy: {order: order.join(' ')},
     },
@@ -67,7 +67,7 @@ function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): re
   if (each.kind === 'unseen') return blockers(each.why);
   if (each.kind === 'bare') return blockers(t('not deployed'));
   const {status, process, sqlError} = each.facts;
-  if (status === null) return blockers(sqlError ?? t('no answer'));
+  if (status === null) return blockers(sqlError ?? t('no response'));
   if (process === 'sst') return blockers(t('a state transfer is running'));
   if (!isPrimary(each.facts)) return blockers(status['wsrep_cluster_status'] ?? t('not Primary'));
   if (!isSynced(each.facts)) return blockers(status['wsrep_local_state_comment'] ?? t('not Synced'));
@@ -75,7 +75,7 @@ function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): re
     return blockers(
       t('its component has {count} of {size} members', {count: status['wsrep_cluster_size'] ?? '?', size}),
     );
-  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? blockers(t('desynchronised, as a backup does it')) : [];
+  return Number(status['wsrep_desync_count'] ?? '0') > 0 ? blockers(t('desynced, for example by a backup')) : [];
 }
 
 /** After one is taken away a majority must survive another loss: three is the least. */

@@ -40,7 +40,7 @@ export function meetStep(from: ControllerConfig, target: ControllerConfig, port:
   return step({
     stage: 'redis-meet',
     on: from.hostname,
-    title: t('meet {instance}', {instance: `${target.hostname}:${port}`}),
+    title: t('add {instance} to the Redis cluster', {instance: `${target.hostname}:${port}`}),
     operation: {
       kind: 'redis',
       port: 6379,
@@ -76,7 +76,7 @@ function waitStep(on: string, controllers: number): Step {
   return step({
     stage: 'redis-gossip',
     on,
-    title: t('wait until the instances know each other'),
+    title: t('wait until all instances are connected'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [6379, 6380].map((port) => check('redis-knows-all', {port, nodes: 2 * controllers})),
     timeoutMs: 60_000,
@@ -88,7 +88,7 @@ function slotStep(snapshot: Snapshot, controller: ControllerConfig, index: numbe
   return step({
     stage: 'redis-slots',
     on: controller.hostname,
-    title: t('take slots {slots}', {slots: `${from}-${to}`}),
+    title: t('assign slots {slots}', {slots: `${from}-${to}`}),
     operation: {
       kind: 'redis',
       port: 6379,
@@ -116,7 +116,7 @@ export function ringStep(
   return step({
     stage: 'redis-ring',
     on: controller.hostname,
-    title: t('let {port} follow the master of {host}', {port: '6380', host: masterHost}),
+    title: t('make port {port} a replica of the master on {host}', {port: '6380', host: masterHost}),
     operation: replicate(6380, master),
     after: [check('redis-cluster-healthy', {port: 6380, nodes: 2 * controllers})],
     timeoutMs: 60_000,
@@ -214,7 +214,7 @@ function waitForNewcomer({controller, port}: Newcomer, controllers: number): Ste
   return step({
     stage: 'redis-gossip',
     on: controller.hostname,
-    title: t('wait until {port} knows the others', {port}),
+    title: t('wait until port {port} has joined the cluster', {port}),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [check('redis-knows-all', {port, nodes: 2 * controllers})],
     timeoutMs: 60_000,
@@ -225,7 +225,7 @@ function followStep({controller, port}: Newcomer, master: RedisClusterNodeFacts)
   return step({
     stage: 'redis-ring',
     on: controller.hostname,
-    title: t('let {port} follow {master}', {port, master: `${master.ip}:${master.port}`}),
+    title: t('make port {port} a replica of {master}', {port, master: `${master.ip}:${master.port}`}),
     operation: replicate(port, master.id),
     after: [check('redis-settled', {port, replicas: 0})],
     timeoutMs: 60_000,
@@ -250,7 +250,7 @@ function forgetSteps(
           step({
             stage: 'redis-forget',
             on: controller.hostname,
-            title: t('let {port} forget {node} ({address})', {
+            title: t('remove node {node} ({address}) on port {port}', {
               port,
               node: node.id.slice(0, 8),
               address: `${node.ip}:${node.port}`,
@@ -272,13 +272,13 @@ const instances: readonly Instance[] = [firstInstance, secondInstance];
 const stages: readonly Stage[] = [
   {id: 'redis-files', title: t('Redis: packages and configuration'), mode: 'parallel'},
   {id: 'redis-start', title: t('Redis: start the servers'), mode: 'parallel'},
-  {id: 'redis-forget', title: t('Redis: forget instances that no longer exist'), mode: 'rolling'},
-  {id: 'redis-meet', title: t('Redis: make the instances know each other'), mode: 'rolling'},
-  {id: 'redis-gossip', title: t('Redis: wait for the gossip'), mode: 'parallel'},
-  {id: 'redis-slots', title: t('Redis: give each master its slots'), mode: 'parallel'},
+  {id: 'redis-forget', title: t('Redis: remove instances that no longer exist'), mode: 'rolling'},
+  {id: 'redis-meet', title: t('Redis: connect the instances (CLUSTER MEET)'), mode: 'rolling'},
+  {id: 'redis-gossip', title: t('Redis: wait for gossip to propagate'), mode: 'parallel'},
+  {id: 'redis-slots', title: t('Redis: assign slots to the masters'), mode: 'parallel'},
   {id: 'redis-ring', title: t('Redis: attach the replicas'), mode: 'parallel'},
-  {id: 'redis-settings', title: t('Redis: settings'), mode: 'parallel'},
-  {id: 'redis-restart', title: t('Redis: restart what its unit demands'), mode: 'rolling'},
+  {id: 'redis-settings', title: t('Redis: apply the settings'), mode: 'parallel'},
+  {id: 'redis-restart', title: t('Redis: restart services whose unit changed'), mode: 'rolling'},
 ];
 
 /**

@@ -137,13 +137,13 @@ export function instanceFiles(
     step({
       stage,
       on,
-      title: t('make {path}', {path: instance.dataDir}),
+      title: t('create the directory {path}', {path: instance.dataDir}),
       operation: {kind: 'directory', path: instance.dataDir, mode: '0750', ...owned},
     }),
     step({
       stage,
       on,
-      title: t('seed {path}', {path: instance.file}),
+      title: t('create {path} if it is missing', {path: instance.file}),
       operation: seed,
       before: [check('redis-data-is-ours', {file: instance.file, directory: instance.dataDir})],
     }),
@@ -184,7 +184,7 @@ export function sentinelFiles(
     step({
       stage,
       on,
-      title: t('seed {path}', {path: sentinelFile}),
+      title: t('create {path} if it is missing', {path: sentinelFile}),
       operation: {kind: 'file', path: sentinelFile, content, mode: '0640', owner: 'redis', group: 'redis', seed: true},
     }),
     ...dropIn(stage, on, sentinelUnit, sentinelMark, command),

@@ -36,8 +36,8 @@ export const sentinelStages: readonly Stage[] = [
   {id: 'redis-files', title: t('Redis: packages and configuration'), mode: 'parallel'},
   {id: 'redis-start', title: t('Redis: start the servers'), mode: 'parallel'},
   {id: 'redis-sentinels', title: t('Redis: start the sentinels'), mode: 'parallel'},
-  {id: 'redis-settings', title: t('Redis: settings'), mode: 'parallel'},
-  {id: 'redis-restart', title: t('Redis: restart what its unit demands'), mode: 'rolling'},
+  {id: 'redis-settings', title: t('Redis: apply the settings'), mode: 'parallel'},
+  {id: 'redis-restart', title: t('Redis: restart services whose unit changed'), mode: 'rolling'},
 ];
 
 /** `master` is who is the master now, or becomes it on bare machines. */
@@ -197,7 +197,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: t('make the account {account}', {account: 'redis'}),
+      title: t('create the account {account}', {account: 'redis'}),
       operation: {
         kind: 'user',
         name: 'redis',
@@ -210,7 +210,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: t('make {path}', {path: '/etc/redis'}),
+      title: t('create the directory {path}', {path: '/etc/redis'}),
       operation: {kind: 'directory', path: '/etc/redis', mode: '0770', owner: 'redis', group: 'redis'},
     }),
     unit(firstInstance.unit, {role: 'server', file: firstInstance.file, runtime: 'redis'}),
@@ -219,7 +219,7 @@ function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: C
     step({
       stage,
       on,
-      title: t('let the commands of Redis mean Valkey'),
+      title: t('link the Redis commands to Valkey'),
       operation: {
         kind: 'exec',
         argv: script('hpcha-valkey', programText('redis/link-valkey.sh')),

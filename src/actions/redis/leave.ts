@@ -190,12 +190,12 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   const seen = sentinels.map(({host}) => checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}));
   return [
     back(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
-    priorityStep({stage, on, title: t('keep it from being promoted with old data'), value: '0', after: seen}),
+    priorityStep({stage, on, title: t('prevent promotion while its data is stale'), value: '0', after: seen}),
     // Elections without a winner are held again after twice failover-timeout.
     back(stage, on, 'redis-sentinel.service', agrees, 300_000),
     followStep(on, [6379], others.length),
     priorityStep({
-      ...{stage, on, title: t('be a replica like the others again')},
+      ...{stage, on, title: t('reset replica-priority')},
       ...{value: usualPriority, after: []},
     }),
   ];
@@ -213,7 +213,7 @@ function followStep(on: HostName, ports: readonly number[], replicas: number): S
   return step({
     stage: 'return-redis',
     on,
-    title: t('see Redis in step again'),
+    title: t('wait until Redis is in sync'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: ports.map((port) => check('redis-settled', {port, replicas})),
     timeoutMs: 600_000,
@@ -222,14 +222,17 @@ function followStep(on: HostName, ports: readonly number[], replicas: number): S
 
 /** Masters of a Redis cluster that share a machine since this one left: one of them moves back. */
 export const spreadStage: Stage = {
-  ...{id: 'return-masters', title: t('let it hold Redis slots again'), mode: 'rolling', group: 'redis'},
+  ...{id: 'return-masters', title: t('move a Redis master back to the controller'), mode: 'rolling', group: 'redis'},
 };
 
 export const redisDrain: Drain = {
   effects: redisEffects,
-  out: {stages: [{id: 'leave-redis', title: t('take it out of Redis'), mode: 'rolling'}], steps: leaveRedis},
+  out: {stages: [{id: 'leave-redis', title: t('stop Redis on the controller'), mode: 'rolling'}], steps: leaveRedis},
   back: {
-    stages: [{id: 'return-redis', title: t('bring it back into Redis'), mode: 'rolling', group: 'redis'}, spreadStage],
+    stages: [
+      {id: 'return-redis', title: t('start Redis on the controller'), mode: 'rolling', group: 'redis'},
+      spreadStage,
+    ],
     steps: returnRedis,
   },
 };

@@ -23,7 +23,7 @@ export function redisNodes(snapshot: Snapshot, config: ClusterConfig): readonly 
 
 function whyUnseen({reading}: RedisHost): Text | null {
   if (reading.kind === 'seen') return null;
-  return reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed there');
+  return reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed on this host');
 }
 
 export function infoOf(node: RedisNode): Readonly<Record<string, string>> | null {
@@ -79,7 +79,7 @@ export function replicaBlockers(node: RedisNode, master: RedisNode, lagBytes: nu
       : []),
     ...(info['slave_priority'] === '0' ? [blocker('RedisTargetNever', {})] : []),
     // Its own sentinel is the one that is asked to move the master.
-    ...(sentinel?.master == null ? [blocker('RedisSentinelUnfit', {why: sentinel?.error ?? t('no answer')})] : []),
+    ...(sentinel?.master == null ? [blocker('RedisSentinelUnfit', {why: sentinel?.error ?? t('no response')})] : []),
     ...(behind > lagBytes ? [blocker('RedisTargetBehind', {bytes: behind})] : []),
   ];
 }
@@ -128,7 +128,7 @@ function presenceOf(snapshot: Snapshot, host: HostName): Presence {
   if (unresponsive !== undefined)
     return {
       kind: 'unclear',
-      why: t('port {port}: {why}', {port: unresponsive.port, why: unresponsive.error ?? t('no answer')}),
+      why: t('port {port}: {why}', {port: unresponsive.port, why: unresponsive.error ?? t('no response')}),
     };
   if (answering.length > 0) return {kind: 'running', instances: answering};
   return data ? {kind: 'stopped'} : {kind: 'bare'};

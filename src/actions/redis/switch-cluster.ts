@@ -97,14 +97,14 @@ function countsOf(located: readonly Located[]): Map<HostName, number> {
   return counts;
 }
 
-export const swapStage: Stage = {id: 'redis-swap', title: t('promote replicas, one after another'), mode: 'rolling'};
+export const swapStage: Stage = {id: 'redis-swap', title: t('promote replicas one at a time'), mode: 'rolling'};
 
 export function planClusterSwitch({snapshot, config, input}: ActionContext<{readonly to?: HostName}>): PlanResult {
   const controllers = controllersOf(config, 'redis');
   const unseen = controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'redis', hostname);
     if (reading.kind === 'seen') return [];
-    const why = reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed there');
+    const why = reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed on this host');
     return [blocker('RedisTargetUnseen', hostname, {why})];
   });
   const names = controllers.map(({hostname}) => hostname);
@@ -137,7 +137,7 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
     target: input.to ?? swaps[0]?.replica.host ?? config.cluster.name,
     stages: [swapStage],
     steps: swaps.map((swap) => swapStep(swap, swapStage.id)),
-    mayLose: t('Nothing: each master holds its writes back until its replica has all of them, and a majority agrees.'),
+    mayLose: t('Nothing. Each master pauses writes until its replica has caught up and a majority agrees.'),
     notes: [],
     evidence,
     decidedBy: {swaps: swaps.map(({master, replica}) => `${master.id}>${replica.id}`).join(' ')},

@@ -16,13 +16,13 @@ import {planClusterSwitch} from './switch-cluster.ts';
 // Steps of a switchover in sentinel mode without loss: writes wait, the replica has all of them, then the sentinels move the master.
 
 export const sentinelSwitchStages: readonly Stage[] = [
-  {id: 'redis-prefer', title: t('prefer the target in the sentinels’ choice'), mode: 'parallel'},
-  {id: 'redis-pause', title: t('let writes wait until the target has them all'), mode: 'parallel'},
-  {id: 'redis-move', title: t('let the sentinels move the master'), mode: 'parallel'},
-  {id: 'redis-follow', title: t('let the old master follow the new one'), mode: 'parallel'},
-  {id: 'redis-unpause', title: t('let writes go on'), mode: 'parallel', when: 'always'},
-  {id: 'redis-level', title: t('take the preference back'), mode: 'parallel', when: 'always'},
-  {id: 'redis-prove', title: t('see every sentinel and every replica agree'), mode: 'parallel'},
+  {id: 'redis-prefer', title: t('make the sentinels prefer the target'), mode: 'parallel'},
+  {id: 'redis-pause', title: t('pause writes until the target has caught up'), mode: 'parallel'},
+  {id: 'redis-move', title: t('promote the target through the sentinels'), mode: 'parallel'},
+  {id: 'redis-follow', title: t('make the old master a replica'), mode: 'parallel'},
+  {id: 'redis-unpause', title: t('resume writes'), mode: 'parallel', when: 'always'},
+  {id: 'redis-level', title: t('reset the priority of the target'), mode: 'parallel', when: 'always'},
+  {id: 'redis-prove', title: t('verify that all sentinels and replicas agree'), mode: 'parallel'},
 ];
 
 /** Longer than the whole switch; ended by the steps themselves, and by itself if they cannot. */
@@ -50,7 +50,7 @@ export function sentinelSwitchSteps(
     priorityStep({
       stage: 'redis-prefer',
       on: to.host,
-      title: t('prefer this replica'),
+      title: t('set replica-priority to prefer this replica'),
       value: preferred,
       after: sentinels.map(({host}) =>
         checkOn(host, 'sentinel-sees-priority', {name, address: to.address, priority: Number(preferred)}),
@@ -59,7 +59,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-pause',
       on: from.host,
-      title: t('let writes wait'),
+      title: t('pause writes'),
       operation: {
         kind: 'redis',
         port: 6379,
@@ -73,7 +73,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-move',
       on: to.host,
-      title: t('ask the sentinel to move the master here'),
+      title: t('run SENTINEL FAILOVER'),
       operation: {
         kind: 'redis',
         port: 26_379,
@@ -92,7 +92,7 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-follow',
       on: from.host,
-      title: t('follow the new master'),
+      title: t('replicate from the new master'),
       operation: {
         kind: 'redis',
         port: 6379,
@@ -106,20 +106,20 @@ export function sentinelSwitchSteps(
     step({
       stage: 'redis-unpause',
       on: from.host,
-      title: t('let writes go on'),
+      title: t('resume writes'),
       operation: {kind: 'verify', act: {via: 'redis', port: 6379, commands: [['CLIENT', 'UNPAUSE']], tolerates: '^$'}},
     }),
     priorityStep({
       stage: 'redis-level',
       on: to.host,
-      title: t('be a replica like the others again'),
+      title: t('reset replica-priority'),
       value: priorityBefore(to),
       after: [],
     }),
     step({
       stage: 'redis-prove',
       on: to.host,
-      title: t('see all replicas and sentinels settled'),
+      title: t('verify all replicas and sentinels'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [
         check('redis-settled', {port: 6379, replicas}),
@@ -199,7 +199,7 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
     target: target.node.host,
     stages: sentinelSwitchStages,
     steps: sentinelSwitchSteps(master, target.node, others, config),
-    mayLose: t('Nothing: writes wait a few seconds until the new master has all of them; clients connect anew.'),
+    mayLose: t('Nothing. Writes pause for a few seconds until the new master has caught up, and clients reconnect.'),
     notes: [],
     evidence,
     decidedBy: {from: master.host, to: target.node.host, others: others.map(({host}) => host).join(' ')},
@@ -255,14 +255,14 @@ function unique(findings: readonly Finding[]): readonly Finding[] {
 
 function tableOf(nodes: readonly RedisNode[], master: RedisNode | undefined) {
   return {
-    head: ['', t('controller'), t('role'), t('link'), t('offset'), t('its sentinel names')],
+    head: ['', t('controller'), t('role'), t('link'), t('offset'), t("sentinel's master")],
     rows: nodes.map((node) => {
       const info = infoOf(node);
       const offset = info?.[isReplica(info) ? 'slave_repl_offset' : 'master_repl_offset'];
       return [
         node.host === master?.host ? '●' : '',
         node.host,
-        info?.['role'] ?? t('NOT SEEN: {why}', {why: node.why ?? t('no answer')}),
+        info?.['role'] ?? t('NOT READ: {why}', {why: node.why ?? t('no response')}),
         info?.['master_link_status'] ?? '-',
         offset ?? '-',
         node.facts?.sentinel?.master?.['ip'] ?? '-',

@@ -41,7 +41,7 @@ export function slurmControl(snapshot: Snapshot, config: ClusterConfig): SlurmCo
 
 function whyUnseen({reading}: SlurmHost): Text | null {
   if (reading.kind === 'seen') return null;
-  return reading.kind === 'lost' ? reading.error.what : t('Slurm is not deployed there');
+  return reading.kind === 'lost' ? reading.error.what : t('Slurm is not deployed on this host');
 }
 
 /**
@@ -115,17 +115,21 @@ function backupBlockers(
       : [blocker(host, 'SlurmTargetStopped', {state: facts.slurmctld.active})]),
     ...(isRunning(facts.slurmctld) && !pinged ? [blocker(host, 'SlurmTargetSilent')] : []),
     ...(facts.heartbeat === null
-      ? [blocker(host, 'SlurmTargetState', {why: facts.heartbeatError ?? t('it finds no heartbeat there')})]
+      ? [
+          blocker(host, 'SlurmTargetState', {
+            why: facts.heartbeatError ?? t('no heartbeat file was found in the state directory'),
+          }),
+        ]
       : []),
     ...(facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs' && control.nodes.length > 1
       ? [
           blocker(host, 'SlurmTargetState', {
-            why: t('its state lies on {fstype}', {fstype: facts.stateLocation.fstype}),
+            why: t('the state directory is on {fstype}, not on GlusterFS', {fstype: facts.stateLocation.fstype}),
           }),
         ]
       : []),
     ...(mount?.mountAnswers === false
-      ? [blocker(host, 'SlurmTargetState', {why: mount.mountError ?? t('the mount does not answer')})]
+      ? [blocker(host, 'SlurmTargetState', {why: mount.mountError ?? t('the mount is unresponsive')})]
       : []),
   ];
 }

@@ -146,7 +146,7 @@ export function chosenAccounts(snapshot: Snapshot, config: ClusterConfig): reado
 }
 
 export function accountStep(stage: string, on: HostName, operation: UserOperation): Step {
-  return step({stage, on, title: t('make the account {account}', {account: operation.name}), operation});
+  return step({stage, on, title: t('create the account {account}', {account: operation.name}), operation});
 }
 
 /**

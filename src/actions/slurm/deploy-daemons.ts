@@ -30,7 +30,7 @@ export function stateSteps(config: ClusterConfig): readonly Step[] {
     step({
       stage: 'slurm-state',
       on: first.hostname,
-      title: t('make {path}', {path}),
+      title: t('create the directory {path}', {path}),
       operation: {kind: 'directory', path, mode: '0755', owner: 'slurm', group: 'slurm'},
       before: mounted,
     }),
@@ -136,7 +136,7 @@ export function nodeSteps(
     step({
       stage: 'slurm-nodes-ready',
       on: first.hostname,
-      title: t('wait until the nodes take jobs'),
+      title: t('wait until the nodes accept jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [check('slurm-nodes-usable', {bin: slurmPaths(config).bin, nodes: awaited.map(({hostname}) => hostname)})],
       timeoutMs: 90_000,

@@ -89,7 +89,7 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig, 
     step({
       stage,
       on,
-      title: t('make {path}', {path}),
+      title: t('create the directory {path}', {path}),
       operation: {kind: 'directory', path, mode: '0755', owner, group: owner},
     });
   return [
@@ -139,7 +139,7 @@ export function unmaskSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: t('take the lasting mask of {daemon} away', {daemon}),
+      title: t('remove the permanent mask of {daemon}', {daemon}),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'unmask', `${daemon}.service`],
@@ -209,7 +209,7 @@ function ownUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon: Da
     step({
       stage,
       on,
-      title: t('put {path} aside', {path: hiding}),
+      title: t('rename {path} to *.replaced', {path: hiding}),
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', aside, 'hpcha-unit-aside', hiding],

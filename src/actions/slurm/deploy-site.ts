@@ -89,7 +89,7 @@ export function trySteps(stage: string, conf: Content, snapshot: Snapshot, confi
     step({
       stage,
       on,
-      title: t('let Slurm read the new slurm.conf'),
+      title: t('validate the new slurm.conf with Slurm'),
       operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/try-conf', `${bin}scontrol`), stdin}},
     }),
   ];
@@ -137,12 +137,12 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
   const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
   return [
-    ...[...qos].map((name) => entity(t('set the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
+    ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
     ...accounts.flatMap((name) => {
       const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
       const own = users.filter(({account}) => account === name).map((user) => user.name);
       return [
-        entity(t('set the Slurm account {name}', {name}), ['account', name, ''], {
+        entity(t('configure the Slurm account {name}', {name}), ['account', name, ''], {
           parent,
           fairshare,
           'qos+': allowed?.join(),
@@ -150,7 +150,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
         }),
         ...[...new Set([...own, ...members])].map((user) =>
           entity(
-            t('let {user} use the Slurm account {name}', {user, name}),
+            t('add {user} to the Slurm account {name}', {user, name}),
             ['user', user, name],
             own.includes(user) ? {DefaultAccount: name} : {},
           ),
@@ -210,7 +210,7 @@ export function gpuSteps(
     step({
       stage: 'slurm-nodes-ready',
       on,
-      title: t('resume nodes that have their GPUs now'),
+      title: t('resume nodes drained for missing GPUs'),
       operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
     }),
   ];

@@ -151,7 +151,7 @@ export function accountingWatchSteps(
     step({
       stage,
       on,
-      title: t('let the watch come with slurmdbd'),
+      title: t('enable the slurmdbd watchdog'),
       operation: {
         kind: 'exec',
         argv: ['systemctl', 'enable', unit],
@@ -162,24 +162,24 @@ export function accountingWatchSteps(
 }
 
 const stages: readonly Stage[] = [
-  {id: 'slurm-try', title: t('Slurm: try the settings'), mode: 'parallel'},
+  {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'},
   {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-accounting', title: t('Slurm: accounting daemons'), mode: 'rolling'},
   {id: 'slurm-cluster', title: t('Slurm: register the cluster'), mode: 'parallel'},
-  {id: 'slurm-restart-idle', title: t('Slurm: restart slurmctld where it changed'), mode: 'parallel'},
-  {id: 'slurm-primary', title: t('Slurm: the first controller'), mode: 'parallel'},
-  {id: 'slurm-standbys', title: t('Slurm: the standby controllers'), mode: 'parallel'},
+  {id: 'slurm-restart-idle', title: t('Slurm: restart slurmctld if its files changed'), mode: 'parallel'},
+  {id: 'slurm-primary', title: t('Slurm: start the primary controller'), mode: 'parallel'},
+  {id: 'slurm-standbys', title: t('Slurm: start the standby controllers'), mode: 'parallel'},
   {id: 'slurm-nodes', title: t('Slurm: compute nodes'), mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-restart-accounting', title: t('Slurm: restart slurmdbd where it changed'), mode: 'rolling'},
-  {id: 'slurm-restart', title: t('Slurm: restart slurmctld where it changed'), mode: 'rolling'},
+  {id: 'slurm-restart-accounting', title: t('Slurm: restart slurmdbd if its files changed'), mode: 'rolling'},
+  {id: 'slurm-restart', title: t('Slurm: restart slurmctld if its files changed'), mode: 'rolling'},
   {
     id: 'slurm-restart-nodes',
-    title: t('Slurm: restart slurmd where it changed'),
+    title: t('Slurm: restart slurmd if its files changed'),
     mode: 'parallel',
     atOnce: hostsAtOnce,
   },
-  {id: 'slurm-nodes-ready', title: t('Slurm: compute nodes take jobs'), mode: 'parallel'},
+  {id: 'slurm-nodes-ready', title: t('Slurm: wait for the compute nodes'), mode: 'parallel'},
 ];
 
 export const slurmPhase: Phase = {

@@ -52,13 +52,17 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
 
 // A controller that runs jobs as well: they end before anything else is taken from it, and new ones begin when all of it is back.
 
-export const leaveNodeStage: Stage = {id: 'leave-node', title: t('let its jobs end'), mode: 'rolling'};
+export const leaveNodeStage: Stage = {
+  id: 'leave-node',
+  title: t('drain the node and wait for its jobs'),
+  mode: 'rolling',
+};
 
 /** Seconds; who has longer jobs drains the node beforehand. */
-const patience = 600;
+const jobWaitSeconds = 600;
 
 /** The command that prints the ids of the jobs there. One that fails has not said that there are none. */
-const untilNone = withConstants(programText('slurm/await-no-jobs.sh'), {patience});
+const untilNone = withConstants(programText('slurm/await-no-jobs.sh'), {jobWaitSeconds});
 
 /** Empty for a controller that is no compute node. Jobs would lose the volume and their daemon with the rest. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
@@ -74,18 +78,18 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
   const jobs = [`${slurmPaths(config).bin}squeue`, '--noheader', `--nodelist=${nodes}`, states, '--format=%i'] as const;
   return [
     step({
-      ...{stage, on, title: t('let it take no new jobs')},
+      ...{stage, on, title: t('drain the node')},
       operation: nodeOperation(config, nodes, 'drain', reason),
       undo: nodeOperation(config, nodes, 'resume', ''),
     }),
     step({
-      ...{stage, on, title: t('wait until its jobs have ended')},
+      ...{stage, on, title: t('wait for running jobs to finish')},
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', untilNone, 'hpcha-jobs', ...jobs],
         unless: {argv: jobs, expect: {kind: 'stdout-is', text: ''}},
       },
-      timeoutMs: (patience + 60) * 1000,
+      timeoutMs: (jobWaitSeconds + 60) * 1000,
     }),
   ];
 }
@@ -96,7 +100,7 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
   return [
     back('return-slurm', on, 'slurmd.service', []),
     step({
-      ...{stage: 'return-slurm', on, title: t('let it take jobs again')},
+      ...{stage: 'return-slurm', on, title: t('resume the node')},
       operation: nodeOperation(config, on, 'resume', ''),
       before: [check('slurm-in-control', {bin})],
     }),
@@ -145,11 +149,11 @@ export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer, isL
 
 export const slurmDrain: Drain = {
   effects: slurmEffects,
-  out: {stages: [{id: 'leave-slurm', title: t('take it out of Slurm'), mode: 'rolling'}], steps: leaveSlurm},
+  out: {stages: [{id: 'leave-slurm', title: t('stop Slurm on the controller'), mode: 'rolling'}], steps: leaveSlurm},
   back: {
     stages: [
-      {id: 'return-accounting', title: t('bring its accounting back'), mode: 'rolling', group: 'accounting'},
-      {id: 'return-slurm', title: t('bring it back into Slurm'), mode: 'rolling', group: 'slurm'},
+      {id: 'return-accounting', title: t('start accounting on the controller'), mode: 'rolling', group: 'accounting'},
+      {id: 'return-slurm', title: t('start Slurm on the controller'), mode: 'rolling', group: 'slurm'},
     ],
     steps: (on, config, snapshot) =>
       returnSlurm(on, config, databasePeer(on, config, snapshot), slurmControl(snapshot, config).isLeased),

@@ -55,14 +55,14 @@ export function planNodes(context: ActionContext<NodeInput>): PlanResult {
   const drain = mode === 'drain';
   return work(context, {
     action: 'slurm-node',
-    title: drain ? t('drain {nodes}: {why}', {nodes, why}) : t('let {nodes} take jobs again', {nodes}),
+    title: drain ? t('drain {nodes}: {why}', {nodes, why}) : t('resume {nodes}', {nodes}),
     danger: 'safe',
     target: nodes,
     operation: nodeOperation(context.config, nodes, mode, why),
     undo: drain
       ? nodeOperation(context.config, nodes, 'resume', '')
       : nodeOperation(context.config, nodes, 'drain', 'resume undone'),
-    mayLose: drain ? t('Nothing: running jobs end, no new ones begin there.') : t('Nothing.'),
+    mayLose: drain ? t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.') : t('Nothing.'),
   });
 }
 
@@ -93,9 +93,9 @@ export function planJob(context: ActionContext<JobInput>): PlanResult {
     operation: jobOperation(bin, job, mode),
     ...(way === null ? {} : {undo: jobOperation(bin, job, way)}),
     mayLose: {
-      hold: t('Nothing: a job that runs already goes on; it is held if it is queued again.'),
+      hold: t('Nothing. A running job keeps running, and is held if it is requeued.'),
       release: t('Nothing.'),
-      cancel: t('What job {job} has computed and not stored.', {job}),
+      cancel: t('Results that job {job} has not saved yet.', {job}),
     }[mode],
   });
 }
@@ -103,14 +103,14 @@ export function planJob(context: ActionContext<JobInput>): PlanResult {
 function planJobChange(context: ActionContext<JobInput>): PlanResult {
   const {job, mode, limits = []} = context.input;
   const id = parseJobId(job);
-  if (id === null) throw new TypeError(`${job} is no job id of Slurm`);
+  if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
   const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
   return work(context, {
     action: 'slurm-job',
     title:
       mode === 'requeue'
         ? t('requeue job {job}', {job})
-        : t('give job {job} the limits {limits}', {job, limits: limits.join(' ')}),
+        : t('change the limits of job {job}: {limits}', {job, limits: limits.join(' ')}),
     danger: 'disruptive',
     target: job,
     ...reported(
@@ -119,8 +119,8 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
     ),
     mayLose:
       mode === 'requeue'
-        ? t('What job {job} has computed and not stored.', {job})
-        : t('A job that has run for longer than its new limit is ended.'),
+        ? t('Results that job {job} has not saved yet.', {job})
+        : t('The job is killed if it has already run longer than its new time limit.'),
   });
 }
 
@@ -144,14 +144,14 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
   if (findings.length > 0) return {kind: 'refusal', findings};
   return work(context, {
     action: 'slurm-node',
-    title: t('reboot {nodes} when their jobs have ended', {nodes}),
+    title: t('reboot {nodes} after running jobs finish', {nodes}),
     danger: 'disruptive',
     target: nodes,
     ...reported(
       [`${slurmPaths(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
       config,
     ),
-    mayLose: t('Nothing: running jobs end, no new ones begin there.'),
+    mayLose: t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.'),
   });
 }
 
@@ -162,8 +162,8 @@ export function planReservation(context: ActionContext<ReservationInput>): PlanR
   return work(context, {
     action: 'slurm-reservation',
     title: creates
-      ? t('reserve {name}: {settings}', {name, settings: settings.join(' ')})
-      : t('end the reservation {name}', {name}),
+      ? t('create reservation {name}: {settings}', {name, settings: settings.join(' ')})
+      : t('delete reservation {name}', {name}),
     danger: 'safe',
     target: name,
     ...reported([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
@@ -225,7 +225,10 @@ function work({snapshot, config}: ActionContext<object>, wanted: Work): PlanResu
 export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
   const names = textOf('slurm-node', 'nodes', nodes);
   if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
-    throw wrongInput('slurm-node', t('--nodes {given}: node001, or node[001-064]', {given: names}));
+    throw wrongInput(
+      'slurm-node',
+      t('--nodes {given}: expected a node name or list, such as node001 or node[001-064]', {given: names}),
+    );
   if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
     throw wrongInput(
       'slurm-node',
@@ -240,10 +243,10 @@ export function readJob({job, mode, ...rest}: ActionInput): JobInput {
   if (parsed === null)
     throw wrongInput(
       'slurm-job',
-      t('--job {given}: an id as squeue prints it: 123, 123_4, 123_[5-9], 123+1', {given: id}),
+      t('--job {given}: expected a job ID as squeue prints it, such as 123, 123_4, 123_[5-9] or 123+1', {given: id}),
     );
   if (parsed.step !== null && mode !== 'cancel')
-    throw wrongInput('slurm-job', t('--job {given}: a step can only be cancelled', {given: id}));
+    throw wrongInput('slurm-job', t('--job {given}: a job step can only be cancelled', {given: id}));
   if (mode === 'limit') return {job: id, mode, limits: readLimits(rest)};
   if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
   throw wrongInput(
@@ -268,7 +271,10 @@ function settingsOf(
     const given = String(input[field] ?? '').trim();
     if (given === '') return [];
     if (form.test(word(given))) return `${key}=${word(given)}`;
-    throw wrongInput(action, t('--{flag} {value}: such as {example}', {flag: field, value: given, example}));
+    throw wrongInput(
+      action,
+      t('--{flag} {value} is not valid. Example: {example}', {flag: field, value: given, example}),
+    );
   });
 }
 
@@ -290,14 +296,21 @@ function readLimits(input: ActionInput): readonly string[] {
     ['qos', 'QOS', names, 'normal'],
   ]);
   if (limits.length > 0) return limits;
-  throw wrongInput('slurm-job', t('which limit?'), '--time, --cpus, --memory, --partition, --qos');
+  throw wrongInput(
+    'slurm-job',
+    t('--mode limit requires at least one limit to change'),
+    '--time, --cpus, --memory, --partition, --qos',
+  );
 }
 
 export function readReservation(input: ActionInput): ReservationInput {
   const action = 'slurm-reservation';
   const name = textOf(action, 'name', input['name']);
   if (!/^\w[\w.-]{0,63}$/.test(name))
-    throw wrongInput(action, t('--{flag} {value}: such as {example}', {flag: 'name', value: name, example: 'course'}));
+    throw wrongInput(
+      action,
+      t('--{flag} {value} is not valid. Example: {example}', {flag: 'name', value: name, example: 'course'}),
+    );
   if (input['mode'] === 'delete') return {name, settings: []};
   const whole = {
     nodes: textOf(action, 'nodes', input['nodes']),
@@ -346,7 +359,7 @@ const cancelComponent = programText('slurm/cancel-component.sh');
 /** `bin` ends in a slash or is empty; `job` is any id that squeue prints. Throws TypeError for what is none. */
 export function jobOperation(bin: string, job: string, mode: JobOrder): Operation {
   const id = parseJobId(job);
-  if (id === null) throw new TypeError(`${job} is no job id of Slurm`);
+  if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
   if (id.step !== null) {
     const unless = ['sh', '-c', stepQuery, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
     return {

@@ -29,12 +29,12 @@ import {slurmPaths} from './paths.ts';
 // Steps that give control of Slurm to a standby: the takeover itself, and the proof that it is there and kept everything.
 
 export const takeoverStages: readonly Stage[] = [
-  {id: 'slurm-count', title: t('count the jobs'), mode: 'parallel'},
-  {id: 'slurm-end', title: t('end what hangs'), mode: 'parallel'},
-  {id: 'slurm-yield', title: t('keep the first controller from taking control back'), mode: 'parallel'},
-  {id: 'slurm-takeover', title: t('hand control over'), mode: 'parallel'},
-  {id: 'slurm-back', title: t('see the old one stand by'), mode: 'parallel'},
-  {id: 'slurm-kept', title: t('see that it kept the jobs and takes new ones'), mode: 'rolling'},
+  {id: 'slurm-count', title: t('record the jobs in the queue'), mode: 'parallel'},
+  {id: 'slurm-end', title: t('kill unresponsive slurmctld processes'), mode: 'parallel'},
+  {id: 'slurm-yield', title: t('prevent the primary from becoming active again'), mode: 'parallel'},
+  {id: 'slurm-takeover', title: t('switch the active slurmctld'), mode: 'parallel'},
+  {id: 'slurm-back', title: t('verify the other controllers'), mode: 'parallel'},
+  {id: 'slurm-kept', title: t('verify the queue and job submission'), mode: 'rolling'},
 ];
 
 const jobsFile = '/run/hpcha/slurm-jobs-before';
@@ -49,13 +49,13 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     `id=$(${bin}sbatch --parsable --hold --job-name=hpcha-takeover --output=/dev/null --chdir=/tmp --wrap=true) || exit 1`,
     `${bin}squeue --noheader --jobs=$id --format=%i | grep -q . || { echo "the new job $id is not in the queue"; exit 1; }`,
     `${bin}scancel "$id"; rm -f ${jobsFile} ${jobsFile}.now`,
-    'echo "$gone jobs of before have ended meanwhile; job $id was taken and cancelled"',
+    'echo "$gone jobs left the queue during the switchover; test job $id was accepted and cancelled"',
   ].join('\n');
   return [
     step({
       stage: 'slurm-count',
       on: to,
-      title: t('count the jobs'),
+      title: t('record the jobs in the queue'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
     }),
     ...(control.isLeased
@@ -94,7 +94,7 @@ function backupTakeoverSteps(to: HostName, control: SlurmControl, config: Cluste
       step({
         stage: 'slurm-back',
         on,
-        title: t('see slurmctld stay away'),
+        title: t('verify that slurmctld stays stopped'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: [check('unit-inactive', {unit})],
         timeoutMs: 30_000,
@@ -124,7 +124,7 @@ function endStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-end',
     on,
-    title: t('end slurmctld, which answers nobody'),
+    title: t('kill the unresponsive slurmctld'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
@@ -150,7 +150,7 @@ function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-yield',
     on,
-    title: t('mask slurmctld until it is called back'),
+    title: t('mask slurmctld until failback'),
     operation: {kind: 'unit', unit, masked: 'runtime'},
     undo: {kind: 'unit', unit, masked: false, state: 'started'},
     undoAfter: [
@@ -172,7 +172,7 @@ function endStuckStep(on: HostName, bin: string): Step {
   return step({
     stage: 'slurm-back',
     on,
-    title: t('end slurmctld if it hangs in giving control away'),
+    title: t('kill slurmctld if it hangs while stepping down'),
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', end, 'hpcha-slurm-end', `${bin}scontrol`, on],
@@ -191,7 +191,7 @@ function endMaskedStep(on: HostName): Step {
   return step({
     stage: 'slurm-back',
     on,
-    title: t('end slurmctld if it does not end by itself'),
+    title: t('kill slurmctld if it does not exit'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
@@ -206,7 +206,7 @@ function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-takeover',
     on,
-    title: t('take control'),
+    title: t('become the active controller'),
     operation: {
       kind: 'exec',
       argv: [`${bin}scontrol`, 'takeover', String(index)],
@@ -227,7 +227,7 @@ function takeBackStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-takeover',
     on,
-    title: t('start slurmctld, which takes control back'),
+    title: t('start the primary slurmctld (failback)'),
     operation: {kind: 'unit', unit, state: 'started', masked: false},
     after: [check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index: 0}), check('slurm-in-control', {bin})],
     timeoutMs: 90_000,
@@ -263,7 +263,7 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
     target: to,
     stages: takeoverStages.filter(({id}) => used.has(id)),
     steps,
-    mayLose: t('Nothing stored: commands of Slurm wait or fail for a few seconds; jobs run on.'),
+    mayLose: t('No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.'),
     notes: notesOf(to, control),
     evidence,
     decidedBy: {
@@ -296,15 +296,15 @@ function notesOf(to: HostName, control: SlurmControl): readonly Finding[] {
 
 function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[]): Text {
   const {inControl} = control;
-  const unresponsive = (hosts: Text): Text => t('{hosts}, which answers nobody', {hosts});
+  const unresponsive = (hosts: Text): Text => t('{hosts} (unresponsive)', {hosts});
   const ended = unresponsive(allOf(ends));
-  if (to === inControl) return t('end the slurmctld of {ended}, and keep control of Slurm on {to}', {ended, to});
+  if (to === inControl) return t('kill slurmctld on {ended} and keep {to} active', {ended, to});
   const from = inControl ?? '?';
-  const given =
-    unresponsiveWriter(control) === undefined
-      ? t('give control of Slurm from {from} to {to}', {from, to})
-      : t('give control of Slurm from {from}, to {to}', {from: unresponsive(from), to});
-  return ends.length === 0 ? given : t('end the slurmctld of {ended}, and {given}', {ended, given});
+  const given = t('switch the active slurmctld from {from} to {to}', {
+    from: unresponsiveWriter(control) === undefined ? from : unresponsive(from),
+    to,
+  });
+  return ends.length === 0 ? given : t('kill slurmctld on {ended} and {given}', {ended, given});
 }
 
 /** Those who hang beside the one in control. One that is in control itself may just be taking over: it is left alone. */
@@ -374,10 +374,10 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
     head: [
       '',
       t('controller'),
-      t('place'),
+      t('index'),
       'slurmctld',
       control.isLeased ? t('supervisor') : t('heartbeat'),
-      t('against it'),
+      t('blockers'),
     ],
     rows: control.order.map((host, index) => {
       const facts = control.nodes.find((node) => node.host === host)?.facts ?? null;
@@ -386,15 +386,15 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
         host === control.inControl ? '●' : '',
         host,
         String(index),
-        facts === null ? t('NOT SEEN') : facts.slurmctld.active,
+        facts === null ? t('NOT READ') : facts.slurmctld.active,
         heartbeat === null
           ? (facts?.lease?.supervisor?.role ?? '-')
-          : t('by {index}, {seconds} s ago', {index: heartbeat.index, seconds: Math.round(heartbeat.ageSeconds)}),
+          : t('index {index}, {seconds} s ago', {index: heartbeat.index, seconds: Math.round(heartbeat.ageSeconds)}),
         host === control.inControl
-          ? t('in control')
+          ? t('active')
           : standbyBlockers(host, control, snapshot)
               .map(({code}) => code)
-              .join(' ') || t('nothing'),
+              .join(' ') || t('none'),
       ];
     }),
   };

@@ -36,7 +36,7 @@ export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknow
       ...part('slurm-acknowledge', title, [
         {on, title, ...everyTime(leaseCommand('acknowledge-lost-jobs', `${until}`))},
       ]),
-      mayLose: t('Nothing: the scripts of the lost jobs stay where they are.'),
+      mayLose: t('Nothing. The scripts of the lost jobs are kept.'),
       notes: [],
       evidence: {head: [t('job ID'), t('owner'), t('job name'), t('reported at'), t('job script')], rows},
       decidedBy: {until},

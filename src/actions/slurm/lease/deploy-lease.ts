@@ -112,7 +112,7 @@ export function leaseServices(config: ClusterConfig): Part {
     ),
     part(
       'slurm-lease-members',
-      t('Slurm: the members of etcd'),
+      t('Slurm: update the etcd membership'),
       onEach((voter) => ({
         title: t('make this host a member of etcd'),
         operation: {
@@ -137,7 +137,7 @@ export function leaseServices(config: ClusterConfig): Part {
     ),
     part(
       'slurm-lease-restart',
-      t('Slurm: restart etcd and the state stores where they changed'),
+      t('Slurm: restart etcd and the state stores if their files changed'),
       voters.flatMap(({hostname: on}) =>
         services.map(({unit, mark}) => ({
           on,

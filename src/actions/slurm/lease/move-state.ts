@@ -48,7 +48,7 @@ export function stateIntoStores(config: ClusterConfig): Part {
     ),
     part(
       'slurm-state',
-      t('Slurm: the first saved state'),
+      t('Slurm: initialize the state stores'),
       hosts.slice(0, 1).map((on) => ({
         on,
         title: t('import {path}', {path: slurmPaths(config).state}),
@@ -84,7 +84,7 @@ export function forgetTerms(snapshot: Snapshot, config: ClusterConfig): Part {
     t('Slurm: reset the fence on compute nodes'),
     (isNewLease ? plannedComputeNodes(snapshot, config) : []).map(({hostname: on}) => ({
       on,
-      title: t('forget the terms of earlier controllers'),
+      title: t('clear the lease terms of earlier controllers'),
       operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: succeeds(hasNoTerms)},
     })),
     {atOnce: hostsAtOnce},
@@ -113,10 +113,10 @@ export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Par
     ),
     part(
       'slurm-leave-lease',
-      t('switch off etcd and the state store'),
+      t('disable etcd and the state store'),
       voters.map((on) => ({
         on,
-        title: t('switch off etcd and the state store'),
+        title: t('disable etcd and the state store'),
         operation: converge(
           'slurm/leave-lease',
           'leave',

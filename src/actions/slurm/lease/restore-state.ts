@@ -22,7 +22,7 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
   // The empty state of a new cluster was never saved by a slurmctld, and is nothing to go back to.
   const generations = generationsOnDisks(lease).filter(({savedAt}) => savedAt > 0);
   const evidence = {
-    head: [t('generation'), t('saved at'), t('next job ID'), t('on the disk of')],
+    head: [t('generation'), t('saved at'), t('next job ID'), t('stored on')],
     rows: generations.map(({name, savedAt, nextJobId, hosts}) => [
       name,
       timeText(savedAt),
@@ -60,7 +60,7 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
         },
       ]),
       mayLose: t(
-        'Jobs submitted after {time} (from ID {id} on) leave the queue and are killed if they run. Jobs that started after that time may run again. The replaced state is kept.',
+        'Jobs submitted after {time} (ID {id} and higher) leave the queue, and are killed if they are running. Jobs that started after that time may run again. The replaced state is kept.',
         {time, id: chosen.nextJobId},
       ),
       notes: [],

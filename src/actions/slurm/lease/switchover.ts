@@ -19,7 +19,7 @@ export function switchoverStep(stage: string, from: HostName | undefined, to: Ho
   return step({
     stage,
     on: to,
-    title: t('take control'),
+    title: t('become the active controller'),
     operation: moveTo(to),
     before: [supervisorIsReady],
     after: [supervisorIsActive(to), responds],
