@@ -21,7 +21,7 @@ function same(found: readonly Found[]): CheckResult {
   const each = found.map(({host, value}) => `${host} ${value === null ? 'nothing' : value.slice(0, 8)}`);
   return holds(
     agreed,
-    agreed ? t('the same on {hosts}', {hosts: found.map(({host}) => host).join(', ')}) : each.join(', '),
+    agreed ? t('identical on {hosts}', {hosts: found.map(({host}) => host).join(', ')}) : each.join(', '),
   );
 }
 
@@ -46,7 +46,9 @@ async function noFile(context: CheckContext, args: Args, signal: AbortSignal): P
   const having = found.flat();
   return holds(
     having.length === 0,
-    having.length === 0 ? t('{path} is gone', {path}) : t('{hosts} still has {path}', {hosts: having.join(', '), path}),
+    having.length === 0
+      ? t('{path} was deleted', {path})
+      : t('{path} still exists on {hosts}', {hosts: having.join(', '), path}),
   );
 }
 
@@ -63,7 +65,7 @@ async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal
   const saw =
     having.length === 0
       ? `no host has ${database}`
-      : t('{hosts} still has {path}', {hosts: having.join(', '), path: database});
+      : t('{path} still exists on {hosts}', {hosts: having.join(', '), path: database});
   return holds(having.length === 0, saw);
 }
 
@@ -102,7 +104,10 @@ async function oneOwner(context: CheckContext, args: Args, signal: AbortSignal):
     }),
   );
   const owners = found.flat();
-  return holds(owners.length === 1, owners.length === 0 ? `nobody has ${key}` : `${owners.join(' and ')} has ${key}`);
+  return holds(
+    owners.length === 1,
+    owners.length === 0 ? `no Redis instance has ${key}` : `${owners.join(' and ')} has ${key}`,
+  );
 }
 
 async function ownsKey(

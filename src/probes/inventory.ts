@@ -50,8 +50,8 @@ function whole<T>(reader: HostReader, read: T | null): T {
   throw new HpchaError({
     code: 'parse',
     where: reader.host,
-    what: t('its settings could not be read whole'),
-    hint: t('log in as root, or as an account with full sudo'),
+    what: t('the configuration files of this host could not be read completely'),
+    hint: t('log in as root, or as an account with full sudo privileges'),
   });
 }
 

@@ -131,12 +131,17 @@ function rejectionOf(signal: AbortSignal, where: string): Promise<never> {
 function reasonOf(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (reason instanceof Error && 'isHpchaError' in reason) return toHpchaError(reason, where);
-  return new HpchaError({code: 'cancelled', where, what: t('the question was given up')});
+  return new HpchaError({code: 'cancelled', where, what: t('the probe was cancelled')});
 }
 
 function timedOut(options: AttemptOptions): HpchaError {
-  const what = t('no answer within {seconds} s', {seconds: (options.timeoutMs / 1000).toFixed(1)});
-  return new HpchaError({code: 'timeout', where: options.where, what, hint: t('a slow login may need --timeout')});
+  const what = t('no response within {seconds} s', {seconds: (options.timeoutMs / 1000).toFixed(1)});
+  return new HpchaError({
+    code: 'timeout',
+    where: options.where,
+    what,
+    hint: t('if the SSH login is slow, increase --timeout'),
+  });
 }
 
 // Waits a moment, or stops waiting as soon as nobody wants the answer any more.
@@ -145,7 +150,7 @@ function timedOut(options: AttemptOptions): HpchaError {
 export function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const cancelled = (): HpchaError =>
-      new HpchaError({code: 'cancelled', where: 'probe', what: t('given up while waiting')});
+      new HpchaError({code: 'cancelled', where: 'probe', what: t('cancelled while waiting')});
     if (signal.aborted) return reject(cancelled());
     const onAbort = (): void => {
       clearTimeout(timer);

@@ -79,7 +79,7 @@ export class ReachGate {
   giveUp(host: HostName): void {
     const gate = this.#gates.get(host);
     if (gate?.state !== 'open') return;
-    const what = t('no answer, and none to the pings of its peers');
+    const what = t('no response to SSH or to pings from the other controllers');
     gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
   }
 
@@ -98,7 +98,7 @@ export class ReachGate {
     if (this.#patience) return;
     this.#patience = true;
     const seconds = (this.#options.patienceMs / 1000).toFixed(1);
-    const what = t('no answer within {seconds} s after the first controller answered', {seconds});
+    const what = t('no response within {seconds} s after the first controller responded', {seconds});
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) {
         if (gate.state === 'open') gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
@@ -119,7 +119,7 @@ export class ReachGate {
     const {afterLossUntilMs} = this.#options;
     if (this.#hurry || afterLossUntilMs === undefined) return;
     this.#hurry = true;
-    const what = t('no answer, and not waited for any longer while a controller is lost');
+    const what = t('no response; the timeout was shortened because a controller is unreachable');
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) gate.rest.abort(new HpchaError({code: 'timeout', where: host, what}));
     };

@@ -42,13 +42,13 @@ export function answersOf(results: readonly ReadResult[]): Answers {
 export function mustHave(answers: Answers, command: Pick<ReadCommand, 'name'>, where: string): Output {
   const result = answers.get(command.name);
   if (result === undefined)
-    throw new Failure({code: 'bug', where, what: t('{command} was not asked', {command: command.name})});
+    throw new Failure({code: 'bug', where, what: t('{command} was not run', {command: command.name})});
   if (result.kind === 'error') throw result.error;
   if (result.output.truncated) {
     throw new Failure({
       code: 'parse',
       where,
-      what: t('the answer of {name} is too long and was cut', {name: command.name}),
+      what: t('the output of {command} exceeds the size limit', {command: command.name}),
     });
   }
   return result.output;

@@ -208,7 +208,7 @@ export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
 
 /** journald writes a message that is no clean text as a list of bytes; control characters have no place on a screen. */
 function textOf(message: z.output<typeof field>): string {
-  if (message === null) return '[too long to show: journalctl --all has it]';
+  if (message === null) return '[message too long; use journalctl --all]';
   const text = typeof message === 'string' ? message : new TextDecoder().decode(Uint8Array.from(message ?? []));
   return text.replace(/[\x00-\x1f\x7f-\x9f\ufffd]+/g, ' ').slice(0, longestText);
 }

@@ -29,7 +29,7 @@ export function parseUnitShow(text: string, units: readonly string[], where: str
     throw new HpchaError({
       code: 'parse',
       where,
-      what: t('systemctl show answered for {count} of {total} units', {count: blocks.length, total: units.length}),
+      what: t('systemctl show returned {count} of {total} units', {count: blocks.length, total: units.length}),
     });
   }
   return new Map(units.map((unit, index) => [unit, parseBlock(unit, blocks[index] ?? '', where)]));
@@ -45,7 +45,7 @@ function parseBlock(unit: string, block: string, where: string): UnitFacts {
   const load = values.get('LoadState');
   const active = values.get('ActiveState');
   if (load === undefined || active === undefined || active === '') {
-    throw new HpchaError({code: 'parse', where, what: t('systemctl show said no state of {unit}', {unit})});
+    throw new HpchaError({code: 'parse', where, what: t('systemctl reported no state for {unit}', {unit})});
   }
   return {
     unit,
@@ -109,7 +109,7 @@ function missing(command: ReadCommand, where: string): ReadResult {
   return {
     kind: 'error',
     command,
-    error: new HpchaError({code: 'bug', where, what: t('{command} has no answer', {command: command.name})}),
+    error: new HpchaError({code: 'bug', where, what: t('{command} returned no result', {command: command.name})}),
   };
 }
 
@@ -148,7 +148,7 @@ function share(command: ReadCommand, common: ReadResult, order: readonly string[
   if (common.kind === 'error') return {kind: 'error', command, error: common.error};
   const blocks = common.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
   if (blocks.length !== order.length) {
-    const what = t('systemctl show answered for {count} of {total} units', {count: blocks.length, total: order.length});
+    const what = t('systemctl show returned {count} of {total} units', {count: blocks.length, total: order.length});
     return {kind: 'error', command, error: new HpchaError({code: 'parse', where, what})};
   }
   const own = (unitsOf(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');

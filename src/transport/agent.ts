@@ -269,7 +269,7 @@ class RunningAgent {
 
   #neverStarted(id: number, asked: PendingRead): void {
     const ms = asked.command.timeoutMs + startMs;
-    asked.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free channel'), ms)});
+    asked.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free SSH channel'), ms)});
     asked.leave();
     this.#asked.delete(id);
     this.#giveUp();
@@ -302,7 +302,7 @@ class RunningAgent {
   #take(chunk: Buffer): void {
     for (const frame of this.#frames.read(chunk)) this.#apply(frame);
     if (!this.#frames.broken) return;
-    const what = t('the answer to a look was unreadable (does a login script print something?)');
+    const what = t('the probe agent sent unreadable output; check that no login script prints to stdout');
     this.#ended({kind: 'error', error: lostError(this.#link.host, what)});
     this.#stop.abort();
   }
@@ -324,7 +324,7 @@ class RunningAgent {
     // A restricted account may ask its own list of questions, one by one, and run no program as root.
     if (raw.exitCode === 127 || sudoRefusal(raw)?.kind === 'denied') return {kind: 'no-perl'};
     const output = lastOutput(cleanBytes(raw.stderr));
-    const what = t('the program that answers looks ended (exit {how})', {
+    const what = t('the probe agent exited (code {how})', {
       how: `${raw.exitCode}${output === '' ? '' : `: ${output}`}`,
     });
     return {kind: 'error', error: lostError(this.#link.host, what)};

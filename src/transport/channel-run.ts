@@ -126,7 +126,7 @@ export class ChannelRun {
     });
     channel.on('close', () => {
       if (code === undefined)
-        reject(lostError(this.#host, t('{name} ended without an exit code', {name: request.argv[0]})));
+        reject(lostError(this.#host, t('{name} terminated without an exit code', {name: request.argv[0]})));
       else resolve(this.#output(exitNumber(code, died)));
     });
     request.onFlow?.({pause: () => channel.pause(), resume: () => channel.resume()});

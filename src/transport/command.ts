@@ -30,7 +30,7 @@ export const channelGraceMs = 1500;
 /** A NUL cannot travel in an argv; a program that starts with a dash would be an option of what wraps it. Throws `bug`. */
 export function checkArgv(argv: Argv, where: string): void {
   const wrong = argv.some((word) => word.includes('\0')) || argv[0] === '' || argv[0].startsWith('-');
-  if (wrong) throw new HpchaError({code: 'bug', where, what: `this cannot be a command: ${JSON.stringify(argv)}`});
+  if (wrong) throw new HpchaError({code: 'bug', where, what: `invalid command: ${JSON.stringify(argv)}`});
 }
 
 // Decides whether what a look gave back is an answer, and says what it is otherwise.
@@ -57,13 +57,13 @@ export function readFailure(readCommand: ReadCommand, output: Output, where: str
     return new HpchaError({
       code: 'missing',
       where,
-      what: concat`${t('there is no program {name}', {name: program})}${tail}`,
+      what: concat`${t('command not found: {name}', {name: program})}${tail}`,
     });
   }
   return new HpchaError({
     code: 'command',
     where,
-    what: concat`${t('{command} exited {code}', {command, code: output.exitCode})}${tail}`,
+    what: concat`${t('{command} exited with code {code}', {command, code: output.exitCode})}${tail}`,
   });
 }
 
@@ -71,7 +71,7 @@ export function readTimeout(command: ReadCommand, where: string): HpchaError {
   return new HpchaError({
     code: 'timeout',
     where,
-    what: t('{place} did not answer within {seconds} s', {
+    what: t('{place} did not respond within {seconds} s', {
       place: command.argv.join(' ').slice(0, 200),
       seconds: inSeconds(command.timeoutMs),
     }),

@@ -10,9 +10,9 @@ export function abortError(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (isHpchaError(reason)) return reason;
   if (reason instanceof Error && reason.name === 'TimeoutError') {
-    return new HpchaError({code: 'timeout', where, what: t('no answer in the time that was given'), cause: reason});
+    return new HpchaError({code: 'timeout', where, what: t('timed out without a response'), cause: reason});
   }
-  return new HpchaError({code: 'cancelled', where, what: t('cancelled before it was answered')});
+  return new HpchaError({code: 'cancelled', where, what: t('cancelled before a response arrived')});
 }
 
 /** `what` did not end within `ms`. */
@@ -20,7 +20,7 @@ export function timeoutError(where: string, what: Text, ms: number): HpchaError 
   return new HpchaError({
     code: 'timeout',
     where,
-    what: t('{what}: no answer within {time}', {what, time: seconds(ms)}),
+    what: t('{what}: no response within {time}', {what, time: seconds(ms)}),
   });
 }
 
@@ -30,7 +30,7 @@ export function lostError(where: string, why: Text): HpchaError {
     code: 'unreachable',
     where,
     what: t('the connection was lost: {why}', {why}),
-    hint: t('it is made again by itself; what was under way may or may not have happened'),
+    hint: t('hpcha-tui reconnects automatically; the outcome of any command in progress is unknown'),
   });
 }
 

@@ -100,7 +100,7 @@ class Following {
     const printed = lastOutput(cleanBytes(output.stderr));
     return lostError(
       link.host,
-      t('{name} ended (exit {how})', {name, how: `${output.exitCode}${printed === '' ? '' : `: ${printed}`}`}),
+      t('{name} exited (code {how})', {name, how: `${output.exitCode}${printed === '' ? '' : `: ${printed}`}`}),
     );
   }
 }

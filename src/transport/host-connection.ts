@@ -33,14 +33,14 @@ export async function measurePing(
   const now = Date.now();
   const nanoseconds = answer.stdout.trim();
   if (user === '' || !/^\d{16,20}$/.test(nanoseconds)) {
-    throw new HpchaError({code: 'parse', where: host, what: t('date and id did not answer as expected')});
+    throw new HpchaError({code: 'parse', where: host, what: t('unexpected output from date or id')});
   }
   const remote = Number(BigInt(nanoseconds) / 1_000_000n);
   return {rttMs: answer.tookMs, clockOffsetMs: Math.round(remote - now + answer.tookMs / 2), user};
 }
 
 function answerOf(result: ReadResult | undefined) {
-  if (result === undefined) throw new HpchaError({code: 'bug', where: 'ping', what: 'a look without a result'});
+  if (result === undefined) throw new HpchaError({code: 'bug', where: 'ping', what: 'a read command has no result'});
   if (result.kind === 'error') throw result.error;
   return result.output;
 }
@@ -92,7 +92,7 @@ function inspectorOn(link: Link, rights: RootRights, services: HostServices): Ho
 function writerOn(link: Link, rights: RootRights, services: HostServices): HostWriter {
   const demand = (permit: Permit): void => {
     if (permit instanceof Permit) return;
-    throw new HpchaError({code: 'refused', where: link.host, what: 'a change was asked for without a permit'});
+    throw new HpchaError({code: 'refused', where: link.host, what: 'a change was requested without a permit'});
   };
   return {
     host: link.host,
@@ -151,7 +151,7 @@ async function runAsRoot(
   throw new HpchaError({
     code: 'timeout',
     where: link.host,
-    what: t('{command} was ended after {seconds} s', {
+    what: t('{command} timed out after {seconds} s and was killed', {
       command: argv.join(' ').slice(0, 200),
       seconds: timeoutMs / 1000,
     }),

@@ -203,38 +203,46 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
       if (policy.mode === 'accept-new') return appendKey(policy, offered);
       throw refusal(
         policy,
-        t('its host key is not known yet; it offers {key}', {key: describe(offered)}),
+        t('the host key is not in known_hosts: {key}', {key: describe(offered)}),
         unknownHint(policy),
         notKnownYet,
       );
     case 'changed':
       throw refusal(
         policy,
-        t('HOST KEY CHANGED: it offers {offered}, but {file} holds {known}', {
+        t('HOST KEY CHANGED: the host presents {offered}, but {file} contains {known}', {
           offered: describe(offered),
           file: location(verdict.known),
           known: describe(verdict.known.key),
         }),
-        t('someone may be listening in between. If the machine was reinstalled: {command}', {
-          command: removeCommand(policy, verdict.known),
-        }),
+        t(
+          'this may be a man-in-the-middle attack. If the host was reinstalled, remove the old key and connect again: {command}',
+          {
+            command: removeCommand(policy, verdict.known),
+          },
+        ),
       );
     case 'other-types':
       throw refusal(
         policy,
-        t('it offers {offered}, but only {known} is known', {
+        t('the host presents {offered}, but known_hosts contains only {known}', {
           offered: describe(offered),
           known: verdict.known.map((one) => `${one.type} (${location(one)})`).join(', '),
         }),
-        t('compare the fingerprint on its console (ssh-keygen -lf /etc/ssh/ssh_host_*.pub), then: {command}', {
-          command: scanCommand(policy),
-        }),
+        t(
+          'verify the fingerprint on the server console (ssh-keygen -lf /etc/ssh/ssh_host_*.pub), then run: {command}',
+          {
+            command: scanCommand(policy),
+          },
+        ),
       );
     case 'revoked':
       throw refusal(
         policy,
-        t('its host key {key} is marked @revoked in {file}', {key: describe(offered), file: location(verdict.by)}),
-        t('give the host a new key (ssh-keygen -A after removing /etc/ssh/ssh_host_*); never remove the mark'),
+        t('the host key {key} is marked @revoked in {file}', {key: describe(offered), file: location(verdict.by)}),
+        t(
+          'generate new host keys (remove /etc/ssh/ssh_host_*, then run ssh-keygen -A); do not remove the @revoked line',
+        ),
       );
   }
 }
@@ -261,7 +269,7 @@ function location(key: KnownKey): string {
 
 function unknownHint(policy: HostKeyPolicy): Text {
   const port = policy.port === 22 ? '' : `-p ${policy.port} `;
-  return t('log in once and compare the fingerprint: {command}; or: {scan}; or set host_key: accept-new', {
+  return t('log in once and verify the fingerprint ({command}), or run {scan}, or set host_key: accept-new', {
     command: `ssh ${port}${policy.address}`,
     scan: scanCommand(policy),
   });
@@ -273,7 +281,7 @@ function scanCommand(policy: HostKeyPolicy): string {
 }
 
 function removeCommand(policy: HostKeyPolicy, known: KnownKey): string {
-  return `ssh-keygen -f ${known.file} -R '${knownHostsName(policy.address, policy.port)}' (line ${known.line}), then connect again`;
+  return `ssh-keygen -f ${known.file} -R '${knownHostsName(policy.address, policy.port)}' (line ${known.line})`;
 }
 
 /** One write of one whole line with O_APPEND, so that several connections cannot mix theirs; on disk before it is believed. */
@@ -295,7 +303,7 @@ async function appendKey(policy: HostKeyPolicy, offered: Buffer): Promise<void> 
   } catch (error) {
     throw refusal(
       policy,
-      t('its new host key cannot be written to {path}: {why}', {path, why: messageOf(error)}),
+      t('the new host key cannot be written to {path}: {why}', {path, why: messageOf(error)}),
       t('make that file writable, or set ssh.known_hosts'),
     );
   }

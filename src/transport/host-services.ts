@@ -138,15 +138,18 @@ function clientFailure(exitCode: number, output: string, where: string): HpchaEr
     return new HpchaError({
       code: 'parse',
       where,
-      what: t('the answer of the mariadb client was longer than the limit'),
+      what: t('the output of the mariadb client exceeds the size limit'),
     });
-  if (exitCode === 124)
-    return new HpchaError({code: 'timeout', where, what: t('the SQL server did not answer in time')});
+  if (exitCode === 124) return new HpchaError({code: 'timeout', where, what: t('MariaDB did not respond in time')});
   if (exitCode === 127)
-    return new HpchaError({code: 'missing', where, what: t('there is no program {name}', {name: 'mariadb'})});
+    return new HpchaError({code: 'missing', where, what: t('command not found: {name}', {name: 'mariadb'})});
   if (/ERROR 2002|Can't connect/.test(output))
-    return new HpchaError({code: 'missing', where, what: t('the SQL server does not listen: {said}', {said: output})});
-  return new HpchaError({code: 'command', where, what: t('the SQL server answered: {said}', {said: output})});
+    return new HpchaError({
+      code: 'missing',
+      where,
+      what: t('MariaDB is not accepting connections: {said}', {said: output}),
+    });
+  return new HpchaError({code: 'command', where, what: t('MariaDB returned an error: {said}', {said: output})});
 }
 
 const rootLogin: Omit<SqlLogin, 'prepare'> = {

@@ -91,7 +91,7 @@ export async function findIdentities(settings: IdentitySettings): Promise<Identi
     methods: [...asked.flatMap(fileMethod), ...agentMethod, ...usual.flatMap(fileMethod)],
     tried: [
       ...asked.map(nameKey),
-      ...(settings.agent === undefined ? [] : ['the agent of SSH_AUTH_SOCK']),
+      ...(settings.agent === undefined ? [] : ['ssh-agent (SSH_AUTH_SOCK)']),
       ...usual.map(nameKey),
     ],
     skipped: keys.flatMap((one) => (one.problem === undefined ? [] : [one.problem])),
@@ -114,7 +114,8 @@ async function readKey({path, asked}: {path: string; asked: boolean}): Promise<F
   const key = ssh2.utils.parseKey(text);
   if (key instanceof Error) return {path, asked, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
   const first = Array.isArray(key) ? (key[0] as ParsedKey | undefined) : key;
-  if (first === undefined || !first.isPrivateKey()) return {path, asked, problem: `${path} is no private key`};
+  if (first === undefined || !first.isPrivateKey())
+    return {path, asked, problem: t('{path} is not a private key', {path})};
   return {path, asked, key: first, blob: first.getPublicSSH()};
 }
 
@@ -123,9 +124,10 @@ function publicBlob(text: string | undefined): Buffer | undefined {
   return encoded === undefined ? undefined : Buffer.from(encoded, 'base64');
 }
 
-function keyProblem(path: string, error: Error): string {
-  if (/encrypted/i.test(error.message)) return `${path} is encrypted: load it into an agent (ssh-add ${path})`;
-  return `${path} cannot be read as a private key: ${messageOf(error)}`;
+function keyProblem(path: string, error: Error): Text {
+  if (/encrypted/i.test(error.message))
+    return t('{path} is encrypted: load it into ssh-agent (ssh-add {path})', {path});
+  return t('{path} cannot be read as a private key: {why}', {path, why: messageOf(error)});
 }
 
 /** The user's agent, offering the keys that belong to our files first, or alone. */
@@ -197,9 +199,11 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
   if (first !== undefined) return {publicKey: `${keyType(first) ?? ''} ${first.toString('base64')} ${comment}`};
   const asked = settings.identityFiles.find((file) => file.asked)?.path;
   const path = asked ?? join(around.home, '.ssh', 'id_ed25519');
-  const unusable = identities.skipped.filter((problem) => String(problem) !== `${path} does not exist`);
+  const unusable = identities.skipped.filter(
+    (problem) => String(problem) !== String(t('{path} does not exist', {path})),
+  );
   if (unusable.length > 0) {
-    const hint = t('load it into an agent (ssh-add), or name another one: ssh.identity_file');
+    const hint = t('load the key into ssh-agent (ssh-add), or set ssh.identity_file to another key');
     throw new HpchaError({code: 'auth', where: 'ssh', what: joinTexts(unusable, '; '), hint});
   }
   // Files of the replaced scripts name ~/.ssh/id_rsa, and other programs go by that name.

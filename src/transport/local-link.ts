@@ -62,7 +62,7 @@ export class LocalLink implements Link {
       const fail = (error: Error): void => {
         const absent = ['ENOENT', 'ECONNREFUSED'].includes(systemCode(error) ?? '');
         const what = absent
-          ? t('nothing listens on {name}', {name})
+          ? t('nothing is listening on {name}', {name})
           : t('{what} cannot be opened: {why}', {what: name, why: messageOf(error)});
         reject(new HpchaError({code: absent ? 'missing' : 'auth', where: this.host, what, cause: error}));
       };

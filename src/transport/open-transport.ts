@@ -69,7 +69,7 @@ class ClusterTransport implements Transport {
     if (known !== undefined) return known;
     const node = this.#nodes.get(host);
     if (node === undefined) {
-      throw new HpchaError({code: 'bug', where: host, what: t('is no host of this cluster')});
+      throw new HpchaError({code: 'bug', where: host, what: t('is not a host of this cluster')});
     }
     const link = this.#link(node);
     const faces = openFaces(link, new RootRights(link, node.ssh.become, this.#passwords), this.#secrets);

@@ -37,11 +37,11 @@ export class PeerLine {
   constructor(socket: TLSSocket, host: string) {
     this.#socket = socket;
     this.#host = host;
-    let why: Text = t('its helper hung up');
+    let why: Text = t('closed by the remote host');
     socket.on('error', (error) => {
       why = messageOf(error);
     });
-    socket.on('close', () => this.#lost(lostError(host, t('its helper: {why}', {why}))));
+    socket.on('close', () => this.#lost(lostError(host, t('peer helper: {why}', {why}))));
     socket.on('data', (chunk: Buffer) => {
       try {
         for (const frame of this.#frames.read(chunk)) this.#handlers.get(frame.id)?.frame(frame);
@@ -59,7 +59,7 @@ export class PeerLine {
   begin(handler: Handler): number {
     const id = this.#nextId++;
     this.handle(id, handler);
-    if (this.#socket.destroyed) handler.lost(lostError(this.#host, t('its helper hung up')));
+    if (this.#socket.destroyed) handler.lost(lostError(this.#host, t('closed by the remote host')));
     return id;
   }
 
@@ -259,7 +259,7 @@ export class PeerLink implements Link {
   }
 
   #connected(signal: AbortSignal): Promise<PeerLine> {
-    const onTimeout = (): HpchaError => timeoutError(this.host, t('its helper'), openMs);
+    const onTimeout = (): HpchaError => timeoutError(this.host, t('connecting to the peer helper'), openMs);
     this.#line ??= bounded<PeerLine>(
       // Shared by all who ask: one that gives up does not take the connection away from the others.
       {signal: new AbortController().signal, timeoutMs: openMs, where: this.host, onTimeout},

@@ -58,7 +58,7 @@ export class PeerFrameReader {
     this.#parts = [rest];
     const kind = peerFrameKinds[rest.readUInt8(4)];
     const length = rest.readUInt32BE(5);
-    if (kind === undefined || length > longestPeerFrame) throw new RangeError('this is no frame of a helper');
+    if (kind === undefined || length > longestPeerFrame) throw new RangeError('invalid peer helper frame');
     if (rest.length < headerBytes + length) return undefined;
     const bytes = rest.subarray(headerBytes, headerBytes + length);
     const left = rest.subarray(headerBytes + length);
@@ -90,7 +90,10 @@ export function peerFailure(frame: PeerFrame, host: string): HpchaError {
   return new HpchaError({
     code: passedOn.find((code) => code === field('code')) ?? 'unreachable',
     where: host,
-    what: typeof what === 'string' ? what.slice(0, 500) : t('its helper said {what}', {what: frame.kind}),
+    what:
+      typeof what === 'string'
+        ? what.slice(0, 500)
+        : t('unexpected response from the peer helper: {what}', {what: frame.kind}),
   });
 }
 

@@ -139,7 +139,7 @@ export class Reads {
   async one(command: ReadCommand, signal: AbortSignal): Promise<Output> {
     const [result] = await this.all([command], signal);
     if (result === undefined)
-      throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
+      throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a read command has no result'});
     if (result.kind === 'error') throw result.error;
     return result.output;
   }
@@ -192,11 +192,13 @@ export class Reads {
     return new HpchaError({
       code: 'timeout',
       where: this.#link.host,
-      what: t('{name} has been hanging for {seconds} s; it is not asked again until it ends', {
+      what: t('{name} has been hanging for {seconds} s and will not be run again until it exits', {
         name: command.argv.join(' ').slice(0, 200),
         seconds: age,
       }),
-      hint: t('a command that cannot even be killed usually waits for a dead mount or disk: look for state D in ps'),
+      hint: t(
+        'a command that cannot be killed is usually blocked on a hung mount or disk; check ps for processes in state D',
+      ),
     });
   }
 
@@ -236,7 +238,7 @@ export class Reads {
   ): Promise<Output> {
     const result = await answer;
     if (result === undefined)
-      throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a look without a result'});
+      throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a read command has no result'});
     if (result.kind === 'error') throw result.error;
     if (result.kind === 'no-perl') {
       this.#hasPerl = false;

@@ -109,15 +109,15 @@ export class RedisClient {
       return new HpchaError({
         code: 'auth',
         where,
-        what: t('{address} does not let {user} in: {tried}', {address: this.#name(), user: 'us', tried: message}),
-        hint: t('is redis.password the one that the server was set up with?'),
+        what: t('{name} rejected the login: {why}', {name: this.#name(), why: message}),
+        hint: t('check that redis.password matches the password configured on the server'),
       });
     }
     if (error instanceof Error && error.name === 'ReplyError') {
       return new HpchaError({
         code: 'command',
         where,
-        what: t('{name} answered: {said}', {name: this.#name(), said: message}),
+        what: t('{name} returned an error: {said}', {name: this.#name(), said: message}),
       });
     }
     return lostError(where, `${this.#name()}: ${message}`);
@@ -236,5 +236,9 @@ export function assertReadingRedis(command: readonly [string, ...string[]], wher
   const rule = reading[name.toUpperCase()];
   if (rule === 'any' || rule?.includes((sub ?? '').toUpperCase()) === true) return;
   const shown = Array.isArray(rule) ? `${name} ${sub ?? ''}` : name;
-  throw new HpchaError({code: 'refused', where, what: `a reader does not send ${shown.trim()} to Redis`});
+  throw new HpchaError({
+    code: 'refused',
+    where,
+    what: `${shown.trim()} is not allowed on a read-only Redis connection`,
+  });
 }

@@ -73,7 +73,11 @@ export async function readRootFiles(
   if (output.exitCode !== 0) throw readFailure(output, names, where);
   const files = output.truncated ? null : parseFiles(output.stdout, names.length);
   if (files !== null) return files;
-  throw new HpchaError({code: 'parse', where, what: t('{path}: the answer is cut off', {path: names.join(', ')})});
+  throw new HpchaError({
+    code: 'parse',
+    where,
+    what: t('{path}: the content was truncated in transfer', {path: names.join(', ')}),
+  });
 }
 
 /** null when it is not whole: the connection broke, or a file changed while it was read. */
@@ -103,8 +107,8 @@ function readFailure(output: RawOutput, paths: readonly string[], where: string)
   const code = output.exitCode === 124 ? 'timeout' : 'command';
   const named = cleanBytes(output.stdout).trim();
   const reasons: Readonly<Record<number, string>> = {
-    [scriptCodes.noFile]: `${named} is no regular file`,
-    [scriptCodes.tooLong]: `${named} is longer than ${outputLimitBytes / 1024} KiB, which no file that we manage is`,
+    [scriptCodes.noFile]: `${named} is not a regular file`,
+    [scriptCodes.tooLong]: `${named} is larger than ${outputLimitBytes / 1024} KiB, the limit for a managed file`,
     124: `${paths.join(', ')} could not be read in time`,
   };
   const what =
@@ -153,17 +157,17 @@ export async function writeRootFiles(
   if (output.exitCode === 0) return;
   const printed = lastOutput(cleanBytes(output.stderr));
   const otherwise = printed === '' ? `exit ${output.exitCode}` : printed;
-  const why = output.exitCode === scriptCodes.cutOff ? 'only a part of the content arrived' : otherwise;
+  const why = output.exitCode === scriptCodes.cutOff ? 'only part of the content arrived' : otherwise;
   throw new HpchaError({
     code: output.exitCode === 124 ? 'timeout' : 'command',
     where,
-    what: t('{path} not written: {why}', {path: files.map(({path}) => path).join(', '), why}),
+    what: t('{path} could not be written: {why}', {path: files.map(({path}) => path).join(', '), why}),
     ...diskHint(printed),
   });
 }
 
 function diskHint(output: string): {hint?: Text} {
-  return /No space left/i.test(output) ? {hint: t('the disk is full: df -h and df -i on that host')} : {};
+  return /No space left/i.test(output) ? {hint: t('the disk is full; check df -h and df -i on that host')} : {};
 }
 
 /** Lines that are no UTF-8 (a comment in CP949) keep each high byte as a lone surrogate, which no text has: written back, they are as they were. */

@@ -96,12 +96,12 @@ export class RootRights {
     return new HpchaError({
       code: 'auth',
       where: this.#link.host,
-      what: t('sudo does not let {user} run {command}: {said}', {
+      what: t('sudo does not allow {user} to run {command}: {said}', {
         user: this.#link.user,
         command: argv.join(' ').slice(0, 200),
         said: output,
       }),
-      hint: t('add it to the sudoers file of the account'),
+      hint: t('add the command to the sudoers rules for this account'),
     });
   }
 
@@ -130,7 +130,9 @@ export class RootRights {
     throw new HpchaError({
       code: 'auth',
       where: this.#link.host,
-      what: t('sudo did not ask for the password it wanted before: {command} was not run', {command: argv[0]}),
+      what: t('sudo no longer prompts for the password that it required earlier, so {command} was not run', {
+        command: argv[0],
+      }),
     });
   }
 
@@ -138,8 +140,7 @@ export class RootRights {
   async #passwordFor(signal: AbortSignal): Promise<Secret> {
     this.#password ??= this.#acquire();
     const {host} = this.#link;
-    const onTimeout = (): HpchaError =>
-      timeoutError(host, t('the answer to the question for the password of sudo'), questionMs);
+    const onTimeout = (): HpchaError => timeoutError(host, t('waiting for the sudo password'), questionMs);
     return waitFor({signal, timeoutMs: questionMs, where: host, onTimeout}, this.#password);
   }
 
@@ -156,8 +157,8 @@ export class RootRights {
       throw new HpchaError({
         code: 'auth',
         where: host,
-        what: t('sudo did not accept the password of {user} that is right on another host', {user}),
-        hint: t('give the account the same password everywhere, or allow sudo without one'),
+        what: t('sudo rejected the password for {user}, although another host accepted it', {user}),
+        hint: t('set the same password for this account on all hosts, or allow passwordless sudo'),
       });
     });
     acquired.catch((error: unknown) => {
@@ -178,8 +179,11 @@ export class RootRights {
       throw new HpchaError({
         code: 'auth',
         where: host,
-        what: t('{user} may not become root: sudo has no rule for that account', {user}),
-        hint: t('as root there: usermod -aG sudo {user} (RHEL: wheel), or set ssh.user to an account that may', {user}),
+        what: t('{user} cannot become root: the account is not in the sudoers file', {user}),
+        hint: t(
+          'as root on that host, run usermod -aG sudo {user} (RHEL: wheel), or set ssh.user to an account with sudo privileges',
+          {user},
+        ),
       });
     }
     // sudo checks the password before it says that an account may not run this one.
@@ -262,35 +266,35 @@ export class SudoPasswords {
     throw new HpchaError({
       code: 'auth',
       where,
-      what: t('sudo did not accept the password of {user} {count} times', {user, count: tries}),
-      hint: t('start again and type it anew'),
+      what: t('sudo rejected the password for {user} {count} times', {user, count: tries}),
+      hint: t('run the command again and re-enter the password'),
     });
   }
 
   async #askOnce(user: string, where: string, round: number): Promise<Secret> {
-    const hint = t('start this in a terminal, or allow it without one: {rule} in /etc/sudoers.d/hpcha', {
+    const hint = t('run this in a terminal, or allow passwordless sudo: add {rule} to /etc/sudoers.d/hpcha', {
       rule: `${user} ALL=(ALL:ALL) NOPASSWD: ALL`,
     });
     if (this.#ask === undefined) {
       throw new HpchaError({
         code: 'auth',
         where,
-        what: t('sudo wants the password of {user}, and there is nobody to ask', {user}),
+        what: t('sudo requires the password for {user}, but there is no terminal to prompt on', {user}),
         hint,
       });
     }
     try {
       return await this.#ask(
         round === 1
-          ? t('sudo password of {user}: ', {user})
-          : t('Not accepted, again: sudo password of {user}: ', {user}),
+          ? t('sudo password for {user}: ', {user})
+          : t('Incorrect password. sudo password for {user}: ', {user}),
         round === 1,
       );
     } catch (error) {
       throw new HpchaError({
         code: 'auth',
         where,
-        what: t('no sudo password of {user} was given: {why}', {user, why: messageOf(error)}),
+        what: t('no sudo password was entered for {user}: {why}', {user, why: messageOf(error)}),
         hint,
       });
     }

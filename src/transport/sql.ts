@@ -40,7 +40,7 @@ export class SqlClient {
     this.#link = link;
     this.#login = login;
     this.#redact = redact;
-    this.#warm = new WarmConnection(link.host, 'the SQL server', (signal) => this.#open(signal));
+    this.#warm = new WarmConnection(link.host, 'MariaDB', (signal) => this.#open(signal));
   }
 
   /**
@@ -89,7 +89,7 @@ export class SqlClient {
   }
 
   #step(signal: AbortSignal, act: (done: (error: QueryError | null) => void) => void): Promise<void> {
-    const onTimeout = (): HpchaError => timeoutError(this.#link.host, t('logging in to the SQL server'), loginMs);
+    const onTimeout = (): HpchaError => timeoutError(this.#link.host, t('logging in to MariaDB'), loginMs);
     return bounded<void>({signal, timeoutMs: loginMs, where: this.#link.host, onTimeout}, (resolve, reject) => {
       act((error) => (error === null ? resolve() : reject(this.#failure(error))));
       return () => undefined;
@@ -100,14 +100,14 @@ export class SqlClient {
     const where = this.#link.host;
     const message = this.#redact(messageOf(error));
     if (error.errno === 1045 || error.errno === 1698) {
-      return new HpchaError({code: 'auth', where, what: t('the SQL server does not let us in: {why}', {why: message})});
+      return new HpchaError({code: 'auth', where, what: t('MariaDB rejected the login: {why}', {why: message})});
     }
     // The message alone: the driver's error object carries the whole statement, which may hold a password.
     if (error.errno !== undefined && error.sqlState !== undefined) {
       return new HpchaError({
         code: 'command',
         where,
-        what: t('the SQL server answered {code} ({name}): {what}', {
+        what: t('MariaDB error {code} ({name}): {what}', {
           code: error.errno,
           name: cleanText(error.sqlState),
           what: message,
@@ -170,19 +170,23 @@ const forbidden =
 export function assertReadingSql(sql: string, where: string): void {
   const why = objection(sql);
   if (why === undefined) return;
-  throw new HpchaError({code: 'refused', where, what: `a reader does not send this: ${why}: ${sql.slice(0, 120)}`});
+  throw new HpchaError({
+    code: 'refused',
+    where,
+    what: `not allowed on a read-only SQL connection: ${why}: ${sql.slice(0, 120)}`,
+  });
 }
 
 function objection(sql: string): string | undefined {
   const bare = withoutQuoted(sql);
   if (bare === undefined) return 'a quote is not closed';
   if (/;\s*\S/.test(bare)) return 'more than one statement';
-  if (/--|#|\/\*/.test(bare)) return 'it holds a comment';
+  if (/--|#|\/\*/.test(bare)) return 'it contains a comment';
   const first = /^[\s(]*([a-z]+)\b/i.exec(bare)?.[1]?.toLowerCase();
   if (!readingKeywords.some((word) => word === first)) return 'it does not begin with SELECT or SHOW';
   if (/:=/.test(bare)) return 'it assigns a variable';
   const found = forbidden.exec(bare)?.[0];
-  return found === undefined ? undefined : `it says ${found}`;
+  return found === undefined ? undefined : `it contains ${found}`;
 }
 
 /** The statement with every quoted text emptied; undefined when a quote stays open. Backslashes escape as the server's default has it. */
@@ -225,7 +229,7 @@ export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
   const start = text.lastIndexOf('<resultset');
   if (start < 0) return [];
   if (!text.slice(start).includes('</resultset>')) {
-    throw new HpchaError({code: 'parse', where, what: t('the answer of the mariadb client is cut off')});
+    throw new HpchaError({code: 'parse', where, what: t('the output of the mariadb client is truncated')});
   }
   return [...text.slice(start).matchAll(/<row>(.*?)<\/row>/gs)].map(([, row = '']) => parseRow(row));
 }

@@ -30,32 +30,35 @@ export type ConnectTarget = {
 const tcpFailures: Readonly<Record<string, {readonly what: PhraseId; readonly hint: Text}>> = {
   ECONNREFUSED: {
     what: '{name} refused the connection',
-    hint: t('the machine answers but no sshd listens there: systemctl status ssh on its console'),
+    hint: t('the host is up but sshd is not listening; run systemctl status ssh on the server console'),
   },
   EHOSTUNREACH: {
-    what: '{name} cannot be reached (no route to host)',
-    hint: t('is it powered on and on this network? ping it from its neighbour'),
+    what: '{name} is unreachable (no route to host)',
+    hint: t('check power and network, and ping the host from another host on its subnet'),
   },
   ENETUNREACH: {
-    what: '{name} cannot be reached (no route to that network)',
-    hint: t('check the routes of this machine: ip route get'),
+    what: '{name} is unreachable (network is unreachable)',
+    hint: t('check the routing on the local host with ip route get'),
   },
-  ETIMEDOUT: {what: '{name} did not answer', hint: t('it is powered off, cut off, or a firewall drops the packets')},
+  ETIMEDOUT: {
+    what: '{name} did not respond (connection timed out)',
+    hint: t('check whether the host is powered off, disconnected or blocked by a firewall'),
+  },
   ECONNRESET: {
     what: '{name} reset the connection before login',
-    hint: t('sshd is overloaded (MaxStartups), or a firewall cuts in'),
+    hint: t('check whether sshd is overloaded (MaxStartups) or a firewall resets the connection'),
   },
   EPIPE: {
     what: '{name} closed the connection before login',
-    hint: t('sshd is overloaded (MaxStartups), or a firewall cuts in'),
+    hint: t('check whether sshd is overloaded (MaxStartups) or a firewall resets the connection'),
   },
   ENOTFOUND: {
-    what: '{name} is a name that nothing resolves',
-    hint: t('write its address, or give it a HostName in ~/.ssh/config'),
+    what: 'could not resolve the host name of {name}',
+    hint: t('use the IP address, or add a HostName entry to ~/.ssh/config'),
   },
   EAI_AGAIN: {
-    what: '{name} is a name that cannot be resolved now',
-    hint: t('write its address, or check the name servers'),
+    what: 'temporary failure in name resolution for {name}',
+    hint: t('use the IP address, or check the DNS servers'),
   },
 };
 
@@ -64,19 +67,19 @@ export function connectTimeout(target: ConnectTarget, stage: ConnectStage, ms: n
   const name = `${target.address}:${target.port}`;
   const words: Readonly<Record<ConnectStage, readonly [Text, Text]>> = {
     tcp: [
-      t('{place} did not answer within {seconds} s', {place: name, seconds: inSeconds(ms)}),
-      t('it is powered off, cut off, or a firewall drops the packets'),
+      t('{place} did not respond within {seconds} s', {place: name, seconds: inSeconds(ms)}),
+      t('check whether the host is powered off, disconnected or blocked by a firewall'),
     ],
     banner: [
-      t('{place} accepts connections but sshd says nothing (no banner within {seconds} s)', {
+      t('{place} accepts connections, but sshd sent no banner within {seconds} s', {
         place: name,
         seconds: inSeconds(ms),
       }),
-      t('sshd is stopped or the machine is overloaded: look at its console; sessions that are open may still work'),
+      t('sshd may be hung or the host overloaded; check the server console. Open SSH sessions may still work'),
     ],
     handshake: [
       t('{place} did not finish the key exchange within {seconds} s', {place: name, seconds: inSeconds(ms)}),
-      t('the machine or the network is overloaded'),
+      t('check the load on the host and on the network'),
     ],
     login: [
       t('{place} did not finish the login of {user} within {seconds} s', {
@@ -84,7 +87,7 @@ export function connectTimeout(target: ConnectTarget, stage: ConnectStage, ms: n
         user: target.user,
         seconds: inSeconds(ms),
       }),
-      t('sshd may wait for PAM, DNS (UseDNS) or a full disk'),
+      t('check whether sshd is waiting for PAM or DNS (UseDNS), or the disk is full'),
     ],
   };
   const [what, hint] = words[stage];
@@ -107,12 +110,12 @@ export function connectFailure(target: ConnectTarget, stage: ConnectStage, throw
   const closed =
     stage === 'banner'
       ? t('{name} closed the connection before login', {name})
-      : t('{place} ended the connection ({why})', {place: name, why: messageOf(thrown)});
+      : t('{place} closed the connection ({why})', {place: name, why: messageOf(thrown)});
   return new HpchaError({
     code: 'unreachable',
     where: target.host,
     what: closed,
-    hint: t('look at its sshd: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)'),
+    hint: t('check the sshd log on that host: journalctl -u ssh (MaxStartups, DenyUsers, algorithms)'),
   });
 }
 
@@ -124,17 +127,19 @@ export function authFailure(target: ConnectTarget, identities: Identities, {note
   const copy = `ssh-copy-id ${target.port === 22 ? '' : `-p ${target.port} `}${target.user}@${target.address}`;
   if (identities.methods.some(({type}) => type === 'password')) return passwordFailure(target, taken, copy);
   const tried =
-    identities.tried.length === 0 ? t('nothing to try') : t('tried {keys}', {keys: identities.tried.join(', ')});
+    identities.tried.length === 0
+      ? t('no SSH key is available')
+      : t('tried {keys}', {keys: identities.tried.join(', ')});
   return new HpchaError({
     code: 'auth',
     where: target.host,
-    what: t('{address} does not let {user} in: {tried}', {
+    what: t('permission denied for {user}@{address}: {tried}', {
       address: target.address,
       user: target.user,
       tried: joinTexts([tried, ...identities.skipped, ...notes], '; '),
     }),
     hint: t(
-      'give it the key: {command}, or set ssh.identity_file; in a terminal, hpcha-tui setup does it for all machines',
+      'install your key ({command}) or set ssh.identity_file. In a terminal, hpcha-tui setup installs the key on all hosts',
       {command: copy},
     ),
   });
@@ -151,23 +156,23 @@ export function takesNoPassword(error: HpchaError): boolean {
 function passwordFailure(target: ConnectTarget, taken: readonly string[], copy: string): HpchaError {
   const {host: where, address, user} = target;
   if (taken.includes('password') || taken.includes('keyboard-interactive')) {
-    const hint = t('is {user} the right account (ssh.user), and may it log in there? Try: {command}', {
+    const hint = t('check that {user} is the right account (ssh.user) and is allowed to log in: {command}', {
       user,
       command: `ssh ${user}@${address}`,
     });
     return new HpchaError({
       code: 'auth',
       where,
-      what: t('{address} does not accept the password of {user}', {address, user}),
+      what: t('{address} rejected the password for {user}', {address, user}),
       hint,
     });
   }
   return new HpchaError({
     code: 'auth',
     where,
-    what: t('{address} lets nobody in by password (PasswordAuthentication no)', {address}),
+    what: t('{address} does not allow password login (PasswordAuthentication no)', {address}),
     hint: t(
-      'bring the key there from a machine that can log in: {command}, or on its console into ~/.ssh/authorized_keys',
+      'install the key from a host that can log in ({command}), or add it to ~/.ssh/authorized_keys on the server console',
       {command: copy},
     ),
     cause: noPasswords,
@@ -317,7 +322,7 @@ class Attempt {
       if (this.#isNote(error)) this.#notes.push(messageOf(error));
       else reject(this.#failure(error));
     });
-    client.on('close', () => reject(this.#failure(new Error('closed by the other side'))));
+    client.on('close', () => reject(this.#failure(new Error('closed by the remote host'))));
     client.once('ready', () => {
       client.setNoDelay(true);
       resolve(client);

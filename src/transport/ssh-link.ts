@@ -113,7 +113,7 @@ export class SshSession {
     };
     client.removeAllListeners('error').removeAllListeners('close');
     client.on('error', (error) => lose(describeLoss(error)));
-    client.on('close', () => lose(t('the other side closed it')));
+    client.on('close', () => lose(t('closed by the remote host')));
     this.#state = {kind: 'up', live};
     this.#failures = 0;
     return live;
@@ -132,8 +132,8 @@ export class SshSession {
     const left = inSeconds(Math.max(100, until - performance.now()));
     const hint =
       error.hint === undefined
-        ? t('tried again in {seconds} s', {seconds: left})
-        : t('{hint} (tried again in {seconds} s)', {hint: error.hint, seconds: left});
+        ? t('retrying in {seconds} s', {seconds: left})
+        : t('{hint} (retrying in {seconds} s)', {hint: error.hint, seconds: left});
     return new HpchaError({code: error.code, where: error.where, what: error.what, hint, cause: error.cause});
   }
 
@@ -141,7 +141,7 @@ export class SshSession {
     return new HpchaError({
       code: 'cancelled',
       where: this.settings.host,
-      what: t('the connection was closed by this program'),
+      what: t('the connection was closed by hpcha-tui'),
     });
   }
 }
@@ -163,7 +163,7 @@ function hangUp(client: Client): Promise<void> {
 
 function describeLoss(error: Error): Text {
   if (isHpchaError(error)) return error.what;
-  return error.message === 'Keepalive timeout' ? t('the host stopped answering') : messageOf(error);
+  return error.message === 'Keepalive timeout' ? t('the host stopped responding') : messageOf(error);
 }
 
 // Keeps the number of commands that run at once over one connection below sshd's MaxSessions (10 by default), first come first served.
@@ -217,7 +217,7 @@ export class ChannelSlots {
     return new HpchaError({
       code: 'timeout',
       where: this.#where,
-      what: t('{count} commands are running on this host already; none ended within {time}', {
+      what: t('{count} commands are already running on this host, and none finished within {time}', {
         count: maxChannels,
         time: seconds(ms),
       }),
@@ -307,10 +307,10 @@ function forwardFailure(host: string, target: StreamTarget, error: Error & {reas
     return new HpchaError({
       code: 'auth',
       where: host,
-      what: t('sshd does not forward to {where}', {where: name}),
-      hint: t('allow it: AllowTcpForwarding local and AllowStreamLocalForwarding local in sshd_config'),
+      what: t('sshd refuses to forward to {where}', {where: name}),
+      hint: t('set AllowTcpForwarding local and AllowStreamLocalForwarding local in sshd_config'),
     });
   }
   if (error.reason === undefined) return lostError(host, messageOf(error));
-  return new HpchaError({code: 'missing', where: host, what: t('nothing listens on {name}', {name})});
+  return new HpchaError({code: 'missing', where: host, what: t('nothing is listening on {name}', {name})});
 }

@@ -55,7 +55,9 @@ export class SshRoutes {
       throw new HpchaError({
         code: 'config',
         where: settings.host,
-        what: t('more than {count} jump hosts in a row: does one go through itself?', {count: longestChain}),
+        what: t('the chain of jump hosts is longer than {count}; check ssh.jump and ProxyJump for a loop', {
+          count: longestChain,
+        }),
       });
     }
     const via = this.#via(settings, ssh, depth);
@@ -102,13 +104,11 @@ async function openThrough(jump: SshSession, target: SshSettings, signal: AbortS
   const onTimeout = (): HpchaError =>
     timeoutError(
       where,
-      t('{jump} opening {target}', {jump: jump.settings.host, target: `${target.address}:${target.port}`}),
+      t('connecting from {jump} to {target}', {jump: jump.settings.host, target: `${target.address}:${target.port}`}),
       openStreamMs,
     );
   return bounded<Duplex>({signal, timeoutMs: openStreamMs, where, onTimeout}, (resolve, reject) => {
-    const stopListening = live.onLost((error) =>
-      reject(lostError(where, t('the jump host: {why}', {why: error.what}))),
-    );
+    const stopListening = live.onLost((error) => reject(lostError(where, t('jump host: {why}', {why: error.what}))));
     try {
       live.client.forwardOut('127.0.0.1', 0, target.address, target.port, (error, channel) => {
         stopListening();
@@ -117,7 +117,7 @@ async function openThrough(jump: SshSession, target: SshSettings, signal: AbortS
       });
     } catch (error) {
       stopListening();
-      reject(lostError(where, t('the jump host: {why}', {why: messageOf(error)})));
+      reject(lostError(where, t('jump host: {why}', {why: messageOf(error)})));
     }
     return stopListening;
   });
@@ -132,7 +132,7 @@ function throughFailure(jump: SshSession, target: SshSettings, error: Error): Hp
       address: `${target.address}:${target.port}`,
       why: messageOf(error),
     }),
-    hint: t('try it there: {command}', {
+    hint: t('test the connection from the jump host: {command}', {
       command: `ssh ${jump.settings.user}@${jump.settings.address} nc -zv ${target.address} ${target.port}`,
     }),
   });

@@ -80,7 +80,7 @@ export function parseJumps(text: string | undefined): readonly JumpSpec[] {
       throw new HpchaError({
         code: 'config',
         where: 'ssh.jump',
-        what: t('"{given}" is no [user@]host[:port]', {given: part}),
+        what: t('"{given}" is not in the form [user@]host[:port]', {given: part}),
       });
     }
     const [, user, , port] = match;
@@ -201,7 +201,7 @@ export function readSshConfig(path: string, home: string): SshConfigFile {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: t('cannot be understood: {why}', {why: messageOf(error)}),
+      what: t('cannot be parsed: {why}', {why: messageOf(error)}),
       cause: error,
     });
   }
@@ -219,7 +219,7 @@ function readWithIncludes(path: string, home: string, depth: number): string {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: t('more than {count} levels of Include', {count: maxDepth}),
+      what: t('Include is nested more than {count} levels deep', {count: maxDepth}),
     });
   const lines: string[] = [];
   let block = 'Host *';

@@ -41,7 +41,7 @@ export class WarmConnection<C> {
     return bounded<T>({signal, timeoutMs: timeoutMs + 1000, where: this.#where, onTimeout}, (resolve, reject) => {
       const timer = setTimeout(() => {
         fail(onTimeout());
-        this.#drop(live, t('another question hung'));
+        this.#drop(live, t('another query timed out'));
       }, timeoutMs);
       const settled = (): void => {
         clearTimeout(timer);
@@ -69,7 +69,7 @@ export class WarmConnection<C> {
     this.#open = undefined;
     this.#closing.abort();
     open?.then(
-      (live) => this.#drop(live, t('closed by this program')),
+      (live) => this.#drop(live, t('closed by hpcha-tui')),
       () => undefined,
     );
   }
@@ -94,7 +94,7 @@ export class WarmConnection<C> {
 
   #watch(opened: OpenedClient<C>): Live<C> {
     const live: Live<C> = {...opened, broken: false, pending: new Set()};
-    const lose = (): void => this.#drop(live, t('the server closed it'));
+    const lose = (): void => this.#drop(live, t('closed by the server'));
     // An ssh channel says `end` when the server hangs up and `close` only after we have closed our side as well.
     opened.stream.on('end', lose).on('close', lose);
     if (opened.stream.readableEnded || opened.stream.destroyed) lose();

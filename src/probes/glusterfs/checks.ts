@@ -33,21 +33,21 @@ export const glusterChecks: CheckGroup = {
   'gluster-peers-connected': async (context, args, signal) => {
     const {peers} = parsePool(await xml(context, ['pool', 'list'], signal), context.host);
     const connected = peers.filter((peer) => peer.connected).length;
-    const saw = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'away'}`).join(', ');
-    return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || t('no other member'));
+    const saw = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'disconnected'}`).join(', ');
+    return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || t('no peers in the pool'));
   },
 
   /** volume */
   'gluster-volume-started': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(t('there is no volume {volume}', {volume: textArg(args, 'volume')}));
+    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
     return holds(volume.started, `${volume.name} is ${volume.started ? 'started' : 'not started'}`);
   },
 
   /** volume, replica, bricks (`host:/path`) */
   'gluster-volume-shape': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(t('there is no volume {volume}', {volume: textArg(args, 'volume')}));
+    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
     const same = [...volume.bricks].sort().join(' ') === [...listArg(args, 'bricks')].sort().join(' ');
     const saw = `${volume.type}, replica ${volume.replicaCount}: ${volume.bricks.join(' ')}`;
     return holds(same && volume.replicaCount === numberArg(args, 'replica'), saw);
@@ -70,7 +70,7 @@ export const glusterChecks: CheckGroup = {
   'gluster-brick-spare': async (context, args, signal) => {
     const host = textArg(args, 'leaving');
     const {exitCode} = await inspect({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
-    if (exitCode === 1) return yes(t('no brick runs on {host}', {host}));
+    if (exitCode === 1) return yes(t('no brick process is running on {host}', {host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
@@ -79,7 +79,7 @@ export const glusterChecks: CheckGroup = {
     const path = textArg(args, 'path');
     const found = await presenceOf(context, path, signal);
     if (found === 'absent' || found === 'blank')
-      return yes(t('{path} waits for replace-brick --host {host}', {path, host: context.host}));
+      return yes(t('{path} is missing or empty; run replace-brick --host {host}', {path, host: context.host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
@@ -94,18 +94,19 @@ export const glusterChecks: CheckGroup = {
       return output.exitCode === 0 ? output.stdout.trim() : '';
     };
     const own = await mountOf(context.host);
-    if (own === '') return unknown(t('{host} does not tell on which disk {path} lies', {host: context.host, path}));
-    if (own !== '/') return yes(`${path} lies on ${own}`);
+    if (own === '')
+      return unknown(t('cannot determine the filesystem of {path} on {host}', {host: context.host, path}));
+    if (own !== '/') return yes(`${path} is on ${own}`);
     const others = await Promise.all(listArg(args, 'others').map(async (host) => ({host, mount: await mountOf(host)})));
     const unresponsive = others.filter(({mount}) => mount === '').map(({host}) => host);
     if (others.some(({mount}) => mount === '/'))
-      return yes(t("{path} lies on the system's disk, as on others", {path}));
+      return yes(t('{path} is on the root filesystem, as on another controller', {path}));
     if (unresponsive.length > 0)
-      return unknown(t('no word from {hosts} on which disk {path} lies', {hosts: unresponsive.join(', '), path}));
+      return unknown(t('cannot determine the filesystem of {path} on {host}', {host: unresponsive.join(', '), path}));
     const there = others.map(({host, mount}) => `${host}: ${mount}`).join(', ');
     return no(
       t(
-        "{path} would lie on the system's disk of {host}, and elsewhere it does not ({others}): mount its disk first, then run this again",
+        '{path} would be on the root filesystem of {host}, but the other controllers use a separate disk ({others}). Mount the brick disk, then run this again',
         {path, host: context.host, others: there},
       ),
     );
@@ -120,12 +121,15 @@ export const glusterChecks: CheckGroup = {
     const found = await presenceOf(context, path, signal);
     const {host} = context;
     if (found === 'used') return yes(t('{path} is a brick', {path}));
-    if (found === 'absent') return yes(t('{path} is not there, so nothing is started on it', {path}));
-    if (found === 'idle') return yes(t('glusterd does not run on {host}, so nothing is started there', {host}));
-    if (found !== 'blank') return unknown(t('{host} does not tell what {path} is', {host, path}));
-    const wayOut = `Mount its disk; if the disk is new: replace-brick --host ${host}`;
-    const others = `To start other bricks before that, stop glusterd on ${host} and run heal-gluster`;
-    return no(`${path} on ${host} is empty, and a forced start would take it for a full copy. ${wayOut}. ${others}.`);
+    if (found === 'absent') return yes(t('{path} does not exist, so no brick will start on it', {path}));
+    if (found === 'idle') return yes(t('glusterd is not running on {host}, so no brick will start there', {host}));
+    if (found !== 'blank') return unknown(t('cannot inspect {path} on {host}', {host, path}));
+    return no(
+      t(
+        '{path} on {host} is empty, and a forced start would treat it as a complete replica. Mount its disk. If the disk is new, run replace-brick --host {host}. To start the other bricks first, stop glusterd on {host} and run heal-gluster.',
+        {path, host},
+      ),
+    );
   },
 
   /** path, volume: no volume has ever used the directory, and nothing lies in it. */
@@ -139,7 +143,7 @@ export const glusterChecks: CheckGroup = {
     if (output.exitCode !== 0 && !/No such file/.test(output.stderr))
       return unknown(output.stderr.trim().slice(0, 200));
     const found = output.stdout.trim();
-    return found === '' ? yes(`${path} is empty`) : no(`${path} holds ${found}`);
+    return found === '' ? yes(`${path} is empty`) : no(`${path} contains ${found}`);
   },
 };
 
@@ -152,12 +156,12 @@ function nothingToHeal(context: CheckContext, volume: string, signal: AbortSigna
     const words = ['volume', 'heal', volume, 'info', 'summary'];
     const bricks = [...parseHealSummary(await xml(context, words, signal), context.host)];
     const unresponsive = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);
-    if (unresponsive.length > 0) return unknown(t('no count from {hosts}', {hosts: unresponsive.join(', ')}));
+    if (unresponsive.length > 0) return unknown(t('no heal count from {hosts}', {hosts: unresponsive.join(', ')}));
     const pending = bricks.reduce((sum, [, each]) => sum + (each.pending ?? 0), 0);
     const split = bricks.reduce((sum, [, each]) => sum + (each.splitBrain ?? 0), 0);
     return holds(
       bricks.length > 0 && pending === 0 && split === 0,
-      t('{pending} to heal, {split} in split brain', {pending, split}),
+      t('{pending} entries pending heal, {split} in split-brain', {pending, split}),
     );
   });
 }

@@ -38,11 +38,16 @@ function tree(text: string, where: string, what: string): XmlNode {
   if (!text.trimStart().startsWith('<'))
     throw new HpchaError({code: 'command', where, what: `${what}: ${oneLine(text)}`});
   if (!text.includes('</cliOutput>'))
-    throw new HpchaError({code: 'parse', where, what: t('{command}: not XML', {command: what})});
+    throw new HpchaError({code: 'parse', where, what: t('{command}: the output is not valid XML', {command: what})});
   try {
     return toNode(parser.parse(text));
   } catch (cause) {
-    throw new HpchaError({code: 'parse', where, what: t('{command}: not XML', {command: what}), cause});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('{command}: the output is not valid XML', {command: what}),
+      cause,
+    });
   }
 }
 

@@ -21,7 +21,7 @@ export async function inspect(
     throw new HpchaError({
       code: 'parse',
       where: context.host,
-      what: t('{command} said more than can be read', {command: argv.slice(0, 3).join(' ')}),
+      what: t('the output of {command} exceeds the size limit', {command: argv.slice(0, 3).join(' ')}),
     });
   }
   return output;
@@ -34,7 +34,7 @@ async function unitState(context: CheckContext, unit: string, signal: AbortSigna
   throw new HpchaError({
     code: 'command',
     where: context.host,
-    what: t('systemctl does not tell the state of {unit}', {unit}),
+    what: t('systemctl reported no state for {unit}', {unit}),
   });
 }
 
@@ -77,7 +77,7 @@ export const hostChecks: CheckGroup = {
     const output = await inspect(context, ['test', '-e', path], signal);
     return holds(
       output.exitCode === 0,
-      output.exitCode === 0 ? t('{path} is there', {path}) : t('{path} is not there', {path}),
+      output.exitCode === 0 ? t('{path} exists', {path}) : t('{path} does not exist', {path}),
     );
   },
 
@@ -91,7 +91,7 @@ export const hostChecks: CheckGroup = {
       signal,
     );
     const age = Number.parseInt(output.stdout, 10);
-    if (output.exitCode !== 0 || Number.isNaN(age)) return no(t('{path} is not there', {path}));
+    if (output.exitCode !== 0 || Number.isNaN(age)) return no(t('{path} does not exist', {path}));
     return holds(age <= within, t('{path} is {seconds} s old', {path, seconds: age}));
   },
 
@@ -100,7 +100,7 @@ export const hostChecks: CheckGroup = {
     const port = numberArg(args, 'port');
     const output = await inspect(context, ['ss', '-Hltn', `sport = :${port}`], signal);
     const open = output.exitCode === 0 && output.stdout.trim() !== '';
-    return holds(open, open ? t('port {port} is open', {port}) : t('nothing listens on port {port}', {port}));
+    return holds(open, open ? t('port {port} is open', {port}) : t('nothing is listening on port {port}', {port}));
   },
 
   /** path, fstype. From the kernel's table: never touches the mount, which may hang. */
@@ -123,8 +123,8 @@ export const hostChecks: CheckGroup = {
     return holds(
       loaded,
       loaded
-        ? t('table inet hpcha is loaded')
-        : t('no table inet hpcha: {output}', {output: output.stderr.trim().slice(0, 200)}),
+        ? t('nftables table inet hpcha is loaded')
+        : t('nftables table inet hpcha is not loaded: {output}', {output: output.stderr.trim().slice(0, 200)}),
     );
   },
 };

@@ -127,7 +127,7 @@ export function parseHostFiles(text: string, where: string): HostFileFacts {
   const firstLine = (file: string): string => {
     const line = files.get(file)?.[0];
     if (line === undefined)
-      throw new HpchaError({code: 'parse', where, what: t('{file} was not in the answer', {file})});
+      throw new HpchaError({code: 'parse', where, what: t('{file} is missing from the output', {file})});
     return line.trim();
   };
   return {
@@ -193,7 +193,7 @@ function numberOf(text: string | undefined, what: string, where: string): number
     throw new HpchaError({
       code: 'parse',
       where,
-      what: t('{name} has no number: {said}', {name: what, said: text ?? 'nothing'}),
+      what: t('{name} is not a number: {said}', {name: what, said: text ?? 'nothing'}),
     });
   }
   return value;

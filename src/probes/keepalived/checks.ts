@@ -23,7 +23,7 @@ async function owners(context: CheckContext, args: Args, signal: AbortSignal): P
   const seen = await Promise.all(
     listArg(args, 'hosts').map(async (host) => {
       const output = await context.inspector(host).inspect(argv, {timeoutMs: 5000}, signal);
-      if (output.exitCode !== 0) throw new Error(`${host} does not tell its addresses: ${output.stderr.trim()}`);
+      if (output.exitCode !== 0) throw new Error(`${host} did not list its addresses: ${output.stderr.trim()}`);
       return output.stdout.trim() === '' ? [] : [host];
     }),
   );
@@ -42,7 +42,9 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
   const found = await owners(context, args, signal);
   return holds(
     found.length === 1 && found[0] === textArg(args, 'owner'),
-    found.length === 0 ? t('nobody holds it') : `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} it`,
+    found.length === 0
+      ? t('no controller holds the VIP')
+      : `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} the VIP`,
   );
 }
 
@@ -57,7 +59,10 @@ async function stays(context: CheckContext, args: Args, signal: AbortSignal): Pr
       return {...seen, saw: t('sample {sample} of {count}: {saw}', {sample, count: wanted, saw: seen.saw})};
     if (sample < wanted) await pause(betweenSamplesMs, signal);
   }
-  return holds(true, t('{host} alone holds it, {count} times in a row', {host: textArg(args, 'owner'), count: wanted}));
+  return holds(
+    true,
+    t('only {host} holds the VIP in {count} consecutive samples', {host: textArg(args, 'owner'), count: wanted}),
+  );
 }
 
 /** The address is on no interface here. */
@@ -75,10 +80,15 @@ async function neighbour(context: CheckContext, args: Args, signal: AbortSignal)
   ]);
   const believed = parseNeighbour(entry.stdout, vip, context.host).neighbourMac;
   const {mac} = parseAddresses(addresses.stdout, {vip, own: vip}, owner);
-  if (believed === null) return no(t('{host} has no neighbour entry for {vip}', {host: context.host, vip}));
+  if (believed === null) return no(t('{host} has no ARP entry for {vip}', {host: context.host, vip}));
   return holds(
     believed === mac,
-    t('{host} sends to {believed}, {owner} has {mac}', {host: context.host, believed, owner, mac: mac ?? 'no MAC'}),
+    t('the ARP entry on {host} is {believed}; the MAC address of {owner} is {mac}', {
+      host: context.host,
+      believed,
+      owner,
+      mac: mac ?? 'no MAC',
+    }),
   );
 }
 
@@ -100,8 +110,8 @@ async function notForeign(context: CheckContext, args: Args, signal: AbortSignal
   return holds(
     !foreign,
     foreign
-      ? t('{vip} answers though no controller holds it: another machine has it', {vip})
-      : t('{vip} is free', {vip}),
+      ? t('{vip} responds to ping although no controller holds it: another host is using this address', {vip})
+      : t('{vip} is not in use', {vip}),
   );
 }
 
@@ -132,7 +142,7 @@ async function answers(context: CheckContext, args: Args, signal: AbortSignal): 
   const output = await context.inspector(context.host).inspect(argv, {timeoutMs: 5000}, signal);
   return holds(
     output.exitCode === 0,
-    `${vip} ${output.exitCode === 0 ? 'answers' : 'does not answer'} ${context.host}`,
+    `${vip} ${output.exitCode === 0 ? 'responds' : 'does not respond'} to ping from ${context.host}`,
   );
 }
 

@@ -155,7 +155,7 @@ function parseJson<T>(text: string, schema: z.ZodType<T>, command: string, where
     throw new HpchaError({
       code: 'parse',
       where,
-      what: t('{command} wrote no such JSON: {said}', {command, said: text.slice(0, 120)}),
+      what: t('{command} did not print the expected JSON: {said}', {command, said: text.slice(0, 120)}),
       cause,
     });
   }
@@ -277,7 +277,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
     const now = Math.round(Number(must(clock, where).stdout.trim()) * 1000);
-    if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date told no time')});
+    if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date did not print a valid time')});
     const files = await withIncludes(
       reader,
       wholeText(conf) ?? '',
@@ -315,7 +315,7 @@ function outputOf(result: ReadResult): Output {
 }
 
 function must(output: Output | undefined, where: string): Output {
-  if (output === undefined) throw new HpchaError({code: 'bug', where, what: 'a look was not answered'});
+  if (output === undefined) throw new HpchaError({code: 'bug', where, what: 'readAll returned too few results'});
   return output;
 }
 
@@ -325,7 +325,7 @@ function unitOf(text: string, reader: HostReader): KeepalivedFacts['unit'] {
     throw new HpchaError({
       code: 'parse',
       where: reader.host,
-      what: t('systemctl left out {unit}', {unit: 'keepalived'}),
+      what: t('systemctl reported no state for {unit}', {unit: 'keepalived'}),
     });
   return unit;
 }

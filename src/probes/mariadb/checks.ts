@@ -84,7 +84,7 @@ export const galeraChecks: CheckGroup = {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
     const isNew = uuid !== '' && uuid !== zeroUuid && uuid !== textArg(args, 'old');
-    return holds(isNew, t('its history is {uuid}', {uuid: uuid.slice(0, 8) || '?'}));
+    return holds(isNew, t('the state UUID is {uuid}', {uuid: uuid.slice(0, 8) || '?'}));
   },
 
   /** as: a controller; both are in the same component of the same history. */
@@ -104,7 +104,7 @@ export const galeraChecks: CheckGroup = {
   /** No server process, no state transfer, and systemd does not hold it for running. */
   'galera-at-rest': async (context, _args, signal) => {
     const processes = await inspect(context, galeraProcessesCommand().argv, signal);
-    if (processes.exitCode === 0) return no(`runs: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
+    if (processes.exitCode === 0) return no(`still running: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
     if (processes.exitCode !== 1) return unknown(t('the process table cannot be read'));
     const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', '--', 'mariadb.service'] as const;
     const state = (await inspect(context, argv, signal)).stdout.trim();
@@ -114,19 +114,19 @@ export const galeraChecks: CheckGroup = {
   /** Nothing of a database, or only what a package makes: no history, no databases of its own. */
   'galera-fresh': async (context, _args, signal) => {
     const {grastate, databases} = await files(context, signal);
-    if (grastate === 'malformed') return no(t('grastate.dat cannot be read as one'));
+    if (grastate === 'malformed') return no(t('grastate.dat is malformed'));
     if (grastate !== null && grastate.uuid !== zeroUuid)
-      return no(t('it belongs to the history {uuid}', {uuid: grastate.uuid}));
-    return databases.length === 0 ? yes(t('no data of its own')) : no(`databases: ${databases.join(', ')}`);
+      return no(t('the data belongs to the cluster with state UUID {uuid}', {uuid: grastate.uuid}));
+    return databases.length === 0 ? yes(t('no user databases')) : no(`databases: ${databases.join(', ')}`);
   },
 
   /** A join overwrites the data directory: only what came from a cluster, or nothing, may lie there. */
   'galera-no-foreign-data': async (context, _args, signal) => {
     const {grastate, databases} = await files(context, signal);
-    if (grastate !== null) return yes(t('it has been in a cluster'));
+    if (grastate !== null) return yes(t('grastate.dat exists, so the data came from a Galera cluster'));
     return databases.length === 0
-      ? yes(t('no data of its own'))
-      : no(t('databases of its own: {names}', {names: databases.join(', ')}));
+      ? yes(t('no user databases'))
+      : no(t('existing user databases: {names}', {names: databases.join(', ')}));
   },
 
   /** A recovery has told how far it came, and nothing has touched the data since. */
@@ -135,7 +135,7 @@ export const galeraChecks: CheckGroup = {
   /** grastate.dat lets Galera bootstrap from here: the flag, and a history. */
   'galera-safe-flag': async (context, _args, signal) => {
     const {grastate} = await files(context, signal);
-    if (grastate === null || grastate === 'malformed') return no(t('there is no readable grastate.dat'));
+    if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid;
     return holds(safe, `${grastate.uuid.slice(0, 8)}, safe_to_bootstrap ${grastate.safeToBootstrap === true ? 1 : 0}`);
   },
@@ -143,7 +143,7 @@ export const galeraChecks: CheckGroup = {
   /** Its own record says that it left last, at a known position. */
   'galera-safe-to-bootstrap': async (context, _args, signal) => {
     const {grastate} = await files(context, signal);
-    if (grastate === null || grastate === 'malformed') return no(t('there is no readable grastate.dat'));
+    if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid && grastate.seqno >= 0n;
     return holds(safe, `seqno ${grastate.seqno}, safe_to_bootstrap ${grastate.safeToBootstrap === true ? 1 : 0}`);
   },
@@ -155,7 +155,7 @@ async function recorded(context: CheckContext, signal: AbortSignal): Promise<Che
     inspect(context, galeraRecordTimesCommand().argv, signal),
   ]);
   const {recovered} = parseGaleraRecords(records.stdout, times.stdout);
-  if (recovered === null) return no(t('no position was recorded'));
+  if (recovered === null) return no(t('no recovered seqno was recorded'));
   // A failed recovery is evidence too: the action says what follows from it.
   return yes(recovered.kind === 'error' ? recovered.why : `${recovered.uuid.slice(0, 8)} at ${recovered.seqno}`);
 }

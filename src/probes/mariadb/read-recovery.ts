@@ -46,7 +46,7 @@ function recoveredOf(line: string | null, at: ReadonlyMap<string, number>): Gale
   if (failed !== null) return {kind: 'error', why: failed[1] ?? ''};
   const position = /^([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) (-?\d+)$/i.exec(line);
   if (position?.[1] === undefined || position[2] === undefined)
-    return {kind: 'error', why: `its record reads "${line}"`};
+    return {kind: 'error', why: `unexpected recovery record "${line}"`};
   return {kind: 'position', uuid: position[1].toLowerCase(), seqno: BigInt(position[2])};
 }
 

@@ -59,7 +59,12 @@ async function settled(context: CheckContext, args: Args, signal: AbortSignal): 
   const patience = args['patience'];
   const uptime = Number(facts['uptime_in_seconds'] ?? '0');
   if (!state.settled && typeof patience === 'number' && uptime >= patience) {
-    return yes(t('{saw}; left to the sentinels after {seconds} s', {saw: state.saw, seconds: uptime}));
+    return yes(
+      t('{saw}; still unsettled after {seconds} s, so the sentinels will choose the master', {
+        saw: state.saw,
+        seconds: uptime,
+      }),
+    );
   }
   return holds(state.settled, state.saw);
 }
@@ -111,7 +116,7 @@ async function replicaLevel(context: CheckContext, args: Args, signal: AbortSign
   const line = Object.entries(facts).find(
     ([key, value]) => /^slave\d+$/.test(key) && value.includes(`ip=${address},`),
   )?.[1];
-  if (line === undefined) return no(t('{address} is no replica of this master', {address}));
+  if (line === undefined) return no(t('{address} is not a replica of this master', {address}));
   const offset = /offset=(\d+)/.exec(line)?.[1];
   return holds(
     offset === facts['master_repl_offset'],
@@ -125,7 +130,7 @@ async function sentinelNames(context: CheckContext, args: Args, signal: AbortSig
   const {ip} = parsePairs(reply, context.host);
   return holds(
     ip === textArg(args, 'address'),
-    t('the sentinel of {host} names {master}', {host: context.host, master: ip ?? 'nobody'}),
+    t('the sentinel on {host} reports master {master}', {host: context.host, master: ip ?? '?'}),
   );
 }
 
@@ -138,7 +143,7 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
   const found = replicas.find(({ip}) => ip === textArg(args, 'address'))?.['slave-priority'];
   return holds(
     found === String(numberArg(args, 'priority')),
-    t('the sentinel of {host} has priority {priority}', {host: context.host, priority: found ?? '?'}),
+    t('the sentinel on {host} reports replica priority {priority}', {host: context.host, priority: found ?? '?'}),
   );
 }
 
@@ -146,7 +151,7 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
 async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const file = textArg(args, 'file');
-  if ((await inspector.readFile(file, signal)) !== null) return yes(t('{path} is there', {path: file}));
+  if ((await inspector.readFile(file, signal)) !== null) return yes(t('{path} exists', {path: file}));
   const directory = textArg(args, 'directory');
   const found = await inspector.inspect(
     [
@@ -174,7 +179,7 @@ async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal
   const names = found.stdout.split('\n').filter((line) => line !== '');
   return holds(
     names.length === 0,
-    names.length === 0 ? t('no data yet') : t('data of another installation: {names}', {names: names.join(' ')}),
+    names.length === 0 ? t('no data yet') : t('data from another installation: {names}', {names: names.join(' ')}),
   );
 }
 
@@ -216,7 +221,7 @@ async function clusterHealthy(context: CheckContext, args: Args, signal: AbortSi
   const bare = known.filter(({slots, id}) => slots > 0 && !known.some(({masterId}) => masterId === id));
   const saw =
     `state ${facts['cluster_state'] ?? '?'}, slots ${facts['cluster_slots_ok'] ?? '?'}, ${known.length} of ${wanted} nodes, ` +
-    `${bare.length} masters without a replica, ${beside.length} replicas beside their master`;
+    `${bare.length} masters without a replica, ${beside.length} replicas on the same host as their master`;
   const healthy = facts['cluster_state'] === 'ok' && facts['cluster_slots_ok'] === '16384';
   return holds(healthy && known.length === wanted && bare.length === 0 && beside.length === 0, saw);
 }

@@ -139,7 +139,7 @@ function clusterFinding(view: SentinelView, given: Statement & Pick<Finding, 'le
 
 function evidenceOf(view: SentinelView): NonNullable<Finding['evidence']> {
   const sentinels = view.opinions.map(
-    (opinion) => `${opinion.from.host}: sentinel says ${opinion.address} ${opinion.flags.join(',')}`,
+    (opinion) => `${opinion.from.host}: sentinel reports ${opinion.address} ${opinion.flags.join(',')}`,
   );
   const roles = view.hosts
     .filter((host) => roleOf(host) !== null)

@@ -79,7 +79,7 @@ export function parseInfo(reply: RedisReply, where: string): Readonly<Record<str
       return at <= 0 ? [] : [[line.slice(0, at), line.slice(at + 1)]];
     }),
   );
-  if (Object.keys(info).length === 0) throw notAnAnswer(where, 'INFO without a single line');
+  if (Object.keys(info).length === 0) throw notAnAnswer(where, 'INFO is empty');
   // Up to 6.0 a replica that never had a link counts from 1970.
   const uptime = info['uptime_in_seconds'] ?? '';
   return uptime !== '' && Number(info['master_link_down_since_seconds']) > Number(uptime) + 1e9
@@ -89,7 +89,7 @@ export function parseInfo(reply: RedisReply, where: string): Readonly<Record<str
 
 /** `[key, value, key, value …]`, as CONFIG GET and SENTINEL MASTER answer. RESP3's maps arrive in the same shape. */
 export function parsePairs(reply: RedisReply, where: string): Readonly<Record<string, string>> {
-  if (!Array.isArray(reply) || reply.length % 2 !== 0) throw notAnAnswer(where, 'a map that is no list of pairs');
+  if (!Array.isArray(reply) || reply.length % 2 !== 0) throw notAnAnswer(where, 'expected a list of key-value pairs');
   const words: readonly RedisReply[] = reply;
   const pairs: [string, string][] = [];
   for (let index = 0; index < words.length; index += 2) {
@@ -100,13 +100,13 @@ export function parsePairs(reply: RedisReply, where: string): Readonly<Record<st
 
 /** SENTINEL SENTINELS and SENTINEL REPLICAS: a list of maps; an empty list is an answer. */
 export function parseSentinelPeers(reply: RedisReply, where: string): readonly SentinelPeerFacts[] {
-  if (!Array.isArray(reply)) throw notAnAnswer(where, 'a list of peers that is no list');
+  if (!Array.isArray(reply)) throw notAnAnswer(where, 'expected a list of peers');
   const entries: readonly RedisReply[] = reply;
   return entries.map((entry) => {
     const pairs = parsePairs(entry, where);
     const {ip, port, flags} = pairs;
     if (ip === undefined || port === undefined || flags === undefined) {
-      throw notAnAnswer(where, 'a peer without address or flags');
+      throw notAnAnswer(where, 'a peer has no address or no flags');
     }
     // Without a run id it never answered since it was written down, as after a failover; its ping then counts from that moment.
     const ping = pairs['runid'] === '' ? undefined : pairs['last-ok-ping-reply'];
@@ -124,7 +124,7 @@ export function parseClusterNodes(reply: RedisReply, where: string): readonly Re
   const lines = textOf(reply, where)
     .split(/\r?\n/)
     .filter((line) => line.trim() !== '');
-  if (lines.length === 0) throw notAnAnswer(where, 'CLUSTER NODES without a single node');
+  if (lines.length === 0) throw notAnAnswer(where, 'CLUSTER NODES is empty');
   return lines.map((line) => parseClusterNode(line, where));
 }
 
@@ -132,7 +132,7 @@ function parseClusterNode(line: string, where: string): RedisClusterNodeFacts {
   const [id, address, flags, master, , , epoch, linkState, ...slotWords] = line.trim().split(' ');
   const endpoint = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
   if (id === undefined || endpoint === null || flags === undefined || linkState === undefined) {
-    throw notAnAnswer(where, `a line of CLUSTER NODES that is none: ${line.slice(0, 80)}`);
+    throw notAnAnswer(where, `malformed CLUSTER NODES line: ${line.slice(0, 80)}`);
   }
   // `[93-<-id]` and `[77->-id]` are slots on the move; they are not owned on account of that word.
   const owned = slotWords.filter((word) => /^\d+(-\d+)?$/.test(word));
@@ -157,16 +157,16 @@ function slotCount(range: string): number {
 function textOf(reply: RedisReply, where: string): string {
   if (typeof reply === 'string') return reply;
   if (typeof reply === 'number') return String(reply);
-  throw notAnAnswer(where, 'an answer that is no text');
+  throw notAnAnswer(where, 'expected a string');
 }
 
 function integer(text: string, where: string): number {
-  if (!/^-?\d+$/.test(text)) throw notAnAnswer(where, `${text.slice(0, 40)} where a number belongs`);
+  if (!/^-?\d+$/.test(text)) throw notAnAnswer(where, `expected a number, got ${text.slice(0, 40)}`);
   return Number(text);
 }
 
 function notAnAnswer(where: string, what: Text): HpchaError {
-  return new HpchaError({code: 'parse', where, what: t('Redis answered {what}', {what})});
+  return new HpchaError({code: 'parse', where, what: t('unexpected response from Redis: {what}', {what})});
 }
 
 /** A healthy instance answers in a millisecond; one that is stopped, swapping or forking must not hold up the rest, login included. */
@@ -257,7 +257,8 @@ async function readClusterMode(
 
 function unitOf(units: ReadonlyMap<string, UnitFacts>, name: string, reader: HostReader): UnitFacts {
   const unit = units.get(name);
-  if (unit === undefined) throw new HpchaError({code: 'bug', where: reader.host, what: `nobody asked for ${name}`});
+  if (unit === undefined)
+    throw new HpchaError({code: 'bug', where: reader.host, what: `the unit ${name} was not queried`});
   return unit;
 }
 
@@ -355,7 +356,7 @@ function errorOf(answer: Answer<unknown>): Text | null {
 function asker(reader: HostReader, port: number, signal: AbortSignal): Ask {
   return async (query, parse) => {
     const limit = new AbortController();
-    const what = t('Redis on port {port} did not answer within {seconds} s', {port, seconds: queryTimeoutMs / 1000});
+    const what = t('Redis on port {port} did not respond within {seconds} s', {port, seconds: queryTimeoutMs / 1000});
     const timer = setTimeout(
       () => limit.abort(new HpchaError({code: 'timeout', where: reader.host, what})),
       queryTimeoutMs,

@@ -36,12 +36,16 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
     inspector.readFile(textArg(args, 'file'), signal),
     inspector.readFile('/etc/hpcha/secrets/munge', signal),
   ]);
-  if (used === null) return unknown(t('{path} is not there', {path: textArg(args, 'file')}));
+  if (used === null) return unknown(t('{path} does not exist', {path: textArg(args, 'file')}));
   const same = retained !== null && retained.content.trim() === used.content.trim();
-  const advice = 'copy it to the new machine by hand: install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
+  const installCommand = 'install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
   return holds(
     same,
-    same ? t('the key in use is the one kept here') : t('the key in use was made by somebody else; {advice}', {advice}),
+    same
+      ? t('the munge key in use matches the stored key')
+      : t('the munge key in use was not created by hpcha-tui. Copy it to the new host manually: {command}', {
+          command: installCommand,
+        }),
   );
 }
 
@@ -57,7 +61,7 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
     [sacctmgr, '--noheader', '--parsable2', 'show', 'cluster', 'format=cluster'],
     signal,
   );
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting answers') : textOf(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting responds') : textOf(output));
 }
 
 /** This controller answers a ping, whether it is in control or stands by. */
@@ -73,21 +77,21 @@ async function slurmctldAnswers(context: CheckContext, args: Args, signal: Abort
   );
   const output = await inspect(context, argv, signal);
   const ping = parsePing(output.stdout, context.host).find((each) => each.host === host);
-  if (ping === undefined) return no(t('scontrol ping does not name {host}', {host}));
+  if (ping === undefined) return no(t('scontrol ping does not list {host}', {host}));
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);
 }
 
 /** Some controller is in control: it answers what a standby refuses to answer. */
 async function inControl(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%D'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('slurmctld answers for the cluster') : textOf(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('an active slurmctld responds') : textOf(output));
 }
 
 /** path, index: the newest heartbeat was written by that controller (0 is the first SlurmctldHost). */
 async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', textArg(args, 'path')], signal);
   const index = output.stdout.trim();
-  if (output.exitCode !== 0 || index === '') return unknown(textOf(output) || t('no heartbeat can be read'));
+  if (output.exitCode !== 0 || index === '') return unknown(textOf(output) || t('the heartbeat file cannot be read'));
   return holds(index === textArg(args, 'index'), t('the heartbeat is written by controller {index}', {index}));
 }
 
@@ -110,7 +114,7 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
   const rest = bad.length > named.length ? ` and ${bad.length - named.length} more` : '';
   return holds(
     bad.length === 0,
-    bad.length === 0 ? t('{count} nodes take jobs', {count: wanted.length}) : `${named.join(', ')}${rest}`,
+    bad.length === 0 ? t('{count} nodes are up', {count: wanted.length}) : `${named.join(', ')}${rest}`,
   );
 }
 
@@ -132,7 +136,7 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
   const word = wanted ? 'does not see' : 'still sees';
   return holds(
     wrong.length === 0,
-    wrong.length === 0 ? `${job}: as it should be` : `${wrong.join(', ')} ${word} ${job}`,
+    wrong.length === 0 ? `${job}: as expected on every host` : `${wrong.join(', ')} ${word} ${job}`,
   );
 }
 

@@ -202,7 +202,7 @@ function judgeAnswer(view: SlurmView, cluster: SlurmClusterFacts | null): readon
       where: 'cluster',
       service: 'slurm',
       params: {queue: cluster.dbdQueue ?? '?'},
-      evidence: {command: 'sacctmgr show cluster', raw: [`${cluster.askedOf}: no answer`, ...raw].join('\n')},
+      evidence: {command: 'sacctmgr show cluster', raw: [`${cluster.askedOf}: no response`, ...raw].join('\n')},
     },
   ];
 }

@@ -16,10 +16,10 @@ export const slurmLeaseChecks: CheckGroup = {
   /** roles: the supervisor has one of them, and nothing keeps it from serving. */
   async 'slurm-supervisor-is'(context, args, signal) {
     const {supervisor} = await readLease(context, signal);
-    if (supervisor === null) return no(t('the supervisor of slurmctld publishes no status'));
+    if (supervisor === null) return no(t('the slurmctld supervisor publishes no status'));
     if (supervisor.problem !== null) return no(supervisor.problem.detail);
     const {role} = supervisor;
-    return holds(listArg(args, 'roles').includes(role), t('the supervisor of slurmctld is {role}', {role}));
+    return holds(listArg(args, 'roles').includes(role), t('the slurmctld supervisor is {role}', {role}));
   },
 
   /** The host votes in etcd, and its replica of the state is complete. */

@@ -81,7 +81,7 @@ function groupsOf(
   throw new HpchaError({
     code: 'parse',
     where,
-    what: t('sinfo wrote a line that is no group of nodes: {line}', {line: unread[0] ?? ''}),
+    what: t('cannot parse this line of sinfo output: {line}', {line: unread[0] ?? ''}),
   });
 }
 
@@ -134,7 +134,11 @@ export function parseLoad(text: string, where: string): Pick<SlurmClusterFacts, 
   const pending = numberAfter(text, /^[ \t]*Jobs pending:\s+(\d+)/m);
   const running = numberAfter(text, /^[ \t]*Jobs running:\s+(\d+)/m);
   if (pending === null || running === null) {
-    throw new HpchaError({code: 'parse', where, what: t('sdiag counted no jobs: {said}', {said: text.slice(0, 120)})});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('the sdiag output has no job counts: {said}', {said: text.slice(0, 120)}),
+    });
   }
   return {jobsByState: {pending, running}, dbdQueue: numberAfter(text, /^[ \t]*DBD Agent queue size:\s+(\d+)/m)};
 }
@@ -179,7 +183,7 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
       throw new HpchaError({
         code: 'parse',
         where: reader.host,
-        what: t('{command} was cut off', {command: commands[0].name}),
+        what: t('the output of {command} is truncated', {command: commands[0].name}),
       });
     return {
       askedOf: reader.host,
@@ -209,11 +213,15 @@ function isMissing(result: ReadResult | undefined): boolean {
 
 function textOf(result: ReadResult | undefined, command: ReadCommand, where: string): string {
   if (result === undefined)
-    throw new HpchaError({code: 'bug', where, what: t('{command} was not asked', {command: command.name})});
+    throw new HpchaError({code: 'bug', where, what: t('{command} was not run', {command: command.name})});
   if (result.kind === 'error') throw result.error;
   const {stdout, truncated} = result.output;
   if (truncated || (stdout !== '' && !stdout.endsWith('\n')))
-    throw new HpchaError({code: 'parse', where, what: t('{command} was cut off', {command: command.name})});
+    throw new HpchaError({
+      code: 'parse',
+      where,
+      what: t('the output of {command} is truncated', {command: command.name}),
+    });
   return result.output.stdout;
 }
 

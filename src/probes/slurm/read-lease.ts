@@ -44,7 +44,7 @@ const storeSchema = z.object({
 export function parseLeaseStatus(text: string, where: string): SlurmLeaseFacts {
   const files = linesByFile(text);
   const unreadable = (path: string, cause?: unknown): HpchaError =>
-    new HpchaError({code: 'parse', where, what: t('{path} has an unexpected content', {path}), cause});
+    new HpchaError({code: 'parse', where, what: t('{path} has unexpected content', {path}), cause});
   const now = Number.parseFloat(files.get('/proc/uptime')?.[0] ?? '');
   if (!Number.isFinite(now)) throw unreadable('/proc/uptime');
 

@@ -61,7 +61,7 @@ export function parsePing(
     throw new HpchaError({
       code: 'parse',
       where,
-      what: t('scontrol ping named no controller: {said}', {said: text.slice(0, 200)}),
+      what: t('scontrol ping listed no controller: {said}', {said: text.slice(0, 200)}),
     });
   }
   return pings;
@@ -77,7 +77,7 @@ export function parseHeartbeat(text: string, now: number, where: string): NonNul
       what: t('the heartbeat file has {count} of 16 bytes', {count: text.trim() === '' ? 0 : bytes.length}),
     });
   }
-  if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date told no time')});
+  if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date did not print a valid time')});
   const writtenAt = Number(BigInt(`0x${bytes.slice(0, 8).join('')}`));
   const index = Number(BigInt(`0x${bytes.slice(8).join('')}`));
   return {index, writtenAt, ageSeconds: Math.round((now - writtenAt) * 10) / 10, digest: bytes.join('')};
@@ -210,7 +210,7 @@ async function answersOf(reader: HostReader, commands: readonly ReadCommand[], s
       throw new HpchaError({
         code: 'bug',
         where: reader.host,
-        what: t('{command} was not asked', {command: command.name}),
+        what: t('{command} was not run', {command: command.name}),
       });
     return result;
   };
@@ -242,7 +242,11 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
   const units = parseUnitShow(answers.must(slurmUnitsCommand).stdout, slurmUnits, reader.host);
   const [slurmctld, slurmdbd, munge] = slurmUnits.map((name) => units.get(name));
   if (slurmctld === undefined || slurmdbd === undefined || munge === undefined) {
-    throw new HpchaError({code: 'parse', where: reader.host, what: t('systemctl show left out a unit of Slurm')});
+    throw new HpchaError({
+      code: 'parse',
+      where: reader.host,
+      what: t('a Slurm unit is missing from the output of systemctl show'),
+    });
   }
   return {slurmctld, slurmdbd, munge};
 }
@@ -343,7 +347,7 @@ async function readHeartbeat(
   signal: AbortSignal,
 ): Promise<HeartbeatFacts> {
   if (state === null || !state.startsWith('/'))
-    return {heartbeat: null, heartbeatError: 'no StateSaveLocation is known'};
+    return {heartbeat: null, heartbeatError: 'StateSaveLocation is unknown'};
   let seen = await findHeartbeat(reader, state, signal);
   for (let round = 1; round < heartbeatReads && seen.again; round += 1) {
     await pause(betweenReadsMs, signal);
@@ -365,7 +369,7 @@ async function findHeartbeat(
 ): Promise<HeartbeatFacts & {readonly again: boolean}> {
   const [file, clock] = await reader.readAll([slurmHeartbeatCommand(state), slurmClockCommand], signal);
   if (file === undefined || clock === undefined) {
-    throw new HpchaError({code: 'bug', where: reader.host, what: 'two looks gave fewer answers'});
+    throw new HpchaError({code: 'bug', where: reader.host, what: 'readAll returned too few results'});
   }
   const failed = (error: Text | null, again: boolean) => ({heartbeat: null, heartbeatError: error, again});
   if (file.kind === 'error') return failed(file.error.what, false);

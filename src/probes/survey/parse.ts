@@ -42,7 +42,8 @@ export function parseAddresses(
   networkFiles: ReadonlyMap<number, string> = new Map(),
 ): SurveyFacts['interfaces'] {
   const links: unknown = parseJson(text, where);
-  if (!Array.isArray(links)) throw new HpchaError({code: 'parse', where, what: t('ip addr: not a list')});
+  if (!Array.isArray(links))
+    throw new HpchaError({code: 'parse', where, what: t('ip addr: the output is not a JSON array')});
   return links.flatMap((link: unknown) => {
     const name = field(link, 'ifname');
     if (typeof name !== 'string') return [];
@@ -75,7 +76,7 @@ function parseJson(text: string, where: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new HpchaError({code: 'parse', where, what: t('ip addr: not JSON'), cause});
+    throw new HpchaError({code: 'parse', where, what: t('ip addr: the output is not valid JSON'), cause});
   }
 }
 

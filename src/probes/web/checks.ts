@@ -21,9 +21,9 @@ export const webChecks: CheckGroup = {
     const unresponsive = wanted.flatMap(({name, port}) => {
       const answer = answers.get(`http://127.0.0.1:${port}/healthz`);
       if (answer?.http === 200 && words.has(name)) return [];
-      return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
+      return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no response')}`];
     });
-    return unresponsive.length === 0 ? yes(`${wanted.length} answer`) : no(unresponsive.join('; '));
+    return unresponsive.length === 0 ? yes(`${wanted.length} services respond`) : no(unresponsive.join('; '));
   },
 
   /** services: `name:path` each, through nginx at `address`. A path that leads to another service is no answer. */
@@ -39,20 +39,20 @@ export const webChecks: CheckGroup = {
     const words = parseHealthAnswer(stdout);
     const unresponsive = wanted.flatMap(({name, url}) => {
       const answer = answers.get(url);
-      if (answer?.http !== 200) return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no answer')}`];
-      return words.has(name) ? [] : [`${name}: something else answers at its path`];
+      if (answer?.http !== 200) return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no response')}`];
+      return words.has(name) ? [] : [`${name}: another service responds at its path`];
     });
     if (unresponsive.length > 0) return no(unresponsive.join('; '));
     const limping = [...words.values()]
       .filter(({status}) => status !== 'ok')
       .map(({service, status}) => `${service} ${status}`);
-    return yes([`${wanted.length} answer at ${address}`, ...limping].join(', '));
+    return yes([`${wanted.length} services respond at ${address}`, ...limping].join(', '));
   },
 
   'web-front-answers': async (context, _args, signal) => {
     const {stdout} = await context.inspector(context.host).inspect(webFrontArgv, {timeoutMs}, signal);
     const [answer] = parseAnswers(stdout).values();
-    return holds(answer?.http === 200, concat`nginx: ${answer?.http ?? answer?.error ?? t('no answer')}`);
+    return holds(answer?.http === 200, concat`nginx: ${answer?.http ?? answer?.error ?? t('no response')}`);
   },
 
   /** program, user: the user has a one-time password that was not used yet, in the word of the program itself. */
@@ -62,8 +62,7 @@ export const webChecks: CheckGroup = {
     const {exitCode, stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs: 30_000}, signal);
     const saw = stdout.trim().slice(-200);
     // Another exit code is the program's failure, which says nothing about the user.
-    if (exitCode !== 0 && exitCode !== 1)
-      return unknown(t('it could not be asked (exit code {code})', {code: exitCode}));
+    if (exitCode !== 0 && exitCode !== 1) return unknown(t('the query failed (exit code {code})', {code: exitCode}));
     return holds(exitCode === 0, saw);
   },
 
@@ -71,7 +70,7 @@ export const webChecks: CheckGroup = {
     const output = await context.inspector(context.host).inspect(['nginx', '-t', '-q'], {timeoutMs}, signal);
     return holds(
       output.exitCode === 0,
-      output.exitCode === 0 ? t('nginx accepts it') : output.stderr.trim().slice(-600),
+      output.exitCode === 0 ? t('the nginx configuration test passed') : output.stderr.trim().slice(-600),
     );
   },
 };

@@ -108,7 +108,7 @@ function judgeService(host: HostName, service: string, facts: WebServiceFacts): 
     return [finding('WebServiceDown', 'warning', host, {name: service, state: facts.unit.active}, 'start')];
   }
   if (facts.http === null) {
-    return [finding('WebServiceSilent', 'warning', host, {name: service, why: facts.error ?? t('it said nothing')})];
+    return [finding('WebServiceSilent', 'warning', host, {name: service, why: facts.error ?? t('empty response')})];
   }
   const failing = facts.failing.join(', ') || '?';
   if (facts.http !== 200 || facts.status === 'failed') {
@@ -121,7 +121,7 @@ function judgeService(host: HostName, service: string, facts: WebServiceFacts): 
 function judgeProxy(host: HostName, {proxy}: WebFacts): readonly Finding[] {
   if (!isRunning(proxy.unit)) return [finding('WebProxyDown', 'warning', host, {state: proxy.unit.active}, 'start')];
   if (proxy.http === 200) return [];
-  const why = proxy.error ?? t('it answered {status}', {status: proxy.http ?? 'nothing'});
+  const why = proxy.error ?? t('HTTP status {status}', {status: proxy.http ?? 'nothing'});
   return [finding('WebProxySilent', 'warning', host, {why})];
 }
 

@@ -91,7 +91,7 @@ export function parseAnswers(text: string): ReadonlyMap<string, Answer> {
     /^hpcha (\S+) (\d{3}) ([\d.]+) (\d*)$/gm,
   )) {
     const http = Number(status) === 0 ? null : Number(status);
-    const error = code === '' ? (http === null ? t('no answer') : null) : curlError(Number(code));
+    const error = code === '' ? (http === null ? t('no response') : null) : curlError(Number(code));
     found.set(address, {http, latencyMs: Math.round(Number(seconds) * 1000), error});
   }
   return found;
@@ -100,12 +100,12 @@ export function parseAnswers(text: string): ReadonlyMap<string, Answer> {
 function curlError(code: number): Text | null {
   const known: Readonly<Record<number, Text>> = {
     0: '',
-    7: t('nothing listens there'),
-    28: t('no answer within {seconds} s', {seconds: '3'}),
-    52: t('it closed the connection without an answer'),
-    56: t('it closed the connection'),
+    7: t('connection refused'),
+    28: t('no response within {seconds} s', {seconds: '3'}),
+    52: t('connection closed without a response'),
+    56: t('connection reset'),
   };
-  const text = known[code] ?? t('curl ended with {code}', {code});
+  const text = known[code] ?? t('curl exited with code {code}', {code});
   return text === '' ? null : text;
 }
 
@@ -220,7 +220,7 @@ function serviceFacts({name, port}: WebService, unit: UnitFacts, output: string)
     unit,
     http: answer?.http ?? null,
     latencyMs: answer?.http == null ? null : answer.latencyMs,
-    error: answer === undefined ? 'it was not asked' : answer.error,
+    error: answer === undefined ? 'curl reported no result for this URL' : answer.error,
     status: own?.status ?? null,
     version: own?.version ?? null,
     failing,
@@ -232,16 +232,16 @@ function frontFacts(output: string): Omit<WebFacts['proxy'], 'unit'> {
   return {
     http: answer?.http ?? null,
     latencyMs: answer?.http == null ? null : answer.latencyMs,
-    error: answer === undefined ? 'it was not asked' : answer.error,
+    error: answer === undefined ? 'curl reported no result for this URL' : answer.error,
   };
 }
 
 function textOf(result: ReadResult | undefined, where: string): string {
-  if (result === undefined) throw new HpchaError({code: 'bug', where, what: 'a look was not answered'});
+  if (result === undefined) throw new HpchaError({code: 'bug', where, what: 'readAll returned too few results'});
   if (result.kind === 'error') throw result.error;
   return result.output.stdout;
 }
 
 function missingUnit(name: string, where: string): never {
-  throw new HpchaError({code: 'parse', where, what: t('systemctl left out {unit}', {unit: name})});
+  throw new HpchaError({code: 'parse', where, what: t('systemctl reported no state for {unit}', {unit: name})});
 }
