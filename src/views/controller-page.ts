@@ -2,11 +2,13 @@
 
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
+import type {ServiceVerdict} from '../core/verdict.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {selectAge, wordKey} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {indexOfItem, listedFindings, matchesFilter} from '../state/lists.ts';
 import {readingItem} from '../state/reduce-pages.ts';
+import {displayedFactKeys} from '../text/console/hidden-facts.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {windowRows} from './kit/list.ts';
 import {cell, fitRow, type Row, ruleRow, span, spread} from './kit/row.ts';
@@ -110,7 +112,7 @@ function serviceLine(state: ConsoleState, style: Style, service: ServiceId, host
     row: (width, here) => {
       const lastWord = state.lastWords[wordKey(service, host)];
       const wide = Math.min(30, Math.floor(width * 0.4));
-      const facts: Row = factSpans(service, seen, style, width - 11 - wide);
+      const facts: Row = factSpans(service, state.judgement?.services[service], host, style, width - 11 - wide);
       const age = seen === undefined ? null : selectAge(seen, state.now);
       return [
         cell(service, 11, style, here ? 'strong' : 'plain'),
@@ -122,9 +124,18 @@ function serviceLine(state: ConsoleState, style: Style, service: ServiceId, host
 }
 
 /** The first facts of a cell, as many as fit as a whole. */
-function factSpans(service: ServiceId, seen: Parameters<typeof cellSpans>[0], style: Style, width: number): Row {
-  if (seen === undefined || seen.reading !== 'seen') return [];
-  const keys = new Set(Object.keys(seen.facts).filter((key) => seen.facts[key] !== null && seen.facts[key] !== ''));
+function factSpans(
+  service: ServiceId,
+  verdict: ServiceVerdict | undefined,
+  host: HostName,
+  style: Style,
+  width: number,
+): Row {
+  const seen = verdict?.controllers[host];
+  if (verdict === undefined || seen?.reading !== 'seen') return [];
+  const keys = new Set(
+    displayedFactKeys(seen.facts, verdict.facts).filter((key) => seen.facts[key] !== null && seen.facts[key] !== ''),
+  );
   const shown: string[] = [];
   let left = width;
   for (const {key, unit} of definitionsOf(service, keys).slice(1, 8)) {

@@ -1,8 +1,10 @@
-// Help, generated from the key table: first the keys of the page below, then those that work everywhere, then the rest.
+// The key help, generated from the command table. It starts with the keys of the page from which it was opened, then
+// lists the global keys that work on that page, and ends with the keys of the other pages.
 
 import {type Scope, scopes} from '../core/command.ts';
-import {type CommandEntry, commandTable} from '../keys/command-table.ts';
+import {type CommandEntry, commandsIn, commandTable} from '../keys/command-table.ts';
 import {keyName} from '../keys/key-press.ts';
+import {keyTextId} from '../keys/key-text.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {matchesFilter} from '../state/lists.ts';
 import {cell, type Row, span} from './kit/row.ts';
@@ -10,10 +12,12 @@ import type {Style} from './kit/style.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
 
 export function helpPage({state, style, size}: PageContext, layer: LayerOf<'help'>): Page {
-  const below = state.layers.at(-2)?.kind ?? 'overview';
-  const order: readonly Scope[] = [below, 'global', ...scopes.filter((scope) => scope !== below && scope !== 'global')];
+  const openScope = state.layers.at(-2)?.kind ?? 'overview';
+  const otherScopes = scopes.filter((scope) => scope !== openScope && scope !== 'global');
   const {filter} = layer.cursor;
-  const sections = order.map((scope) => sectionRows(scope, filter, style)).filter((rows) => rows.length > 0);
+  const sections = [openScope, 'global' as const, ...otherScopes]
+    .map((scope) => sectionRows(scope, sectionEntries(scope, openScope), filter, style))
+    .filter((rows) => rows.length > 0);
   return textPage(
     sections.flatMap((rows, index) => (index === 0 ? rows : [[], ...rows])),
     layer.cursor.line,
@@ -21,18 +25,24 @@ export function helpPage({state, style, size}: PageContext, layer: LayerOf<'help
   );
 }
 
-function sectionRows(scope: Scope, filter: string, style: Style): readonly Row[] {
+/** A global key is left out if the open page uses the same key for something else. */
+function sectionEntries(scope: Scope, openScope: Scope): readonly CommandEntry[] {
+  const candidates = scope === 'global' ? commandsIn(openScope) : commandTable;
+  return candidates.filter((entry) => entry.scopes.includes(scope));
+}
+
+function sectionRows(scope: Scope, entries: readonly CommandEntry[], filter: string, style: Style): readonly Row[] {
   const title = style.text(`help.scope.${scope}`);
-  const rows = commandTable
-    .filter((entry) => entry.scopes.includes(scope))
-    .map((entry) => entryRow(entry, style))
+  const rows = entries
+    .map((entry) => entryRow(entry, scope, style))
     .filter((row) => matchesFilter(filter, `${title} ${row.map(({text}) => text).join('')}`));
   return rows.length === 0 ? [] : [[span(` ${title}`, 'strong')], ...rows];
 }
 
-function entryRow(entry: CommandEntry, style: Style): Row {
+function entryRow(entry: CommandEntry, scope: Scope, style: Style): Row {
   const keys = entry.keys.map((key) => keyName(key, style.glyphs.name)).join('  ');
+  const description = style.text(keyTextId('help', entry.id, scope));
   const danger: Row =
     entry.danger === true ? [span(`  ${style.glyphs.level.warning} ${style.text('help.danger')}`, 'warning')] : [];
-  return [span('   '), cell(keys, 20, style, 'accent'), span(style.text(`help.${entry.id}`)), ...danger];
+  return [span('   '), cell(keys, 22, style, 'accent'), span(description), ...danger];
 }

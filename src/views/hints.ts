@@ -1,8 +1,10 @@
 // The bottom of the screen: the keys that work now, or the prompt with what is being typed.
 
+import type {Scope} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
 import {type CommandEntry, commandsIn} from '../keys/command-table.ts';
 import {keyName} from '../keys/key-press.ts';
+import {keyTextId} from '../keys/key-text.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer, PlanLayer} from '../state/layers.ts';
 import {findingsOnTop} from '../state/lists.ts';
@@ -21,8 +23,8 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
     .filter((entry) => entry.hint !== undefined && isUseful(entry, state))
     .sort((a, b) => (a.hint ?? 0) - (b.hint ?? 0));
   // Help and quit are always there; what is between them gives way from the right.
-  const last = entries.filter((entry) => (entry.hint ?? 0) >= 30).map((entry) => hint(entry, style));
-  const first = entries.filter((entry) => (entry.hint ?? 0) < 30).map((entry) => hint(entry, style));
+  const last = entries.filter((entry) => (entry.hint ?? 0) >= 30).map((entry) => hint(entry, scope, style));
+  const first = entries.filter((entry) => (entry.hint ?? 0) < 30).map((entry) => hint(entry, scope, style));
   let room = width - 1 - last.reduce((sum, row) => sum + rowWidth(row), 0);
   const shown: Row[] = [];
   for (const row of first) {
@@ -33,9 +35,9 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
   return [span(' '), ...shown.flat(), ...last.flat()];
 }
 
-function hint(entry: CommandEntry, style: Style): Row {
+function hint(entry: CommandEntry, scope: Scope, style: Style): Row {
   const key = entry.id === 'service-1' ? '1-7' : keyName(entry.keys[0] ?? '', style.glyphs.name);
-  return [span(key, 'strong'), span(` ${style.text(`hint.${entry.id}`)}  `, 'dim')];
+  return [span(key, 'strong'), span(` ${style.text(keyTextId('hint', entry.id, scope))}  `, 'dim')];
 }
 
 /** A hint that would do nothing here is noise. */

@@ -69,7 +69,7 @@ export function endEntries(run: RunView, style: Style, width: number): readonly 
 function factsOf(run: RunView, style: Style): readonly string[] {
   const account = badSteps(run).reduce(
     (text, {on, title, view}) => {
-      const how = view.state === 'unknown' ? t('it is not known how it ended') : t('failed');
+      const how = view.state === 'unknown' ? t('outcome unknown') : t('failed');
       return text.replace(style.read(concat`${on}: ${title}: ${how}: ${view.saw}`), () => '');
     },
     style.read(run.finished?.account ?? ''),

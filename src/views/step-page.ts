@@ -49,8 +49,8 @@ export function operationLine(operation: Operation): string {
       return `exec ${quoteArgv(operation.argv)}`;
     case 'verify':
       return operation.act.via === 'exec'
-        ? `prove by exec ${quoteArgv(operation.act.argv)}`
-        : `prove by redis ${operation.act.port}, ${operation.act.commands.length} commands`;
+        ? `verify by exec ${quoteArgv(operation.act.argv)}`
+        : `verify by redis ${operation.act.port}, ${operation.act.commands.length} commands`;
     case 'upload':
       return `upload ${operation.source} to ${operation.path}`;
     case 'program':
@@ -98,7 +98,7 @@ function drillText({injections, restore, ttlSeconds}: Extract<Operation, {kind: 
   const done = injections.map((each) =>
     each.via === 'power' ? `${each.on}: power off` : `${each.on}:\n${each.script}`,
   );
-  return [...done, restore === '' ? '' : `restore, by itself after ${ttlSeconds} s:\n${restore}`].join('\n').trim();
+  return [...done, restore === '' ? '' : `restore, automatically after ${ttlSeconds} s:\n${restore}`].join('\n').trim();
 }
 
 function redisWord(word: RedisWord): string {

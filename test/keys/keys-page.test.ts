@@ -1,9 +1,17 @@
-// The committed page of keys says what the key table says: nobody reads of a key that does something else.
+// The generated key reference is current, and lists each key binding once.
 
 import {readFileSync} from 'node:fs';
-import {expect, it} from 'vitest';
-import {keysPage, keysPagePath} from '../../scripts/keys-page.ts';
+import {describe, expect, it} from 'vitest';
+import {keysPage, keysPagePaths} from '../../scripts/keys-page.ts';
 
-it('docs/keys.md is what node scripts/keys-page.ts makes of the key table', () => {
-  expect(readFileSync(keysPagePath, 'utf8')).toBe(keysPage());
+describe.each(['en', 'ko'] as const)('the key reference in %s', (language) => {
+  it('equals the output of node scripts/keys-page.ts', () => {
+    expect(readFileSync(keysPagePaths[language], 'utf8')).toBe(keysPage(language));
+  });
+
+  it('repeats no row', () => {
+    const rows = keysPage(language).match(/^\| `.*/gm) ?? [];
+    expect(rows.length).toBeGreaterThan(0);
+    expect(rows).toEqual([...new Set(rows)]);
+  });
 });

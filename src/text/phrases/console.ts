@@ -4,6 +4,6 @@ import {definePhrases} from '../../core/message.ts';
 
 export const consolePhrases = definePhrases(() => ({
   failed: '실패',
-  'it is not known how it ended': '결과를 알 수 없음',
+  'outcome unknown': '결과 확인 불가',
   'do: {hint}': '조치: {hint}',
 }));

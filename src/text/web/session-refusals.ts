@@ -20,33 +20,36 @@ export const sessionRefusals = {
   },
   'session-ended': {
     status: 401,
-    what: {en: 'this session has been ended', ko: '이 세션은 종료되었습니다'},
+    what: {en: 'this session was signed out', ko: '이 세션은 종료되었습니다'},
     hint: {en: 'sign in again', ko: '다시 로그인하십시오'},
   },
   'password-change-required': {
     status: 403,
-    what: {en: 'the password has to be changed first', ko: '먼저 비밀번호를 변경해야 합니다'},
-    hint: {en: 'choose a password of your own', ko: '본인의 비밀번호를 새로 정하십시오'},
+    what: {en: 'you must change your password first', ko: '먼저 비밀번호를 변경해야 합니다'},
+    hint: {en: 'choose a new password', ko: '본인의 비밀번호를 새로 정하십시오'},
   },
   'role-insufficient': {
     status: 403,
-    what: {en: 'this needs the role {needed}; yours is {has}', ko: '{needed} 역할이 필요합니다(현재 역할: {has})'},
+    what: {
+      en: 'this requires the {needed} role; your role is {has}',
+      ko: '{needed} 역할이 필요합니다(현재 역할: {has})',
+    },
     hint: {en: 'ask an administrator for the role', ko: '관리자에게 역할을 요청하십시오'},
   },
   'no-unix-account': {
     status: 403,
-    what: {en: 'no Unix account is bound to {name}', ko: '{name} 사용자에게 연결된 Unix 계정이 없습니다'},
-    hint: {en: 'ask an administrator to bind one', ko: '관리자에게 계정 연결을 요청하십시오'},
+    what: {en: 'no Unix account is linked to {name}', ko: '{name} 사용자에게 연결된 Unix 계정이 없습니다'},
+    hint: {en: 'ask an administrator to link one', ko: '관리자에게 계정 연결을 요청하십시오'},
   },
   'csrf-missing': {
     status: 403,
-    what: {en: 'the request carries no valid CSRF token', ko: '요청에 올바른 CSRF 토큰이 없습니다'},
+    what: {en: 'the request has no valid CSRF token', ko: '요청에 올바른 CSRF 토큰이 없습니다'},
     hint: {en: 'reload the page', ko: '페이지를 새로 고치십시오'},
   },
   'account-changed': {
     status: 409,
     what: {
-      en: 'another user has signed in in this browser since, so nothing was done',
+      en: 'another user has signed in with this browser, so the request was not carried out',
       ko: '이 브라우저에 다른 사용자가 로그인하여 요청을 실행하지 않았습니다',
     },
     hint: {en: 'reload the page', ko: '페이지를 새로 고치십시오'},
@@ -54,19 +57,19 @@ export const sessionRefusals = {
   'origin-foreign': {
     status: 403,
     what: {en: 'the request comes from another site', ko: '다른 사이트에서 온 요청입니다'},
-    hint: {en: 'open this site by one of its own names', ko: '이 사이트의 정식 주소로 접속하십시오'},
+    hint: {en: 'open the portal by one of its configured host names', ko: '이 사이트의 정식 주소로 접속하십시오'},
   },
   'sessions-unknown': {
     status: 503,
     what: {
-      en: 'whether this session is still valid cannot be asked just now, so nothing is changed',
+      en: 'your session cannot be verified at the moment, so nothing was changed',
       ko: '세션이 아직 유효한지 지금 확인할 수 없어 아무것도 변경하지 않습니다',
     },
     hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'request-malformed': {
     status: 400,
-    what: {en: 'the request is not understood: {why}', ko: '요청을 이해할 수 없습니다: {why}'},
+    what: {en: 'malformed request: {why}', ko: '요청 형식이 올바르지 않습니다: {why}'},
   },
   'input-invalid': {
     status: 422,
@@ -74,7 +77,7 @@ export const sessionRefusals = {
   },
   'not-found': {
     status: 404,
-    what: {en: 'there is nothing here', ko: '찾을 수 없습니다'},
+    what: {en: 'not found', ko: '찾을 수 없습니다'},
   },
   'body-too-large': {
     status: 413,
@@ -87,20 +90,20 @@ export const sessionRefusals = {
   'too-many-requests': {
     status: 429,
     what: {
-      en: 'too many requests; again in {seconds} s',
+      en: 'too many requests; try again in {seconds} s',
       ko: '요청이 너무 많습니다. {seconds}초 뒤에 다시 시도하십시오',
     },
   },
   stopping: {
     status: 503,
     what: {en: 'this service is stopping', ko: '서비스가 중지되는 중입니다'},
-    hint: {en: 'try again: another controller answers', ko: '다시 시도하십시오. 다른 컨트롤러가 응답합니다'},
+    hint: {en: 'try again; another controller will respond', ko: '다시 시도하십시오. 다른 컨트롤러가 응답합니다'},
   },
   internal: {
     status: 500,
-    what: {en: 'the service failed; request {id}', ko: '서비스 오류입니다(요청 {id})'},
+    what: {en: 'internal error (request {id})', ko: '서비스 오류입니다(요청 {id})'},
     hint: {
-      en: 'journalctl -u hpcha-web@{service} on {node} has the reason under that request',
+      en: 'search for this request ID in journalctl -u hpcha-web@{service} on {node}',
       ko: '{node}에서 journalctl -u hpcha-web@{service} 명령으로 해당 요청의 원인을 확인하십시오',
     },
   },
@@ -111,51 +114,45 @@ export const sessionRefusals = {
 export const authRefusals = {
   'sign-in-failed': {
     status: 401,
-    what: {en: 'name or password is wrong', ko: '이름 또는 비밀번호가 올바르지 않습니다'},
+    what: {en: 'incorrect user name or password', ko: '이름 또는 비밀번호가 올바르지 않습니다'},
   },
   'locked-out': {
     status: 429,
     what: {
-      en: 'too many failed attempts; again in {seconds} s',
+      en: 'too many failed attempts; try again in {seconds} s',
       ko: '로그인 실패가 너무 많습니다. {seconds}초 뒤에 다시 시도하십시오',
     },
-    hint: {en: 'an administrator can lift the wait of a user', ko: '관리자가 사용자의 대기를 해제할 수 있습니다'},
+    hint: {en: 'an administrator can unlock the account', ko: '관리자가 계정 잠금을 해제할 수 있습니다'},
   },
   'sign-in-busy': {
     status: 503,
-    what: {en: 'too many people sign in at once', ko: '동시에 로그인하는 사용자가 너무 많습니다'},
+    what: {en: 'too many sign-ins are in progress', ko: '동시에 로그인하는 사용자가 너무 많습니다'},
     hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'session-store-down': {
     status: 503,
-    what: {en: 'Redis, which keeps the sessions, does not answer', ko: '세션을 보관하는 Redis가 응답하지 않습니다'},
+    what: {en: 'the session store (Redis) is not responding', ko: '세션을 보관하는 Redis가 응답하지 않습니다'},
     hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'user-store-down': {
     status: 503,
-    what: {
-      en: 'the database, which keeps the users, does not answer',
-      ko: '사용자 정보를 보관하는 데이터베이스가 응답하지 않습니다',
-    },
+    what: {en: 'the user database is not responding', ko: '사용자 정보를 보관하는 데이터베이스가 응답하지 않습니다'},
     hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'user-store-busy': {
     status: 503,
-    what: {
-      en: 'too many ask the database, which keeps the users, at once',
-      ko: '사용자 정보를 보관하는 데이터베이스에 요청이 너무 많습니다',
-    },
+    what: {en: 'the user database is overloaded', ko: '사용자 정보를 보관하는 데이터베이스에 요청이 너무 많습니다'},
     hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'refresh-invalid': {
     status: 401,
-    what: {en: 'the session can not be continued', ko: '세션을 계속할 수 없습니다'},
+    what: {en: 'the session cannot be renewed', ko: '세션을 갱신할 수 없습니다'},
     hint: {en: 'sign in again', ko: '다시 로그인하십시오'},
   },
   'refresh-reused': {
     status: 401,
     what: {
-      en: 'this session was used from two places and has been ended',
+      en: 'this session was used from two places and has been revoked',
       ko: '이 세션이 두 곳에서 사용되어 종료되었습니다',
     },
     hint: {
@@ -165,49 +162,55 @@ export const authRefusals = {
   },
   'password-wrong': {
     status: 403,
-    what: {en: 'the present password is wrong', ko: '현재 비밀번호가 올바르지 않습니다'},
+    what: {en: 'the current password is incorrect', ko: '현재 비밀번호가 올바르지 않습니다'},
   },
   'password-weak': {
     status: 422,
-    what: {en: 'the new password will not do: {why}', ko: '새 비밀번호를 사용할 수 없습니다: {why}'},
+    what: {en: 'the new password was rejected: {why}', ko: '새 비밀번호를 사용할 수 없습니다: {why}'},
     hint: {
-      en: 'at least {length} characters, not the name and not the old one',
+      en: 'use at least {length} characters; do not use your user name or your current password',
       ko: '{length}자 이상, 이름이나 이전 비밀번호와 달라야 합니다',
     },
   },
   'user-unknown': {
     status: 404,
-    what: {en: 'there is no such user', ko: '해당 사용자가 없습니다'},
+    what: {en: 'user not found', ko: '해당 사용자가 없습니다'},
   },
   'user-exists': {
     status: 409,
-    what: {en: 'the name or the Unix account is taken', ko: '이름 또는 Unix 계정이 이미 사용 중입니다'},
+    what: {en: 'the user name or the Unix account is already in use', ko: '이름 또는 Unix 계정이 이미 사용 중입니다'},
   },
   'last-admin': {
     status: 409,
-    what: {en: 'this is the last administrator', ko: '마지막 관리자입니다'},
-    hint: {en: 'make another administrator first', ko: '먼저 다른 관리자를 지정하십시오'},
+    what: {
+      en: 'the last administrator cannot be deleted, disabled or demoted',
+      ko: '마지막 관리자는 삭제, 사용 중지하거나 역할을 낮출 수 없습니다',
+    },
+    hint: {en: 'give another user the administrator role first', ko: '먼저 다른 관리자를 지정하십시오'},
   },
   'unix-account-unfit': {
     status: 422,
     what: {
-      en: 'the Unix account {account} will not do: {why}',
+      en: 'the Unix account {account} cannot be used: {why}',
       ko: 'Unix 계정 {account}을(를) 사용할 수 없습니다: {why}',
     },
     hint: {
-      en: 'an account of the controllers with uid 1000 or more and a shell',
+      en: 'the account must exist on the controllers, with a uid of 1000 or more and a login shell',
       ko: '컨트롤러에 있는 uid 1000 이상의, 셸이 있는 계정이어야 합니다',
     },
   },
   'oidc-failed': {
     status: 502,
-    what: {en: 'the outside provider could not sign you in', ko: '외부 인증 제공자로 로그인하지 못했습니다'},
-    hint: {en: 'try again, or sign in with name and password', ko: '다시 시도하거나 이름과 비밀번호로 로그인하십시오'},
+    what: {en: 'sign-in through the identity provider failed', ko: '외부 인증 제공자로 로그인하지 못했습니다'},
+    hint: {
+      en: 'try again, or sign in with your user name and password',
+      ko: '다시 시도하거나 이름과 비밀번호로 로그인하십시오',
+    },
   },
   'oidc-no-user': {
     status: 403,
     what: {
-      en: 'the outside provider knows you, but there is no user of that name here',
+      en: 'the identity provider authenticated you, but the portal has no user with that name',
       ko: '외부 제공자의 계정과 같은 이름의 사용자가 없습니다',
     },
     hint: {en: 'ask an administrator to create the user', ko: '관리자에게 사용자 생성을 요청하십시오'},

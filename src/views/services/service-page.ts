@@ -5,6 +5,7 @@ import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
 import {topLayer} from '../../state/console-state.ts';
 import {indexOfItem, listedFindings, matchesFilter} from '../../state/lists.ts';
 import {anyHost, readingItem} from '../../state/reduce-pages.ts';
+import {displayedFactKeys} from '../../text/console/hidden-facts.ts';
 import {findingRows} from '../kit/finding-rows.ts';
 import {windowRows} from '../kit/list.ts';
 import {cell, type Row, ruleRow, span, spread} from '../kit/row.ts';
@@ -31,9 +32,9 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   const verdict = state.judgement?.services[service];
   if (verdict === undefined) return [];
   const cells = hosts.map((host) => verdict.controllers[host]);
-  const keys = new Set(cells.flatMap((one) => Object.keys(one?.facts ?? {})));
+  const keys = new Set(cells.flatMap((one) => displayedFactKeys(one?.facts ?? {}, verdict.facts)));
   const own = definitionsOf(service, keys);
-  const shared = definitionsOf(service, new Set(Object.keys(verdict.facts)));
+  const shared = definitionsOf(service, new Set(displayedFactKeys(verdict.facts, verdict.facts)));
   const titles = [...own, ...shared].map(({key}) => factTitle(service, key, style));
   const label = Math.min(labelMost, Math.max(10, ...titles.map(widthOf))) + 2;
   const line = (id: string, location: string, key: string, values: readonly FactText[]): Line => ({

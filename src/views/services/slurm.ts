@@ -3,8 +3,10 @@
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
+import {leaseSeconds} from '../../core/slurm-lease.ts';
 import {readingItem} from '../../state/reduce-pages.ts';
 import {trendOf} from '../../state/series.ts';
+import {usesSlurmLease} from '../../text/console/hidden-facts.ts';
 import {waitingReason} from '../../text/job-reasons.ts';
 import {cell, span} from '../kit/row.ts';
 import {type Line, type Section, type TableCell, tableLines} from '../kit/sections.ts';
@@ -253,13 +255,14 @@ function controlLines(context: SectionContext): readonly Line[] {
   if (facts === undefined) return [];
   const [age, timeout] = [numberOf(facts['heartbeatAgeSeconds']), numberOf(facts['controllerTimeoutSeconds'])];
   const holder = facts['inControl'];
-  const isLeased = 'leaseHolder' in facts;
+  const isLeased = usesSlurmLease(facts);
   const who: Titled = {
     id: 'holder',
     title: style.text(isLeased ? 'slurm.by-lease' : 'slurm.by-heartbeat'),
     value: typeof holder === 'string' ? text(holder, 'strong') : nobodyText(context, age),
   };
-  if (isLeased || age === null || timeout === null) return titledLines(context, [who]);
+  if (isLeased) return titledLines(context, [who, ...leaseRows(context, facts['leaseHolder'], timeout)]);
+  if (age === null || timeout === null) return titledLines(context, [who]);
   const left = Math.max(0, Math.round(timeout - age));
   const over = age > timeout;
   // A countdown that begins anew with every beat would only flicker: it is shown once beats are missing.
@@ -271,6 +274,22 @@ function controlLines(context: SectionContext): readonly Line[] {
       ? text(`${bar(left / timeout, 12, style)} ${style.text('slurm.takeover-in', params)}`, 'warning')
       : text(formatDuration(timeout * 1000), 'plain');
   return titledLines(context, [who, {id: 'takeover', title: style.text('slurm.takeover'), value: sentence}]);
+}
+
+function leaseRows(
+  {style}: SectionContext,
+  holder: Fact | undefined,
+  controllerTimeout: number | null,
+): readonly Titled[] {
+  const duration = controllerTimeout === null ? null : formatDuration(leaseSeconds(controllerTimeout) * 1000);
+  return [
+    {
+      id: 'lease',
+      title: style.text('fact.slurm.leaseHolder'),
+      value: orDash(typeof holder === 'string' ? holder : null, style),
+    },
+    {id: 'lease-duration', title: style.text('slurm.lease-duration'), value: orDash(duration, style)},
+  ];
 }
 
 /** Nobody is in control only where a heartbeat was read, or where every slurmctld is known not to run. */

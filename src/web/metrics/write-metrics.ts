@@ -50,7 +50,7 @@ function add(registry: Registry, metric: Metric, now: InternalSnapshot, at: numb
 
 // The page of all metrics, made from their table: docs/metrics.md.
 
-export const metricsPage = 'docs/metrics.md';
+export const metricsPage = 'docs/reference/metrics.md';
 
 export function metricDocs(): string {
   const rows = metrics.map(

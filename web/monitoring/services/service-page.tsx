@@ -2,6 +2,7 @@
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';
+import {displayedFactKeys} from '../../../src/text/console/hidden-facts.ts';
 import type {ServiceStatus, Status} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
@@ -39,7 +40,7 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
   const findings = status.findings.filter((finding) => finding.service === name);
   const members = Object.values(service.controllers).filter(({verdict}) => verdict !== 'none').length;
   const left = status.tolerance[name];
-  const shared = Object.entries(service.facts);
+  const shared = displayedFactKeys(service.facts, service.facts);
   return (
     <div className="stack">
       <div className={style['verdict']}>
@@ -61,10 +62,10 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
       {shared.length > 0 && (
         <Panel title={say('services.of-cluster')}>
           <dl className={style['shared']}>
-            {shared.map(([key, value]) => (
+            {shared.map((key) => (
               <div key={key}>
                 <dt>{factTitle(name, key, language)}</dt>
-                <dd>{factValue(key, value, language)}</dd>
+                <dd>{factValue(key, service.facts[key], language)}</dd>
               </div>
             ))}
           </dl>
