@@ -1,7 +1,11 @@
 // The one table of what differs between versions of the programs that the phases set up. A phase asks for a capability by name and never
 // for a distribution; another release is right as soon as its versions are known.
 
-import type {SurveyFacts} from './facts/host.ts';
+import type {SurveyFacts} from './facts/survey.ts';
+import {isAtLeast, shownVersion} from './package-version.ts';
+
+export {shownVersion} from './package-version.ts'; // FORWARD
+export {goneSlurmKeys, mayReplicate, slurmSeries, slurmSuccessors} from './upgrade-compatibility.ts'; // FORWARD
 
 /** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
 const packagesOf = {
@@ -98,89 +102,4 @@ export function tooOld(
   return versioned
     .filter((service) => !isAtLeast(versions[service], least[service]))
     .map((service) => ({service, version: shownVersion(versions[service])}));
-}
-
-/** Long-term series in their order; only neighbours may be in one Galera cluster (MariaDB's upgrade guides for Galera). */
-const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
-
-export function mayReplicate(one: string, other: string): boolean {
-  const rank = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
-  return Math.abs(rank(one) - rank(other)) <= 1;
-}
-
-/** Words of slurm.conf and cgroup.conf that end the daemons from that version on (Slurm's release notes). */
-const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
-  '21.08': ['CacheGroups', 'CheckpointType', 'MemLimitEnforce'],
-  '22.05': ['TaskAffinity', 'CgroupReleaseAgentDir'],
-  '23.02': ['SlurmctldPlugstack'],
-  '23.11': ['select/cons_res', 'ConstrainKmemSpace', 'AllowedKmemSpace', 'MaxKmemPercent', 'MinKmemSpace'],
-};
-
-/** Those among these keys and values that this version no longer takes, each with the release that dropped it. */
-export function goneSlurmKeys(words: readonly string[], version: string): readonly string[] {
-  const used = new Set(words.map((word) => word.toLowerCase()));
-  return Object.entries(goneFromSlurm).flatMap(([since, gone]) =>
-    gone
-      .filter((word) => used.has(word.toLowerCase()) && isAtLeast(version, since))
-      .map((word) => `${word} (${since})`),
-  );
-}
-
-const slurmReleases = [
-  '19.05',
-  '20.02',
-  '20.11',
-  '21.08',
-  '22.05',
-  '23.02',
-  '23.11',
-  '24.05',
-  '24.11',
-  '25.05',
-  '25.11',
-  '26.05',
-  '26.11',
-];
-
-export function slurmSeries(version: string): string {
-  return shownVersion(version).split('.').slice(0, 2).join('.');
-}
-
-/** Releases that read the state and database of this one, itself first: the next two, from 24.11 on three (Slurm's upgrade guide). */
-export function slurmSuccessors(version: string): readonly string[] {
-  const own = slurmSeries(version);
-  const position = slurmReleases.indexOf(own);
-  return position < 0
-    ? [own]
-    : slurmReleases.slice(position, position + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
-}
-
-// Versions as packages carry them, and their order as far as a number of the program itself says something.
-
-/**
- * The program's own version in a package's: `1:2.2.4-0.2build1` → 2.2.4. `20.11.7+really20.11.4-2` is the older one that its maintainers
- * went back to (Debian's way of writing it). Null where no number stands there.
- */
-export function programVersion(packageVersion: string): readonly number[] | null {
-  return digitsOf(packageVersion)?.split('.').map(Number) ?? null;
-}
-
-function digitsOf(packageVersion: string): string | undefined {
-  return /^\d+(?:\.\d+)*/.exec(packageVersion.replace(/^\d+:/, '').replace(/^.*\+really/, ''))?.[0];
-}
-
-/** Whether a program is that version or a later one: 10 is later than 9, and 6.2 the same as 6.2.0. One that cannot be read is not. */
-export function isAtLeast(packageVersion: string, least: string): boolean {
-  const [own, other] = [programVersion(packageVersion), programVersion(least)];
-  if (own === null || other === null) return false;
-  for (let index = 0; index < Math.max(own.length, other.length); index += 1) {
-    const difference = (own[index] ?? 0) - (other[index] ?? 0);
-    if (difference !== 0) return difference > 0;
-  }
-  return true;
-}
-
-/** `1:2.2.4-0.2build1` → `2.2.4`; what is no version stays as it is. */
-export function shownVersion(packageVersion: string): string {
-  return digitsOf(packageVersion) ?? packageVersion;
 }

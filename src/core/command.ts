@@ -1,5 +1,8 @@
 // Names that the console knows: what its keys can ask for, the scopes in which a key has a meaning, and its themes.
 
+export type {ThemeName} from './theme-name.ts'; // FORWARD
+export {themeNames} from './theme-name.ts'; // FORWARD
+
 /** Everything that a key may do. The key table (src/keys) gives each its keys; the reducer gives each its meaning. */
 export const commandIds = [
   'up',
@@ -120,10 +123,3 @@ export const scopes = [
 ] as const;
 
 export type Scope = (typeof scopes)[number];
-
-// Names of the console's themes, as --theme and HPCHA_THEME take them.
-
-export const themeNames = ['dark', 'light', 'contrast', 'mono'] as const;
-
-/** What each looks like is the screens' business (src/views/kit/theme.ts). */
-export type ThemeName = (typeof themeNames)[number];

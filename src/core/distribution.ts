@@ -1,7 +1,8 @@
 // One table of the supported distributions: package names, unit names, and the versions that their archives have.
 
-import {isAtLeast, type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
-import type {SurveyFacts} from './facts/host.ts';
+import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
+import type {SurveyFacts} from './facts/survey.ts';
+import {isAtLeast} from './package-version.ts';
 
 /** Groups of packages that phases ask for by meaning. */
 export type PackageSet =

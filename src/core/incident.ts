@@ -1,6 +1,7 @@
 // An Incident: one cause with its consequences, its course and its end. Findings are its evidence.
 
-import type {Finding, Level} from './finding.ts';
+import type {Finding} from './finding.ts';
+import type {Level} from './level.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 

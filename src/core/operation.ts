@@ -2,9 +2,10 @@
 
 import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
-import type {Text} from './message.ts';
 import type {Content} from './secret.ts';
-import type {HostName} from './service.ts';
+
+export type {Check, CheckResult} from './check.ts'; // FORWARD
+export {Permit} from './permit.ts'; // FORWARD
 
 /**
  * Restart marks. Before a marked thing is changed, a durable mark is left on the controller
@@ -224,29 +225,3 @@ export type Operation =
   | ProgramOperation
   | UploadOperation
   | DrillOperation;
-
-// A Check: a named question with arguments that either holds or does not, so that plans and journals stay data.
-
-/** Names are looked up in the registry that the Runner is handed (src/probes/checks.ts). */
-export type Check = {
-  readonly name: string;
-  /** Asked on this controller; by default the step's own. */
-  readonly on?: HostName;
-  readonly args: Readonly<Record<string, string | number | boolean | readonly string[]>>;
-};
-
-/** `unknown` is not `no`: it could not be asked. `saw` says what was seen, for the journal and the screen. */
-export type CheckResult = {readonly holds: 'yes' | 'no' | 'unknown'; readonly saw: Text};
-
-// A Permit: the capability to change something. Only the Runner makes one (held by a test), so watching cannot change.
-
-/** Stands for one confirmed plan. Made in src/runner/permit.ts and nowhere else. */
-export class Permit {
-  readonly runId: string;
-  readonly planHash: string;
-
-  constructor(runId: string, planHash: string) {
-    this.runId = runId;
-    this.planHash = planHash;
-  }
-}

@@ -1,6 +1,9 @@
 // How a value is written into each kind of file so that its reader gets exactly that value back. A value that needs no quotes is
 // written as it is: files that were written before stay the same to the byte.
 
+export {unquoted, withoutComment} from './config-syntax.ts'; // FORWARD
+export {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from './unusable-values.ts'; // FORWARD
+
 type Value = string | number;
 
 /** No file of ours holds control characters, and a secret's value is not known yet when a template is filled in. */
@@ -109,48 +112,3 @@ export const quote = {
   ...{shell, shellQuoted, shellWithin, unitLine, unitWord, unitArgument, slurm, redis, mariadb},
   ...{nginx, chrony, keepalived, yaml, fstab},
 };
-
-// Values that a service cannot take however they are quoted: the check of the configuration and the phases refuse the same ones.
-
-/** redis.conf and sentinel.conf quote with `"` and `\`; a password that holds either cannot be written the same in both. */
-export function isUnusableInRedis(password: string): boolean {
-  return /["\\\p{Cc}]/u.test(password);
-}
-
-/**
- * A sentinel writes its file anew, with the password of the master without quotes: where it needs some, the sentinel does not start a
- * second time (Redis, sentinel.c, rewriteConfigSentinelOption; seen with 7.0.15).
- */
-export function isUnusableInSentinel(password: string): boolean {
-  return /[' ]/.test(password);
-}
-
-/** Slurm's configuration reader ends a value at white space and `#` and has no escapes that all versions share. */
-export function isUnusableInSlurm(password: string): boolean {
-  return /[\s"#\\\p{Cc}]/u.test(password);
-}
-
-/** Names of accounts that the product or the system makes for something else. */
-const reservedAccounts = new Set(['mysql', 'mariadb', 'slurm', 'auth', 'hpcha_monitor', 'root']);
-
-/** In any spelling: `Root` beside `root` is one that people mix up, and was made anew in every run. */
-export function isReservedDatabaseUser(name: string): boolean {
-  return reservedAccounts.has(name.toLowerCase());
-}
-
-/** The line up to the first of `marks` that stands outside of quotes and after no backslash. */
-export function withoutComment(line: string, marks: string, quotes = `"'`): string {
-  let open = '';
-  for (let at = 0; at < line.length; at += 1) {
-    const char = line.charAt(at);
-    if (char === '\\') at += 1;
-    else if (char === open) open = '';
-    else if (open === '' && quotes.includes(char)) open = char;
-    else if (open === '' && marks.includes(char)) return line.slice(0, at);
-  }
-  return line;
-}
-
-export function unquoted(value: string): string {
-  return /^(["']).*\1$/s.test(value) ? value.slice(1, -1) : value;
-}

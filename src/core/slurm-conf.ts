@@ -1,6 +1,9 @@
 // The language of slurm.conf (Slurm, src/common/parse_config.c and hostlist.c): settings, nodes and partitions, lists of hosts.
 
-import {unquoted, withoutComment} from './quoting.ts';
+import {unquoted, withoutComment} from './config-syntax.ts';
+import {expandHosts} from './slurm-hostlist.ts';
+
+export {expandHosts, foldHosts} from './slurm-hostlist.ts'; // FORWARD
 
 /** One line of settings; keys as they are written, though Slurm ignores their case. */
 export type SlurmLine = readonly (readonly [key: string, value: string])[];
@@ -47,30 +50,6 @@ export function slurmGlobals(text: string): SlurmLine {
     .flat();
 }
 
-/** Slurm's own limit for one range (MAX_RANGE); here for the whole list. */
-const mostHosts = 65_536;
-
-/** `n[01-02],gpu1` → n01, n02, gpu1. */
-export function expandHosts(list: string): readonly string[] {
-  return (list.match(/(?:\[[\d,-]*\]|[^,])+/g) ?? [])
-    .flatMap((item) =>
-      item.split(/\[([\d,-]*)\]/).reduce<readonly string[]>(
-        (names, part, index) => {
-          const ends = index % 2 === 0 ? [part] : part.split(',').flatMap(numbersOf);
-          return names.slice(0, Math.ceil(mostHosts / ends.length)).flatMap((name) => ends.map((end) => name + end));
-        },
-        [''],
-      ),
-    )
-    .slice(0, mostHosts);
-}
-
-function numbersOf(range: string): readonly string[] {
-  const [from = '', to = from] = range.split('-');
-  const length = Math.min(mostHosts, Number(to) - Number(from) + 1);
-  return Array.from({length}, (_, index) => String(Number(from) + index).padStart(from.length, '0'));
-}
-
 /** Each node or partition by its name, with what the DEFAULT lines before it say. */
 export function slurmEntities(
   text: string,
@@ -115,21 +94,4 @@ export function parseGpus(gres: string): readonly Gpus[] {
 
 export function slurmLineText(line: SlurmLine): string {
   return line.map(([key, value]) => slurmSetting(key, value)).join(' ');
-}
-
-/** n01, n02, gpu1 → `n[01-02],gpu1`; the order stays. */
-export function foldHosts(names: readonly string[]): string {
-  const runs: {stem: string; first: string; last: string}[] = [];
-  for (const name of names) {
-    const [, stem = name, digits = ''] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];
-    const run = runs.at(-1);
-    if (
-      run?.stem === stem &&
-      run.last !== '' &&
-      String(Number(run.last) + 1).padStart(run.first.length, '0') === digits
-    )
-      run.last = digits;
-    else runs.push({stem, first: digits, last: digits});
-  }
-  return runs.map(({stem, first, last}) => (first === last ? stem + first : `${stem}[${first}-${last}]`)).join();
 }

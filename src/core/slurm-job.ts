@@ -1,6 +1,10 @@
 // Slurm's names for jobs: every form of id that squeue, sacct and scontrol print, and what each stands for. Pure.
 // Forms: job_array.html and heterogeneous_jobs.html of Slurm, and its own parser, unfmt_job_id_string (20.11 to 26.05).
 
+export {memoryWord, timeWord} from './slurm-units.ts'; // FORWARD
+export type {Usage} from './slurm-usage.ts'; // FORWARD
+export {usageOf} from './slurm-usage.ts'; // FORWARD
+
 export type TaskRange = {readonly first: number; readonly last: number; readonly step: number};
 
 export type SlurmJobPart =
@@ -149,53 +153,4 @@ function overlap(a: TaskRange, b: TaskRange): boolean {
 /** Whether somebody holds a waiting job, by its reason. squeue joins the reasons of an array's tasks by commas. */
 export function isHeld(reason: string | null): boolean {
   return reason?.split(',').some((one) => one === 'JobHeldUser' || one === 'JobHeldAdmin') ?? false;
-}
-
-// Memory and time as people type them (`4GB`, `512m`, `1h`), in the words that sbatch(1) takes. Pure; shared by the pages and the services.
-
-const units = ['K', 'M', 'G', 'T'] as const;
-
-/** `4GB` → `4G`, `1.5g` → `1536M`. What is no amount of memory stays as it is: whoever checks it says what is expected. */
-export function memoryWord(text: string): string {
-  const [, amount = '', letter = 'M'] = /^(\d{1,9}(?:\.\d{1,3})?) ?(?:([kmgt])(?:i?b)?)?$/i.exec(text.trim()) ?? [];
-  if (amount === '') return text;
-  const unit = units.find((one) => one === letter.toUpperCase()) ?? 'M';
-  if (!amount.includes('.')) return text.trim() === amount ? amount : `${amount}${unit}`;
-  const smaller = units[units.indexOf(unit) - 1];
-  return smaller === undefined ? text : `${Math.ceil(Number(amount) * 1024)}${smaller}`;
-}
-
-const seconds = {d: 86_400, h: 3600, m: 60, s: 1} as const;
-
-/** By their first letters, as people write them; `일`, `시간`, `분`, `초`. */
-const parts =
-  /^(?:(\d{1,5}(?:\.\d{1,3})?)(?:d|days?|일))?(?:(\d{1,7}(?:\.\d{1,3})?)(?:h|hrs?|hours?|시간))?(?:(\d{1,9}(?:\.\d{1,3})?)(?:m|mins?|minutes?|분))?(?:(\d{1,9})(?:s|secs?|seconds?|초))?$/i;
-
-/**
- * `1h` → `1:00:00`, `2d12h` → `2-12:00:00`, `90 min` → `1:30:00`. What Slurm understands itself (`30` minutes, `1:00:00`, `2-0`) and what
- * nobody does stays as it is; so does nothing at all, which would be no limit to Slurm.
- */
-export function timeWord(text: string): string {
-  const [whole, d = 0, h = 0, m = 0, s = 0] = parts.exec(text.replaceAll(/\s/g, '')) ?? [];
-  if (whole === undefined) return text;
-  const total = Math.ceil(Number(d) * seconds.d + Number(h) * seconds.h + Number(m) * seconds.m + Number(s));
-  if (total === 0) return text;
-  const days = Math.floor(total / seconds.d);
-  const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  const rest = `${two((total % seconds.h) / seconds.m)}:${two(total % seconds.m)}`;
-  const hours = (total % seconds.d) / seconds.h;
-  return days === 0 ? `${Math.floor(hours)}:${rest}` : `${days}-${two(hours)}:${rest}`;
-}
-
-export type Usage = {readonly user: string; readonly jobs: number; readonly cpus: number; readonly gpus: number};
-
-/** Who uses what, most CPUs first, from the running jobs and squeue's `tres-alloc` of each. */
-export function usageOf(jobs: readonly {readonly user: string; readonly tres: string}[]): readonly Usage[] {
-  return [...Map.groupBy(jobs, ({user}) => user)]
-    .map(([user, own]) => {
-      const sum = (pattern: RegExp): number =>
-        own.reduce((all, {tres}) => all + Number(pattern.exec(tres)?.[1] ?? 0), 0);
-      return {user, jobs: own.length, cpus: sum(/\bcpu=(\d+)/), gpus: sum(/gres\/gpu=(\d+)/)};
-    })
-    .sort((a, b) => b.cpus - a.cpus);
 }

@@ -1,17 +1,14 @@
 // A Snapshot: all readings at a moment. Judges, actions and screens take it; nobody fetches behind its back.
 
-import type {HostFacts, InventoryFacts, ReachFacts, SurveyFacts} from './facts/host.ts';
-import type {
-  GaleraFacts,
-  GaleraRecoveryFacts,
-  GlusterFacts,
-  GlusterVolumeFacts,
-  KeepalivedFacts,
-  RedisFacts,
-  SlurmClusterFacts,
-  SlurmFacts,
-  WebFacts,
-} from './facts/services.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from './facts/galera.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from './facts/gluster.ts';
+import type {HostFacts, ReachFacts} from './facts/host.ts';
+import type {InventoryFacts} from './facts/inventory.ts';
+import type {KeepalivedFacts} from './facts/keepalived.ts';
+import type {RedisFacts} from './facts/redis.ts';
+import type {SlurmClusterFacts, SlurmFacts} from './facts/slurm.ts';
+import type {SurveyFacts} from './facts/survey.ts';
+import type {WebFacts} from './facts/web.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
 import {countingServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 

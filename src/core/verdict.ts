@@ -1,10 +1,14 @@
 // Verdicts: what the judges make of a snapshot. The overview, `status` and its JSON are drawn from this alone.
 
-import type {CellLevel, Finding, Level} from './finding.ts';
+import type {Finding} from './finding.ts';
 import type {Incident} from './incident.ts';
+import type {CellLevel, Level} from './level.ts';
 import type {Message} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
+
+export type {VipLocation} from './vip-location.ts'; // FORWARD
+export {vipLocationOf} from './vip-location.ts'; // FORWARD
 
 /** How one reading went, without its value. */
 export type ReadingKind = 'none' | 'seen' | 'lost';
@@ -48,21 +52,3 @@ export type Judgement = {
   /** Those that go on, and those that ended a moment ago; absent before src/incidents has seen it, and from older recordings. */
   readonly incidents?: readonly Incident[];
 };
-
-// Where the virtual address is, as far as a judgement knows: every face says it by this one rule.
-
-/**
- * The controllers that hold it, or why there are none: `nowhere` only where everybody was asked or is confirmed to be gone;
- * `unknown` where a controller that nobody could ask may hold it.
- */
-export type VipLocation = readonly [HostName, ...HostName[]] | 'nowhere' | 'unknown' | 'unused';
-
-export function vipLocationOf({vip, services}: Judgement): VipLocation {
-  const [first, ...others] = vip.owners;
-  if (first !== undefined) return [first, ...others];
-  const {level, controllers} = services.keepalived;
-  if (level === 'none') return 'unused';
-  // The judge calls a silent controller unknown, and one that its peers confirm to be gone a warning.
-  const unseen = Object.values(controllers).some((cell) => cell.reading === 'lost' && cell.level === 'unknown');
-  return unseen || level === 'unknown' ? 'unknown' : 'nowhere';
-}

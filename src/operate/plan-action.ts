@@ -7,43 +7,15 @@ import {readSiteFiles} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput, ActionRequest} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
-import {foldRunEvent, noProgress} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
-import {pastOperations} from '../runner/audit/copies.ts';
-import {systemClock} from '../runner/clock.ts';
-import {followJournal} from '../runner/record/journal.ts';
-import {readMeta, runState} from '../runner/record/run-directory.ts';
+import {pastOperations} from '../runner/audit/past-operations.ts';
 import {pauseUnlessAborted} from '../transport/errors.ts';
 import type {Transport} from '../transport/host.ts';
+import {namedRun} from './named-run.ts';
 
-// The run that an action's input names: what its journal tells, and whether more can come of it.
-
-/** Empty where the input names none, or none that can be read here. */
-export async function namedRun(
-  input: ActionInput,
-  state: string,
-): Promise<Pick<ActionContext<ActionInput>, 'run' | 'runIsOver'>> {
-  const id = input['run'];
-  if (typeof id !== 'string' || !/^[0-9a-f]{4,16}$/.test(id)) return {};
-  let run = noProgress;
-  try {
-    // Asked first: what a Runner that is gone has written is all there.
-    const meta = await readMeta(state, id);
-    const runIsOver = meta !== null && (await runState(meta)) !== 'running';
-    // Aborted from the start: it yields what is there and does not wait for more.
-    for await (const followed of followJournal(state, id, systemClock, AbortSignal.abort())) {
-      if (followed.kind === 'event') run = foldRunEvent(run, followed.event);
-    }
-    return {run, runIsOver};
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return {};
-    throw thrown;
-  }
-}
-
-// How long evidence with holes in it is collected again before a refusal that rests on it is believed.
+export {namedRun} from './named-run.ts'; // FORWARD
 
 /** A machine that is there answers in the end, as do its services; one that may be there gets the time of a slow login. */
 const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;

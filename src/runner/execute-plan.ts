@@ -1,12 +1,12 @@
 // Carries a plan out: stages in order, hosts side by side or one at a time, and a stop at the first thing that fails.
 
-import {fewAtATime, hostsAtOnce} from '../core/many.ts';
+import {fewAtATime, hostsAtOnce} from '../core/concurrency.ts';
 import type {Text} from '../core/message.ts';
 import type {Plan, Stage, Step} from '../core/plan.ts';
 import type {RunCounts, RunEventBody, RunResult, StepResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import {executeStep, type StepDeps} from './execute-step.ts';
-import type {LockHeartbeat} from './lock/cluster-lock.ts';
+import type {LockHeartbeat} from './lock/heartbeat.ts';
 
 export type ExecuteDeps = StepDeps & {
   emit(event: RunEventBody): void;

@@ -3,7 +3,7 @@
 import {programText} from '../assets.ts';
 import {script} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
-import type {Permit} from '../core/operation.ts';
+import type {Permit} from '../core/permit.ts';
 import type {Plan} from '../core/plan.ts';
 import type {RunEvent, RunEventOf} from '../core/run-event.ts';
 import type {HostConnection} from '../transport/host.ts';

@@ -1,16 +1,18 @@
 // The dry run: every operation looks, nothing acts. It holds no permit and no writer, so it cannot change anything.
 
+import {fewAtATime} from '../core/concurrency.ts';
 import {toHpchaError} from '../core/error.ts';
-import {fewAtATime} from '../core/many.ts';
 import {mapText, type Text} from '../core/message.ts';
 import {isLarge, type Plan, type Step} from '../core/plan.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
-import {generatedNames, makeSecret, onceSecrets, seeGenerated} from './generated-secrets.ts';
+import {generatedNames, makeSecret, seeGenerated} from './generated-secrets.ts';
+import {onceSecrets} from './one-time-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
-import {redactor, short} from './record/journal.ts';
+import {short} from './record/journal.ts';
+import {redactor} from './record/redact.ts';
 import type {ProgramSource} from './send-file.ts';
 
 /** `later`: an earlier step has to be done before this one's need can be seen; it is counted as a change. */

@@ -1,17 +1,12 @@
 // What is true now, in words, when a run did not come to its end: what was done, what was not, what to do next.
 
-import {createHash} from 'node:crypto';
 import {isHpchaError} from '../core/error.ts';
 import {concat, joinTexts, mapText, type Text} from '../core/message.ts';
-import {isLarge, type Plan} from '../core/plan.ts';
-import {type RunEvent, stepOf} from '../core/run-event.ts';
-import {foldHosts} from '../core/slurm-conf.ts';
+import type {Plan} from '../core/plan.ts';
+import {foldHosts} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
 import type {HostInspector} from '../transport/host.ts';
-import type {AuditBody} from './audit/chain.ts';
-import {type Execution, hostsOfPlan} from './execute-plan.ts';
-import type {Redact} from './record/journal.ts';
-import {actorText, type RunRequest} from './run-request.ts';
+import type {Execution} from './execute-plan.ts';
 
 /** Restarts that are still owed, by host; `null` for a host that does not answer. */
 export type Pending = ReadonlyMap<string, readonly string[] | null>;
@@ -80,53 +75,4 @@ function few(titles: readonly Text[]): Text {
 
 function isDone(result: string | undefined): boolean {
   return result === 'changed' || result === 'unchanged';
-}
-
-// What the audit journal tells of a run: taken from the run's own journal, with every secret masked.
-
-/** Lines of what was seen that are kept; the run's own journal has all of it. */
-const mostLines = 40;
-const longestLine = 300;
-
-type Known = 'epoch' | 'result' | 'counts' | 'tookMs' | 'stop' | 'copies';
-
-export function auditBody(request: RunRequest, events: readonly RunEvent[], redact: Redact): Omit<AuditBody, Known> {
-  const {plan, runId, cluster, actor, reason, planHash} = request;
-  return {
-    schema: 1,
-    at: new Date(events.at(-1)?.at ?? 0).toISOString(),
-    opId: runId,
-    cluster,
-    operator: actorText(actor),
-    reason: reason === undefined ? null : redact(reason),
-    action: plan.action,
-    title: redact(String(plan.title)),
-    danger: plan.danger,
-    targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
-    planHash,
-    decidedBy: {...plan.decidedBy},
-    saw: sawLines(request, events, redact),
-    journal: events
-      .reduce(
-        (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
-        createHash('sha256').update('['),
-      )
-      .update(']')
-      .digest('hex'),
-  };
-}
-
-/** What failed and why, and what a proof or a measurement has seen. */
-function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
-  return events
-    .flatMap((event): readonly string[] => {
-      if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
-      const step = stepOf(plan, event.step);
-      if (step === undefined) return [];
-      const reports = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
-      return reports
-        ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, longestLine)}`]
-        : [];
-    })
-    .slice(0, mostLines);
 }

@@ -1,6 +1,5 @@
 // What a Runner is given: which confirmed plan, by whom, and what it needs to carry it out.
 
-import {hostname, userInfo} from 'node:os';
 import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Actor} from '../core/run-event.ts';
@@ -8,22 +7,13 @@ import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {CheckRegistry, Transport} from '../transport/host.ts';
+import {actorText} from './actor.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
 import type {OpRecord} from './lock/see-locks.ts';
 import type {ProgramSource} from './send-file.ts';
 
-// Who asks for a run: the local user, whoever is behind sudo, and this machine's name.
-
-export function currentActor(env: Readonly<Record<string, string | undefined>>): Actor {
-  const behind = env['SUDO_USER'];
-  return {user: userInfo().username, console: hostname(), ...(behind === undefined ? {} : {sudoUser: behind})};
-}
-
-export function actorText(actor: Actor): string {
-  const behind = actor.sudoUser === undefined ? '' : ` (${actor.sudoUser})`;
-  return `${actor.user}${behind}@${actor.console}`;
-}
+export {actorText, currentActor} from './actor.ts'; // FORWARD
 
 export type RunRequest = {
   readonly runId: string;

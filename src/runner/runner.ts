@@ -1,28 +1,30 @@
 // The Runner: takes the lock, compares the plan with fresh evidence, carries it out, writes it down, lets go.
 
-import {script} from '../core/argv.ts';
-import {HpchaError, toHpchaError} from '../core/error.ts';
+import {toHpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
-import {joinTexts, mapText, type Text} from '../core/message.ts';
-import type {Permit} from '../core/operation.ts';
-import {orderOf, ordersFolder} from '../core/order.ts';
-import {isLarge, type Plan, type PlanResult, planHash, type Step} from '../core/plan.ts';
+import type {Text} from '../core/message.ts';
+import type {Permit} from '../core/permit.ts';
+import {isLarge, type Plan} from '../core/plan.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
 import type {Secret} from '../core/secret.ts';
-import {findingPhrase} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
+import {announcer} from './announce-change.ts';
+import {auditBody} from './audit/audit-body.ts';
 import {writeAudit} from './audit/copies.ts';
 import {drillStep} from './drill/drill-step.ts';
 import {type ExecuteDeps, type Execution, executePlan, hostsOfPlan} from './execute-plan.ts';
 import {generatedNames, provideGenerated} from './generated-secrets.ts';
-import {acquireLock, type ClusterLock, keepHeartbeat, type LockHeartbeat} from './lock/cluster-lock.ts';
-import {commandFailed} from './operations/contract.ts';
+import {acquireLock, type ClusterLock} from './lock/cluster-lock.ts';
+import {keepHeartbeat, type LockHeartbeat} from './lock/heartbeat.ts';
 import {makePermit} from './permit.ts';
 import {PhaseLogs} from './phase-log.ts';
-import {type Journal, openJournal, redactor} from './record/journal.ts';
-import {processStart, pruneRuns, type RunMeta, runDirectory, writeMeta} from './record/run-directory.ts';
-import {accountOf, auditBody, seePending} from './run-account.ts';
+import {mustStillFit} from './recheck-plan.ts';
+import {type Journal, openJournal} from './record/journal.ts';
+import {redactor} from './record/redact.ts';
+import {runDirectory} from './record/run-directory.ts';
+import {processStart, pruneRuns, type RunMeta, writeMeta} from './record/run-meta.ts';
+import {accountOf, seePending} from './run-account.ts';
 import {lockRecord, type RunnerDeps, type RunRequest, stageText} from './run-request.ts';
 import {StopReasons} from './stop-reasons.ts';
 
@@ -223,84 +225,4 @@ function stopOf(thrown: unknown): RunStop {
   const {code, text, what, where, hint} = toHpchaError(thrown, 'runner');
   const sentence = code === 'locked' || where === '' ? what : text;
   return hint === undefined ? {code, what: sentence} : {code, what: sentence, hint};
-}
-
-// Between confirmation and lock the cluster may have changed: then the plan that was confirmed is not the one that fits.
-
-// Says in a few words where two plans of the same action differ, for whoever confirmed the first.
-
-const shown = 5;
-
-/** Facts that decided them first, then the steps; at most a handful. */
-function planDifference(before: Plan, now: Plan): Text {
-  const keys = [...new Set([...Object.keys(before.decidedBy), ...Object.keys(now.decidedBy)])];
-  const facts = keys
-    .filter((key) => before.decidedBy[key] !== now.decidedBy[key])
-    .map((key) => `${key}: ${String(before.decidedBy[key] ?? 'unknown')} → ${String(now.decidedBy[key] ?? 'unknown')}`);
-  const all = [...facts, ...stepDifferences(before.steps, now.steps)];
-  if (all.length === 0) return t('its stages are arranged differently');
-  const rest = all.length <= shown ? [] : [t('and {count} more', {count: all.length - shown})];
-  return joinTexts([...all.slice(0, shown), ...rest], '; ');
-}
-
-function stepDifferences(before: readonly Step[], now: readonly Step[]): readonly Text[] {
-  const old = new Map(before.map((step) => [step.id, step]));
-  const fresh = new Map(now.map((step) => [step.id, step]));
-  return [
-    ...before
-      .filter((step) => !fresh.has(step.id))
-      .map((step) => t('removed step: {host} {title}', {host: step.on, title: step.title})),
-    ...now
-      .filter((step) => !old.has(step.id))
-      .map((step) => t('added step: {host} {title}', {host: step.on, title: step.title})),
-    ...now
-      .filter((step) => old.has(step.id) && JSON.stringify(old.get(step.id)) !== JSON.stringify(step))
-      .map((step) => t('changed step: {host} {title}', {host: step.on, title: step.title})),
-  ];
-}
-
-/** Rejects with `refused`, saying what is different, unless the action answers with the very plan that was confirmed. */
-function mustStillFit(confirmed: Plan, hash: string, fresh: PlanResult): void {
-  if (fresh.kind !== 'refusal' && planHash(fresh.plan) === hash) return;
-  const now =
-    fresh.kind === 'refusal'
-      ? t('the operation is now refused: {why}', {why: joinTexts(fresh.findings.map(findingPhrase), '; ')})
-      : t('the plan is now different ({difference})', {difference: planDifference(confirmed, fresh.plan)});
-  throw new HpchaError({
-    code: 'refused',
-    where: confirmed.target,
-    what: t('the cluster changed since the plan was shown: {now}. No step was started', {
-      now: mapText(now, (text) => text.replace(/\.$/, '')),
-    }),
-    hint: t('run the command again to get a plan for the current state'),
-  });
-}
-
-// Tells a controller which of its services the run is about to change.
-
-const announceScript = 'mkdir -p "$1" && : >"$1/$2.$3" && find "$1" -name "$2.*" ! -name "$2.$3" -delete';
-
-/**
- * Leaves each order once a controller. Resolves with what went wrong, or null: an order that is missing costs a needless alarm, which
- * must not stop a repair.
- */
-function announcer(
-  plan: Plan,
-  controllers: readonly HostConnection[],
-  permit: Permit,
-): (step: Step, signal: AbortSignal) => Promise<Text | null> {
-  const left = new Set<string>();
-  return async (step, signal) => {
-    const order = orderOf(plan, step);
-    const writer = controllers.find(({host}) => host === step.on)?.writer;
-    if (order === undefined || writer === undefined || left.has(`${step.on} ${order.service}`)) return null;
-    left.add(`${step.on} ${order.service}`);
-    const argv = script('hpcha-order', announceScript, ordersFolder, order.service, order.action);
-    try {
-      const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
-      return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).text;
-    } catch (thrown) {
-      return toHpchaError(thrown, step.on).text;
-    }
-  };
 }

@@ -1,27 +1,17 @@
 // Large files on their way to a machine: their digest, and the copying in bounded pieces over the connection that is there.
 
 import {createHash} from 'node:crypto';
-import {createReadStream, existsSync} from 'node:fs';
-import {open, readdir, readFile, stat} from 'node:fs/promises';
-import {join} from 'node:path';
+import {createReadStream} from 'node:fs';
+import {open, readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
 import {gzip} from 'node:zlib';
 import {programText} from '../assets.ts';
 import {type Argv, script} from '../core/argv.ts';
-import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
-import type {Permit, UploadOperation} from '../core/operation.ts';
-import {byteProgress, fewOf, formatBytes} from '../core/quantity.ts';
-import {t} from '../text/phrases.ts';
+import type {Permit} from '../core/permit.ts';
+import {byteProgress} from '../core/quantity.ts';
 import type {HostWriter} from '../transport/host.ts';
-import {
-  type ApplyContext,
-  commandFailed,
-  type InspectContext,
-  inspectTimeoutMs,
-  mustRun,
-  type OperationKind,
-} from './operations/contract.ts';
+import {type ApplyContext, commandFailed, inspectTimeoutMs, mustRun} from './operations/contract.ts';
 
 /** Where the executable of this very build lies on this machine; null: there is none, and why. From the composition root. */
 export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;
@@ -150,77 +140,4 @@ function once<T>(known: Map<string, Promise<T>>, key: string, make: () => Promis
   // A failure is not remembered: the file may be there the next time.
   made.catch(() => known.delete(key));
   return made;
-}
-
-// The `upload` operation: container images, licences and other files of this machine, where they have changed.
-
-type Item = {readonly local: string; readonly path: string; readonly size: number; readonly seconds: number};
-
-export const uploadKind: OperationKind<UploadOperation> = {
-  async inspect(upload, context, signal) {
-    const items = await changed(upload, context, signal);
-    return items.length === 0
-      ? {needed: false}
-      : {
-          needed: true,
-          diff: `${fewOf(
-            items.map(({path, size}) => `${path} (${formatBytes(size)})`),
-            20,
-          )}\n`,
-        };
-  },
-  async apply(upload, context, signal) {
-    const items = await changed(upload, context, signal);
-    const report = copyProgress(
-      items.reduce((sum, {size}) => sum + size, 0),
-      context,
-    );
-    let done = 0;
-    for (const {local, path, size, seconds} of items) {
-      await sendFile(local, {path, mode: upload.mode}, context, (sent) => report(done + sent), signal);
-      await mustRun(context, ['touch', '-d', `@${seconds}`, path], signal);
-      done += size;
-    }
-    return {};
-  },
-};
-
-async function changed(
-  {source, path, mode, optional}: UploadOperation,
-  {inspector}: InspectContext,
-  signal: AbortSignal,
-): Promise<readonly Item[]> {
-  if (optional && !existsSync(source)) return [];
-  const items = await itemsOf(source, path).catch((cause: Error) => {
-    throw new HpchaError({
-      code: 'missing',
-      where: source,
-      what: cause.message,
-      hint: t('correct the source path under files: in the configuration file'),
-      cause,
-    });
-  });
-  const {stdout, truncated} = await inspector.inspect(
-    ['find', '-H', path, '-type', 'f', '-printf', '%s %Ts %m %p\\n'],
-    {timeoutMs: inspectTimeoutMs},
-    signal,
-  );
-  if (truncated)
-    throw new HpchaError({
-      code: 'refused',
-      where: path,
-      what: t('the directory contains too many files to compare'),
-      hint: t('store these files on the shared volume instead'),
-    });
-  const there = new Set(stdout.split('\n'));
-  return items.filter((item) => !there.has(`${item.size} ${item.seconds} ${Number(mode)} ${item.path}`));
-}
-
-async function itemsOf(local: string, path: string): Promise<readonly Item[]> {
-  const facts = await stat(local);
-  if (!facts.isDirectory())
-    return facts.isFile() ? [{local, path, size: facts.size, seconds: Math.floor(facts.mtimeMs / 1000)}] : [];
-  return (
-    await Promise.all((await readdir(local)).map((name) => itemsOf(join(local, name), `${path}/${name}`)))
-  ).flat();
 }

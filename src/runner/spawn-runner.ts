@@ -2,34 +2,14 @@
 
 import {type ChildProcess, spawn} from 'node:child_process';
 import {closeSync, openSync} from 'node:fs';
-import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import {isSea} from 'node:sea';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
+import {readTail} from './read-tail.ts';
 import {makeRunDirectory} from './record/run-directory.ts';
-
-// Reads the end of a file that may not be there yet.
-
-/** At most `bytes` bytes from the end; '' where there is no file or nothing in it. */
-export async function readTail(path: string, bytes: number): Promise<string> {
-  try {
-    const file = await open(path, 'r');
-    try {
-      const {size} = await file.stat();
-      const length = Math.min(size, bytes);
-      const {buffer, bytesRead} = await file.read(Buffer.alloc(length), 0, length, size - length);
-      return buffer.subarray(0, bytesRead).toString('utf8');
-    } finally {
-      await file.close();
-    }
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return '';
-    throw thrown;
-  }
-}
 
 /** The word on the command line that makes this program a Runner. Not for people: its input comes through a pipe. */
 export const runnerWord = '__runner';

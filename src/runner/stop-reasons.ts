@@ -4,8 +4,8 @@ import type {Text} from '../core/message.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
 import {t} from '../text/phrases.ts';
 import type {Clock} from './clock.ts';
+import {cancelRequestedBy} from './record/cancel-request.ts';
 import type {Journal} from './record/journal.ts';
-import {cancelRequestedBy} from './record/run-directory.ts';
 
 const pollMs = 500;
 /** A sign of life in the journal every ten seconds, for whoever follows it through a quiet step. */

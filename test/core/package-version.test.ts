@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {isAtLeast, programVersion, shownVersion} from '../../src/core/capabilities.ts';
+import {isAtLeast, programVersion, shownVersion} from '../../src/core/package-version.ts';
 
 describe('the version of a program in the version of its package', () => {
   it.each([

@@ -35,8 +35,31 @@ it('in what is told of a run, or keeps it from beginning', () => {
     /^(what|hint|how|why|wrongInput|notConfirmed|refused|joined|rest|holderText|planDifference|now|lines\.push|(this\.#?)?deps\.progress|this\.progress)$/;
   const files = [
     ...['actions/registry.ts', 'cli/journal.ts', 'cli/runs.ts', 'cli/run/plan-and-run.ts', 'runner/lock'],
-    ...['audit/chain', 'run-account', 'stop-reasons', 'execute-step', 'runner'].map((name) => `runner/${name}.ts`),
-    ...['cluster-checks', 'watch', 'fault', 'engine'].map((name) => `runner/drill/${name}.ts`),
+    ...[
+      'audit/chain',
+      'audit/verify',
+      'audit/audit-body',
+      'run-account',
+      'stop-reasons',
+      'execute-step',
+      'poll-checks',
+      'recheck-plan',
+      'announce-change',
+      'runner',
+    ].map((name) => `runner/${name}.ts`),
+    ...[
+      'preflight',
+      'cluster-health',
+      'impact',
+      'expectations',
+      'recovery-wait',
+      'watch',
+      'stream-stability',
+      'fault',
+      'dead-man',
+      'engine',
+      'compose-report',
+    ].map((name) => `runner/drill/${name}.ts`),
   ];
   expect(read('what hint saw why', names, ...files)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {parseStored, storedJson} from '../../src/core/json.ts';
 import {concat, joinTexts, mapText, Phrase, translate} from '../../src/core/message.ts';
-import {packSecrets, unpackSecrets} from '../../src/operate/start-run.ts';
+import {packSecrets, unpackSecrets} from '../../src/operate/runner-input.ts';
 import {type Delta, decodeValue, deltaOf, encodeValue, withDelta} from '../../src/state/recording.ts';
 import {phraseOf, phrases, t} from '../../src/text/phrases.ts';
 import {parseAnyStored, recognized} from '../../src/text/stored.ts';

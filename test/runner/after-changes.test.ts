@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {keepalivedChecks} from '../../src/probes/keepalived/checks.ts';
-import {mountKind} from '../../src/runner/operations/directories.ts';
+import {mountKind} from '../../src/runner/operations/mount.ts';
 
 const {signal} = new AbortController();
 

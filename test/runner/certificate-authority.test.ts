@@ -2,7 +2,7 @@
 
 import {createPrivateKey, X509Certificate} from 'node:crypto';
 import {expect, test} from 'vitest';
-import {makeAuthority} from '../../src/runner/generated-secrets.ts';
+import {makeAuthority} from '../../src/runner/certificate-authority.ts';
 
 const now = Date.UTC(2026, 0, 15);
 const day = 24 * 3600 * 1000;

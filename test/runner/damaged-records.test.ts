@@ -6,8 +6,9 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {writeAudit} from '../../src/runner/audit/copies.ts';
-import {eventOf} from '../../src/runner/record/journal.ts';
-import {damagedRuns, listMetas, makeRunDirectory} from '../../src/runner/record/run-directory.ts';
+import {eventOf} from '../../src/runner/record/follow-journal.ts';
+import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
+import {damagedRuns, listMetas} from '../../src/runner/record/run-meta.ts';
 
 function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), 'hpcha-damaged-'));

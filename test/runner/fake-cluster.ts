@@ -1,6 +1,7 @@
 // A few hosts in memory, a clock that does not wait, and plans small enough to read.
 
-import type {CheckResult, Operation} from '../../src/core/operation.ts';
+import type {CheckResult} from '../../src/core/check.ts';
+import type {Operation} from '../../src/core/operation.ts';
 import type {Plan, Stage, Step} from '../../src/core/plan.ts';
 import type {RunEventBody} from '../../src/core/run-event.ts';
 import {Secret} from '../../src/core/secret.ts';

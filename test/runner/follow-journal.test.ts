@@ -6,18 +6,9 @@ import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {RunEvent} from '../../src/core/run-event.ts';
 import {systemClock} from '../../src/runner/clock.ts';
-import {followJournal} from '../../src/runner/record/journal.ts';
-import {
-  findRun,
-  listMetas,
-  makeRunDirectory,
-  processStart,
-  pruneRuns,
-  runDirectory,
-  runIds,
-  runState,
-  writeMeta,
-} from '../../src/runner/record/run-directory.ts';
+import {followJournal} from '../../src/runner/record/follow-journal.ts';
+import {makeRunDirectory, runDirectory, runIds} from '../../src/runner/record/run-directory.ts';
+import {findRun, listMetas, processStart, pruneRuns, runState, writeMeta} from '../../src/runner/record/run-meta.ts';
 import {never} from './fake-cluster.ts';
 
 let state: string;

@@ -4,9 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {planResetPassword} from '../../src/actions/web/reset-web-password.ts';
 import {firstPasswordText} from '../../src/cli/run/first-password.ts';
 import type {Plan} from '../../src/core/plan.ts';
-import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/core/run-event.ts';
+import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {onceSecrets} from '../../src/runner/generated-secrets.ts';
+import {onceSecrets} from '../../src/runner/one-time-secrets.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();

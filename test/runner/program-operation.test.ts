@@ -8,7 +8,7 @@ import {gunzipSync} from 'node:zlib';
 import {afterEach, describe, expect, it} from 'vitest';
 import type {Argv} from '../../src/core/argv.ts';
 import type {ApplyContext} from '../../src/runner/operations/contract.ts';
-import {programKind} from '../../src/runner/operations/packages.ts';
+import {programKind} from '../../src/runner/operations/program.ts';
 import {makePermit} from '../../src/runner/permit.ts';
 import {nextPieceBytes, type ProgramSource} from '../../src/runner/send-file.ts';
 import type {HostInspector, HostWriter, Output} from '../../src/transport/host.ts';

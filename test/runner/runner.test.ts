@@ -9,13 +9,9 @@ import {HpchaError} from '../../src/core/error.ts';
 import {type Plan, planHash} from '../../src/core/plan.ts';
 import type {RunEvent, RunEventOf} from '../../src/core/run-event.ts';
 import type {DrillSupport} from '../../src/runner/drill/drill-deps.ts';
-import {
-  makeRunDirectory,
-  readMeta,
-  requestCancel,
-  runDirectory,
-  runState,
-} from '../../src/runner/record/run-directory.ts';
+import {requestCancel} from '../../src/runner/record/cancel-request.ts';
+import {makeRunDirectory, runDirectory} from '../../src/runner/record/run-directory.ts';
+import {readMeta, runState} from '../../src/runner/record/run-meta.ts';
 import type {RunnerDeps} from '../../src/runner/run-request.ts';
 import {runRunner} from '../../src/runner/runner.ts';
 import {buildDrillSpec} from '../state/builders/drill.ts';

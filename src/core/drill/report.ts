@@ -1,20 +1,15 @@
 // The report of a drill as data (JSON) from which the Markdown is made, and what it still says until a newer drill agrees.
 
-import {type Finding, sortFindings} from '../finding.ts';
+import type {Finding} from '../finding.ts';
 import type {Params, Text} from '../message.ts';
 import type {HostName} from '../service.ts';
-import type {Judgement} from '../verdict.ts';
+import type {Attempt} from './attempt.ts';
 import type {CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
-import {
-  type Attempt,
-  compareReads,
-  type FinalReads,
-  type Loss,
-  type Moments,
-  measureStream,
-  type StreamMeasure,
-} from './measure.ts';
+import {type Moments, measureStream, type StreamMeasure} from './measure.ts';
 import {type Timeline, timelineOf} from './timeline.ts';
+import {compareReads, type FinalReads, type Loss} from './write-loss.ts';
+
+export {withHistory} from './last-drill.ts'; // FORWARD
 
 export type StreamReport = StreamSpec & {readonly measure: StreamMeasure};
 
@@ -198,39 +193,4 @@ export function reportTimeline(streams: readonly string[], attempts: readonly At
   const from = Math.max(0, (moments.injectAt ?? 0) - 5_000);
   const to = moments.endAt;
   return timelineOf(streams, attempts, {from, to}, 96);
-}
-
-// What the last drill of each kind still says against the predictions, until a newer one of that kind agrees.
-
-/** What is remembered of the newest drill of a kind that was measured to its end. */
-export type LastDrill = Pick<DrillReport, 'drill' | 'runId' | 'startedAt' | 'target' | 'findings'>;
-
-/**
- * As `info`: it says something of the predictions, nothing of the cluster as it is now. As a warning it would also keep every
- * further drill from beginning (preflight wants all green), and so the one that could agree.
- */
-export function historyFindings(last: readonly LastDrill[]): readonly Finding[] {
-  const findings = last.flatMap(({drill, runId, startedAt, target, findings}) =>
-    findings
-      .filter(({code}) => code === 'DrillRtoDisagrees')
-      .map(
-        (finding): Finding => ({
-          ...finding,
-          level: 'info',
-          where: target,
-          evidence: {
-            command: `hpcha-tui drill report ${runId}`,
-            raw: `${drill} ${startedAt}`,
-            at: Date.parse(startedAt),
-          },
-          remedy: `drill run ${drill}`,
-        }),
-      ),
-  );
-  return sortFindings(findings);
-}
-
-/** The same judgement with what drills have left standing among its findings; its level stays. */
-export function withHistory(judgement: Judgement, status: readonly Finding[]): Judgement {
-  return status.length === 0 ? judgement : {...judgement, findings: sortFindings([...judgement.findings, ...status])};
 }

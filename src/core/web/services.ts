@@ -1,5 +1,18 @@
 // The eight web services with their ports and paths, and the apps that come with them.
 
+export type {SessionState} from './apps.ts'; // FORWARD
+export {
+  appFolders,
+  appPackages,
+  builtInApps,
+  fieldTypes,
+  heartbeatMs,
+  isOver,
+  sessionEnds,
+  sessionPackages,
+  sessionStates,
+} from './apps.ts'; // FORWARD
+
 export type WebServiceName = 'auth' | 'jobs' | 'files' | 'metrics' | 'realtime' | 'dashboard' | 'monitoring' | 'admin';
 
 export type WebService = {
@@ -21,8 +34,6 @@ export const webServices: readonly WebService[] = [
   {name: 'monitoring', port: 5174, path: '/monitoring', kind: 'pages'},
   {name: 'admin', port: 5175, path: '/admin', kind: 'pages'},
 ];
-
-// How large a body each web service takes: nginx refuses what is larger itself, or its answer would be lost with the connection.
 
 const ordinaryBytes = 64 * 1024;
 
@@ -51,52 +62,3 @@ export type CredentialName =
 
 /** One empty file for each controller that no alert is sent about, or `all`; its time of change is the end of that. */
 export const silencesFolder = '/var/lib/hpcha/silences';
-
-// The apps that come with the program (programs/apps), what nodes need for them, and where apps and templates lie.
-
-export const builtInApps = ['desktop', 'jupyter', 'shell', 'terminal'] as const;
-
-/** On every machine that runs sessions. */
-export const sessionPackages: readonly string[] = ['python3'];
-
-export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly string[]>> = {
-  desktop: [
-    'tigervnc-standalone-server',
-    'xauth',
-    'dbus',
-    'openbox',
-    'tint2',
-    'lxterminal',
-    'fonts-dejavu-core',
-    'fonts-nanum',
-    'fcitx5',
-    'fcitx5-hangul',
-    'fcitx5-frontend-gtk3',
-  ],
-  jupyter: ['jupyter-notebook', 'python3-ipykernel'],
-  shell: [],
-  terminal: [],
-};
-
-/** On the shared volume. */
-export function appFolders(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
-  const root = `${mount}/hpcha-web`;
-  return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
-}
-
-export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const;
-
-/** A session's socket says something at least so often in both directions: a controller without power says no goodbye. */
-export const heartbeatMs = 1000;
-
-/** Why a session is over, as programs/apps/session.py tells it. */
-export const sessionEnds = ['ended', 'idle', 'failed'] as const;
-
-/** `unknown`: Slurm does not answer. */
-export const sessionStates = ['waiting', 'starting', 'running', 'unknown', ...sessionEnds] as const;
-
-export type SessionState = (typeof sessionStates)[number];
-
-export function isOver({state}: {readonly state: SessionState}): boolean {
-  return sessionEnds.some((end) => end === state);
-}

@@ -6,11 +6,12 @@ import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import {script, withConstants} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {Permit} from '../../core/operation.ts';
-import type {PastOperation} from '../../core/run-event.ts';
-import {recognized} from '../../text/stored.ts';
+import type {Permit} from '../../core/permit.ts';
 import type {HostConnection} from '../../transport/host.ts';
-import {type AuditBody, type AuditCopy, type AuditLine, auditLine, mergeAudit} from './chain.ts';
+import {type AuditBody, auditLine} from './chain.ts';
+import type {AuditCopy} from './verify.ts';
+
+export {asPast} from './past-operations.ts'; // FORWARD
 
 export const auditFile = '/var/log/hpcha/audit.jsonl';
 const timeoutMs = 10_000;
@@ -156,41 +157,4 @@ async function readCopies(
     }),
   );
   return [{name: await consoleCopyName(state), text: await readConsole(state, cluster)}, ...remote];
-}
-
-// The last operations that any copy of the audit journal knows, as actions ask for them.
-
-/**
- * Oldest first. A copy that cannot be read leaves no hole: every line is written on all controllers that hold the lock, which
- * are a majority, and without reaching a majority nothing can be begun.
- */
-export async function pastOperations(
-  state: string,
-  cluster: string,
-  controllers: readonly HostConnection[],
-  signal: AbortSignal,
-): Promise<readonly PastOperation[]> {
-  return mergeAudit(await readAuditEnds(state, cluster, controllers, signal)).map(asPast);
-}
-
-export function asPast(line: AuditLine): PastOperation {
-  const {changed = 0, failed = 0, unknown = 0} = line.counts;
-  return {
-    runId: line.opId,
-    action: line.action,
-    title: recognized(line.title),
-    at: Date.parse(line.at),
-    result: line.result,
-    stop: line.stop && recognized(line.stop),
-    operator: line.operator,
-    touched: changed + failed + unknown > 0,
-    safe: line.danger === 'safe',
-    settles: settledBy(line),
-  };
-}
-
-/** An acknowledgement names the run that was looked at; an undo the run that it took back. */
-function settledBy({action, decidedBy}: AuditLine): string | null {
-  const named = action === 'acknowledge' ? decidedBy['acknowledges'] : action === 'undo' ? decidedBy['run'] : undefined;
-  return typeof named === 'string' ? named : null;
 }

@@ -1,13 +1,7 @@
 // What canaries write and where: names that belong to one run, only in places of our own (docs/services.md#drill-engine).
 
 import {createHash} from 'node:crypto';
-import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {FinalReads} from '../../core/drill/measure.ts';
-import {toHpchaError} from '../../core/error.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
-import type {DrillDeps} from './drill-deps.ts';
 
 export const canaryDatabase = 'hpcha_drill';
 export const canaryUser = 'hpcha_drill';
@@ -72,34 +66,4 @@ export function jobArgv(bin: string, run: string, index: number, seq: number): r
     ...['--parsable', '--hold', '--begin=now+7days', `--job-name=${jobName(run)}`],
     ...[`--comment=${wireName(index)}#${seq}`, '--output=/dev/null', '--wrap=true'],
   ];
-}
-
-// The final read of a drill: each node's own copy, and no word for a node that does not answer.
-
-type Location = ManagedService;
-
-/** Controllers with that service, in the columns' order. */
-export function hostsOf(deps: DrillDeps, service: Location): readonly HostName[] {
-  return controllersOf(deps.support.config, service).map(({hostname}) => hostname);
-}
-
-/** What each has; who could not be read is told of and has no entry. */
-export async function readEach(
-  hosts: readonly HostName[],
-  deps: DrillDeps,
-  read: (host: HostName) => Promise<readonly string[]>,
-): Promise<FinalReads> {
-  const found = await Promise.all(
-    hosts.map(async (host) => {
-      try {
-        return [[host, await read(host)] as const];
-      } catch (thrown) {
-        deps.progress(
-          t('cannot read the canary data back on {host}: {why}', {host, why: toHpchaError(thrown, host).text}),
-        );
-        return [];
-      }
-    }),
-  );
-  return Object.fromEntries(found.flat());
 }

@@ -3,25 +3,17 @@
 import {randomBytes} from 'node:crypto';
 import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
+import type {Attempt} from '../../core/drill/attempt.ts';
 import type {CanaryService, DrillSpec} from '../../core/drill/drill.ts';
-import type {Attempt, FinalReads} from '../../core/drill/measure.ts';
+import type {FinalReads} from '../../core/drill/write-loss.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
-import {
-  accountSql,
-  canaryDatabase,
-  createSql,
-  fileDirectory,
-  hostsOf,
-  jobName,
-  readEach,
-  removeSql,
-  wireName,
-} from './canary-data.ts';
+import {accountSql, canaryDatabase, createSql, fileDirectory, jobName, removeSql, wireName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {clearRedis, readRedis} from './redis-canary.ts';
+import {hostsOf, readEach} from './final-read.ts';
+import {clearRedis, readRedis} from './redis-canary-keys.ts';
 
 /** Resolves to the password of the canary's own database account. */
 export async function makeCanaryStores(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<string> {

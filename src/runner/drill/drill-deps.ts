@@ -1,10 +1,11 @@
 // What the drill engine is handed: connections and a permit from the Runner, judgement and power from the composition root.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, Level} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
+import type {Level} from '../../core/level.ts';
 import type {Text} from '../../core/message.ts';
-import type {Permit} from '../../core/operation.ts';
+import type {Permit} from '../../core/permit.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {RunEventBody} from '../../core/run-event.ts';
 import type {SecretValues} from '../../core/secret.ts';

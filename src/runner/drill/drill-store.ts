@@ -1,97 +1,16 @@
 // Where drills are kept on the machine of the console: $XDG_STATE_HOME/hpcha/drills/RUNID, newest two hundred.
 
-import {mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
+import {mkdir, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import * as z from 'zod';
-import {type DrillReport, historyFindings, type LastDrill} from '../../core/drill/report.ts';
+import type {DrillReport} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
-import {asFinding, type Finding} from '../../core/finding.ts';
 import {storedJson} from '../../core/json.ts';
-import {isText, type Text} from '../../core/message.ts';
-import {services} from '../../core/service.ts';
 import {reportMarkdown} from '../../text/drills.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
-import {stateDirectory} from '../record/run-directory.ts';
+import {rememberDrill} from './last-drills.ts';
 
-// The newest drill of each kind, a small file each, so that every look can read them: reports are long, and there are many.
-
-/** As many as there are kinds of drills, and a few that a later version knows. */
-const most = 64;
-
-const lastDrill = z.object({
-  schema: z.literal(1),
-  drill: z.string(),
-  runId: z.string(),
-  startedAt: z.string(),
-  target: z.string(),
-  findings: z.array(
-    z.object({
-      code: z.string(),
-      level: z.enum(['critical', 'unknown', 'warning', 'info', 'ok']),
-      where: z.string(),
-      service: z.enum(services).optional(),
-      params: z.record(z.string(), z.union([z.custom<Text>(isText), z.number()])),
-    }),
-  ),
-});
-
-/** A drill that was ended before its time has measured nothing to its end: what is remembered of the one before it stays. */
-export async function rememberDrill(state: string, report: DrillReport): Promise<void> {
-  if (report.result === 'aborted') return;
-  const directory = directoryOf(state, report.cluster);
-  await mkdir(directory, {recursive: true, mode: 0o700});
-  const {drill, runId, startedAt, target} = report;
-  const findings = report.findings.map(({code, level, where, service, params}) => ({
-    ...{code, level, where, params},
-    ...(service === undefined ? {} : {service}),
-  }));
-  const path = join(directory, `${encodeURIComponent(drill)}.json`);
-  const text = storedJson({schema: 1, drill, runId, startedAt, target, findings});
-  await writeFile(`${path}.${runId}`, `${text}\n`, {mode: 0o600});
-  await rename(`${path}.${runId}`, path);
-}
-
-/** Of that cluster, from this machine. What cannot be read is left out: a look at the cluster does not fail for a memory of a drill. */
-export async function readLastDrills(state: string, cluster: string): Promise<readonly LastDrill[]> {
-  const directory = directoryOf(state, cluster);
-  const names = await namesIn(directory);
-  const read = await Promise.all(names.map((name) => readOne(join(directory, name))));
-  return read.filter((each) => each !== null);
-}
-
-function directoryOf(state: string, cluster: string): string {
-  return join(state, 'drills', 'last', encodeURIComponent(cluster));
-}
-
-async function namesIn(directory: string): Promise<readonly string[]> {
-  try {
-    const names = await readdir(directory);
-    return names.filter((name) => name.endsWith('.json')).slice(0, most);
-  } catch (thrown) {
-    if (isFileError(thrown)) return [];
-    throw thrown;
-  }
-}
-
-async function readOne(path: string): Promise<LastDrill | null> {
-  try {
-    const {findings, ...rest} = lastDrill.parse(parseAnyStored(await readFile(path, 'utf8')));
-    return {
-      ...rest,
-      findings: findings.map(({service, ...finding}) =>
-        asFinding({...finding, ...(service === undefined ? {} : {service})}),
-      ),
-    };
-  } catch (thrown) {
-    if (isFileError(thrown) || thrown instanceof SyntaxError || thrown instanceof z.ZodError) return null;
-    throw thrown;
-  }
-}
-
-function isFileError(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string';
-}
+export {EarlierDrills, readEarlierDrills} from './last-drills.ts'; // FORWARD
 
 const stored = 200;
 
@@ -145,42 +64,4 @@ async function drillNames(state: string): Promise<readonly string[]> {
 async function prune(state: string): Promise<void> {
   const reports = await readReports(state);
   for (const {runId} of reports.slice(stored)) await rm(join(state, 'drills', runId), {recursive: true, force: true});
-}
-
-// What drills from this machine have left standing, for every look at the cluster: read from its state directory.
-
-type Environment = Readonly<Record<string, string | undefined>>;
-
-/** Nothing where this machine keeps no state: a look needs none. */
-export async function readEarlierDrills(cluster: string, env: Environment): Promise<readonly Finding[]> {
-  if (env['XDG_STATE_HOME'] === undefined && env['HOME'] === undefined) return [];
-  const last: readonly LastDrill[] = await readLastDrills(stateDirectory(env), cluster);
-  return historyFindings(last);
-}
-
-/** How old what is shown may be: a drill lasts minutes, and a few small files are read. */
-const rereadMs = 10_000;
-
-/** The same for a console that goes on: what was read last, read again beside it when it is old. */
-export class EarlierDrills {
-  readonly #read: () => Promise<readonly Finding[]>;
-  readonly #failed: (thrown: unknown) => void;
-  #findings: readonly Finding[] = [];
-  #readAt = Number.NEGATIVE_INFINITY;
-
-  constructor(read: () => Promise<readonly Finding[]>, failed: (thrown: unknown) => void) {
-    this.#read = read;
-    this.#failed = failed;
-  }
-
-  /** Never waits: what a read under way will bring is in the next judgement. `now`: milliseconds. */
-  at(now: number): readonly Finding[] {
-    if (now - this.#readAt >= rereadMs) {
-      this.#readAt = now;
-      this.#read().then((findings) => {
-        this.#findings = findings;
-      }, this.#failed);
-    }
-    return this.#findings;
-  }
 }

@@ -2,22 +2,29 @@
 // first.
 
 import {availableParallelism, loadavg} from 'node:os';
-import type {CanaryService, DrillSpec, DrillState} from '../../core/drill/drill.ts';
-import type {Attempt, FinalReads, Moments} from '../../core/drill/measure.ts';
-import {type DrillReport, isFailed, reportFindings, reportTimeline, serviceReports} from '../../core/drill/report.ts';
+import type {DrillSpec, DrillState} from '../../core/drill/drill.ts';
+import type {Moments} from '../../core/drill/measure.ts';
+import type {DrillReport} from '../../core/drill/report.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {type Finding, sortFindings} from '../../core/finding.ts';
-import {concat, type Text} from '../../core/message.ts';
+import type {Finding} from '../../core/finding.ts';
+import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {clearCanaryStores, makeCanaryStores, readCanaryStores} from './canary-stores.ts';
-import {checkPreflight, checkRefusals, Impact, waitUntilHealed} from './cluster-checks.ts';
+import {composeReport} from './compose-report.ts';
+import {watchFromConsole} from './console-canaries.ts';
+import {clearHost} from './dead-man.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {attemptsPath, makeDrillDirectory} from './drill-store.ts';
-import {type Armed, arm, clearHost, inject, restore} from './fault.ts';
-import {type ControllerObserver, watchFromConsole, watchFromController} from './observers.ts';
+import {checkRefusals} from './expectations.ts';
+import {type Armed, arm, inject, restore} from './fault.ts';
+import {Impact} from './impact.ts';
+import {type ControllerObserver, watchFromController} from './observers.ts';
+import {checkPreflight} from './preflight.ts';
+import {waitUntilHealed} from './recovery-wait.ts';
 import {redisLocations} from './redis-canary.ts';
 import {pause} from './stream.ts';
-import {Steady, Watch} from './watch.ts';
+import {Steady} from './stream-stability.ts';
+import {Watch} from './watch.ts';
 
 /** A look costs the controllers processor time that the measured recovery needs: none before this. */
 const firstReadMs = 8_000;
@@ -272,85 +279,4 @@ class Drill {
     await Promise.all([...hosts].map((host) => clearHost(host, this.#deps, signal).catch(report)));
     this.#watch.close();
   }
-}
-
-// Puts a drill's report together from what was measured, and judges it.
-
-export type ReportInput = {
-  readonly spec: DrillSpec;
-  readonly deps: DrillDeps;
-  /** This machine, which measures: its processors, and its load averages over 1, 5 and 15 minutes. */
-  readonly machine: {readonly processors: number; readonly load: readonly number[]};
-  readonly moments: Moments;
-  readonly attempts: readonly Attempt[];
-  readonly reads: Readonly<Partial<Record<CanaryService, FinalReads>>>;
-  readonly states: readonly {readonly state: DrillState; readonly at: number}[];
-  readonly seen: DrillReport['seen'];
-  readonly causes?: readonly Finding[];
-  readonly findings: readonly Finding[];
-  readonly startedAt: string;
-  /** It was ended before its time, after something was broken. */
-  readonly aborted: boolean;
-  readonly vantageWhy: Text | null;
-  readonly clockOffset: number | null;
-  readonly dropped: number;
-};
-
-/** Passed: back by itself, nothing lost that must not be (or not known to be there), no aim missed. */
-export function composeReport(input: ReportInput): DrillReport {
-  const {spec, deps, moments, attempts, vantageWhy} = input;
-  const measured = {spec, moments, attempts, reads: input.reads, controllerWatched: vantageWhy === null};
-  const {services, streams} = serviceReports(measured);
-  const oneEye: readonly Finding[] =
-    vantageWhy === null
-      ? []
-      : [{code: 'DrillOneVantage', level: 'info', where: spec.target, params: {drill: spec.drill, why: vantageWhy}}];
-  const findings = sortFindings([
-    ...input.findings,
-    ...reportFindings(spec, services),
-    ...oneEye,
-    ...busy(spec, input.machine),
-  ]);
-  const bad = isFailed(spec, findings);
-  const {injectAt, restoreAt, greenAt} = moments;
-  return {
-    ...{schema: 1, runId: deps.runId, drill: spec.drill, class: spec.class, title: spec.title, cluster: deps.cluster},
-    ...{target: spec.target, vantage: vantageWhy === null ? spec.vantage : null, vantageWhy},
-    ...{
-      startedAt: input.startedAt,
-      by: deps.by,
-      reason: deps.reason,
-      result: input.aborted ? 'aborted' : bad ? 'failed' : 'passed',
-    },
-    ...{states: input.states, moments, services, streams, findings, seen: input.seen},
-    ...(input.causes && {causes: input.causes}),
-    healMs: greenAt === null || restoreAt === null ? null : Math.round(greenAt - restoreAt),
-    outageMs: greenAt === null || injectAt === null ? null : Math.round(greenAt - injectAt),
-    timeline: reportTimeline(
-      streams.map(({id}) => id),
-      attempts,
-      moments,
-    ),
-    conditions: {
-      'load of this machine': input.machine.load.map((load) => load.toFixed(1)).join(' '),
-      attempts: attempts.length,
-      ...Object.fromEntries(
-        Object.entries(spec.unwatched ?? {}).map(([service, why]) => [service, t('not measured: {why}', {why})]),
-      ),
-      ...(input.dropped === 0 ? {} : {'attempts not kept': input.dropped}),
-      ...(input.clockOffset === null
-        ? {}
-        : {'clock of the second vantage': t('aligned using the message with the lowest latency')}),
-    },
-  };
-}
-
-/** Processes that wait for each processor of this machine, from which on its canaries are late by themselves. */
-const busyPerProcessor = 4;
-
-/** Its own canaries, and in a lab everything else too, are then as slow as this machine. */
-function busy({drill, target}: DrillSpec, {processors, load: [load = 0]}: ReportInput['machine']): readonly Finding[] {
-  if (load < busyPerProcessor * processors) return [];
-  const params = {drill, load: load.toFixed(0), processors};
-  return [{code: 'DrillBusyMachine', level: 'info', where: target, params}];
 }

@@ -3,115 +3,17 @@
 import {execFile} from 'node:child_process';
 import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
 import {mkdir, open} from 'node:fs/promises';
-import {connect} from 'node:net';
 import {dirname, join} from 'node:path';
-import type {Duplex} from 'node:stream';
-import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
-import {t} from '../../text/phrases.ts';
-import {bounded, messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
-import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {insertSql, jobArgv, wireName} from './canary-data.ts';
+import {runKnocks, runVisits} from './network-canaries.ts';
+import {NetworkLink} from './network-link.ts';
+import {type ObserverLine, type ObserverOrder, orderSchema} from './observer-protocol.ts';
 import {redisCanary} from './redis-canary.ts';
-import {type Canary, type Recorded, runKnocks, runStream, runVisits} from './stream.ts';
-
-/** Both sides come from one build; a watcher of another build is not used. */
-export const observerVersion = 1;
-
-const wayKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
-
-const orderSchema = z.object({
-  version: z.literal(observerVersion),
-  run: z.string(),
-  vip: z.string(),
-  streams: z.array(z.object({index: z.number(), kind: z.enum(wayKinds), periodMs: z.number(), timeoutMs: z.number()})),
-  account: z.object({user: z.string(), password: z.string()}),
-  redis: z.object({
-    mode: z.enum(['sentinel', 'cluster']),
-    masterName: z.string(),
-    password: z.string().nullable(),
-    hosts: z.array(z.object({name: z.string(), address: z.string()})),
-    asked: z.array(z.string()),
-  }),
-  directory: z.string(),
-  bin: z.string(),
-  /** Its own journal, for the time after a lost connection. */
-  journal: z.string(),
-  /** It ends by itself after so long. */
-  mostMs: z.number(),
-});
-
-export type ObserverOrder = z.output<typeof orderSchema>;
-
-/** One line: an attempt of stream `i`; times on the watcher's monotonic clock. */
-const lineSchema = z.object({
-  i: z.number(),
-  n: z.number(),
-  a: z.number(),
-  b: z.number(),
-  r: z.enum(['ok', 'fail', 'info']),
-  w: z.string().optional(),
-});
-
-export type ObserverLine = z.output<typeof lineSchema>;
-
-/** null: not a line of ours. */
-export function parseLine(text: string): ObserverLine | null {
-  try {
-    const parsed = lineSchema.safeParse(JSON.parse(text));
-    return parsed.success ? parsed.data : null;
-  } catch {
-    // Something else was printed there; an attempt that cannot be read counts as not made.
-    return null;
-  }
-}
-
-// TCP straight to an address on the network, for a watcher that stands beside the services it watches and has no ssh.
-
-export class NetworkLink implements Link {
-  readonly kind = 'local';
-  readonly host: string;
-  readonly address: string;
-  readonly user = '';
-  readonly #openMs: number;
-
-  /** `openMs`: how long a connection may take. */
-  constructor(host: string, address: string, openMs: number) {
-    this.host = host;
-    this.address = address;
-    this.#openMs = openMs;
-  }
-
-  async exec(): Promise<RawOutput> {
-    throw new HpchaError({code: 'bug', where: this.host, what: 'a network link cannot run commands'});
-  }
-
-  /** A unix socket is this machine's own. */
-  async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
-    const endpoint =
-      target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
-    const name = target.kind === 'unix' ? target.path : `${this.address}:${target.port}`;
-    const onTimeout = (): HpchaError => timeoutError(this.host, t('opening {name}', {name}), this.#openMs);
-    return bounded<Duplex>({signal, timeoutMs: this.#openMs, where: this.host, onTimeout}, (resolve, reject) => {
-      const socket = connect(endpoint);
-      socket.once('connect', () => resolve(socket));
-      socket.on('error', (error) => {
-        const absent = ['ENOENT', 'ECONNREFUSED'].includes(systemCode(error) ?? '');
-        const code = absent ? 'missing' : 'unreachable';
-        reject(new HpchaError({code, where: this.host, what: `${name}: ${messageOf(error)}`}));
-      });
-      return () => socket.destroy();
-    });
-  }
-
-  /** Every stream belongs to whoever opened it. */
-  close(): Promise<void> {
-    return Promise.resolve();
-  }
-}
+import {type Canary, type Recorded, runStream} from './stream.ts';
 
 /** Reads its order from `text` and watches until `stop` aborts or its time is over. Every attempt is in its journal before it is told. */
 export async function runObserver(text: string, report: (line: string) => void, stop: AbortSignal): Promise<void> {
@@ -252,8 +154,6 @@ function runCommand([program, ...args]: readonly [string, ...string[]], signal: 
     });
   });
 }
-
-// The process behind the hidden word `__vantage`: a drill's watcher on a controller.
 
 /** Ends by SIGTERM (`systemctl stop`), by its time, or when nobody reads it any more; its journal stays where the order says. */
 export async function runObserverProcess(signal: AbortSignal): Promise<number> {

@@ -1,21 +1,17 @@
 // The two observers of a drill: a watcher on a controller, and this machine's own canaries.
 
 import {script} from '../../core/argv.ts';
-import type {StreamSpec} from '../../core/drill/drill.ts';
-import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {toHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {commandFailed} from '../operations/contract.ts';
 import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
-import {canaryUser, fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
+import {canaryUser, fileDirectory} from './canary-data.ts';
+import {ClockMap} from './clock-map.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {type ObserverLine, type ObserverOrder, observerVersion, parseLine} from './observer-program.ts';
-import {type RedisLocations, redisCanary} from './redis-canary.ts';
-import {type Canary, runKnocks, runStream, runVisits} from './stream.ts';
+import {type ObserverOrder, observerVersion, parseLine} from './observer-protocol.ts';
+import type {RedisLocations} from './redis-canary.ts';
 import type {Watch} from './watch.ts';
-
-// Brings the single executable to a controller, once for each build: it stays there for the next drill.
 
 const folder = '/var/lib/hpcha/bin';
 /** Where phase 6 keeps it for the web services. */
@@ -139,101 +135,4 @@ function orderOf({host, password, places, mostMs}: ObserverWish, watch: Watch, d
     journal: `/var/lib/hpcha/drill/${deps.runId}/${host}.jsonl`,
     mostMs,
   };
-}
-
-/**
- * Two monotonic clocks have a constant difference. A line cannot arrive before it was sent: the smallest (arrival − sent) over all
- * lines is that difference plus the shortest way, a millisecond or less on one network. Wall clocks are never compared.
- */
-export class ClockMap {
-  offset: number | null = null;
-
-  bring({n, a, b, r, w}: ObserverLine, arrivedAt = performance.now()) {
-    const seen = arrivedAt - b;
-    this.offset = this.offset === null ? seen : Math.min(this.offset, seen);
-    const shift = this.offset;
-    return {seq: n, from: a + shift, to: b + shift, result: r, ...(w === undefined ? {} : {why: w})};
-  }
-}
-
-// The canaries of this machine: through the connections that it has to the controllers anyway.
-
-/** Created with O_EXCL; file and directory are on disk before it is acknowledged. */
-const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
-
-/** Begins every stream of this vantage; resolves when `stop` aborts and all have ended. */
-export async function watchFromConsole(
-  watch: Watch,
-  locations: RedisLocations,
-  deps: DrillDeps,
-  stop: AbortSignal,
-): Promise<void> {
-  const own = watch.streams.flatMap((stream, index) => (stream.vantage === 'console' ? [{stream, index}] : []));
-  await Promise.all(
-    own.map(async ({stream, index}) => {
-      const record = (attempt: Parameters<Parameters<typeof runStream>[2]>[0]): void =>
-        watch.record(stream.id, attempt);
-      const {vip} = deps.support.config.network;
-      if (stream.way.kind === 'knock') return runKnocks(vip, stream, record, stop);
-      if (stream.way.kind === 'web') return runVisits(vip, stream, record, stop);
-      return runStream(canaryOf(stream, index, locations, deps), stream, record, stop);
-    }),
-  );
-}
-
-function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, deps: DrillDeps): Canary {
-  const {way, timeoutMs} = stream;
-  const {runId, permit, support} = deps;
-  const on = (host: HostName) => deps.connection(host).writer;
-  const close = (): void => undefined;
-  switch (way.kind) {
-    case 'sql':
-      return {
-        close,
-        async write(seq, signal) {
-          await on(way.host).sql(insertSql(runId, index, seq), permit, signal, {timeoutMs});
-        },
-      };
-    case 'redis':
-      return redisCanary(
-        (host, port, command, signal) => on(host).redis(port, command, permit, signal),
-        locations,
-        runId,
-        index,
-      );
-    case 'file': {
-      const directory = `${fileDirectory(support.config, runId)}/${wireName(index)}`;
-      return {
-        close,
-        write: (seq, signal) =>
-          mustEndWell(way.host, script('hpcha-drill-file', writeFile, directory, String(seq)), timeoutMs, deps, signal),
-      };
-    }
-    case 'job': {
-      const bin = support.config.slurm.prefix === undefined ? '' : `${support.config.slurm.prefix}/bin/`;
-      return {
-        close,
-        write: (seq, signal) => mustEndWell(way.host, jobArgv(bin, runId, index, seq), timeoutMs, deps, signal),
-      };
-    }
-    case 'knock':
-    case 'web':
-    case 'sql-vip':
-      throw new HpchaError({
-        code: 'bug',
-        where: stream.id,
-        what: 'the console has no writing canary for this kind of stream',
-      });
-  }
-}
-
-async function mustEndWell(
-  host: HostName,
-  argv: readonly [string, ...string[]],
-  timeoutMs: number,
-  deps: DrillDeps,
-  signal: AbortSignal,
-): Promise<void> {
-  const output = await deps.connection(host).writer.run(argv, deps.permit, {timeoutMs}, signal);
-  if (output.exitCode !== 0) throw commandFailed(host, argv, output);
 }

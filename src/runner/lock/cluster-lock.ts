@@ -1,36 +1,18 @@
 // The cluster-wide lock: held by units on the controllers for the operation's life, refreshed and released by the Runner.
 
-import {createHash} from 'node:crypto';
 import {script} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {storedJson} from '../../core/json.ts';
 import {concat, joinTexts, type Text} from '../../core/message.ts';
-import type {Permit} from '../../core/operation.ts';
+import type {Permit} from '../../core/permit.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
-import {mergeAudit} from '../audit/chain.ts';
-import {readAuditEnds, writeAudit} from '../audit/copies.ts';
-import type {Clock} from '../clock.ts';
 import {commandFailed} from '../operations/contract.ts';
-import {makePermit} from '../permit.ts';
-import {actorText, currentActor} from '../run-request.ts';
-import type {StopReasons} from '../stop-reasons.ts';
-import {
-  acquireScript,
-  clearScript,
-  commitScript,
-  type Holder,
-  heartbeatScript,
-  holders,
-  holderText,
-  lockedError,
-  type OpRecord,
-  releaseScript,
-  seeLocks,
-  span,
-  unresponsiveAfterSeconds,
-} from './see-locks.ts';
+import {acquireScript, commitScript, heartbeatScript, releaseScript} from './lock-scripts.ts';
+import {holders, lockedError, type OpRecord, seeLocks} from './see-locks.ts';
+
+export {recordOrphan, releaseOrphan} from './release-orphan.ts'; // FORWARD
 
 export type ClusterLock = {
   readonly hosts: readonly HostName[];
@@ -226,156 +208,4 @@ async function releaseAll(
 ): Promise<void> {
   const argv = script('hpcha-lock-release', releaseScript, opId);
   await Promise.allSettled(connections.map(({writer}) => writer.run(argv, permit, {timeoutMs: 10_000}, signal)));
-}
-
-// Gives the lock's sign of life every five seconds while a run lives, and knows whether the lock is still the run's own.
-
-const everyMs = 5_000;
-/** A sign that hangs must not delay the next one; a machine that is too busy for that is asked with more patience. */
-const answerMs = {sure: 4_000, unsure: 15_000} as const;
-/** A confirmation is good for so long: well before anybody is told that the lock is orphaned and may be released. */
-const goodForMs = (unresponsiveAfterSeconds - 10) * 1_000;
-/** Looks, one a second, until a run that is cut off ends, and until a way back is gone without an answer. */
-const patience = {onward: 600, back: 15} as const;
-
-/** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
-export type LockHeartbeat = {
-  /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
-  untilConfirmed(report: (line: Text) => void): Promise<void>;
-  /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
-  isTaken(): Promise<boolean>;
-};
-
-/** Begins at once; `stop` resolves when no sign is on its way any more. */
-export function keepHeartbeat(
-  lock: ClusterLock,
-  clock: Clock,
-  doing: () => Text,
-  stops: Pick<StopReasons, 'lockLost' | 'reason'>,
-): LockHeartbeat & {stop(): Promise<void>} {
-  const ending = new AbortController();
-  let heldAt = clock.now();
-  let taken = false;
-  const isSure = (): boolean => {
-    // A clock that was set back tells nothing.
-    const age = clock.now() - heldAt;
-    return age >= 0 && age < goodForMs;
-  };
-  const loop = async (): Promise<void> => {
-    while (!ending.signal.aborted) {
-      await clock.sleep(everyMs, ending.signal);
-      if (ending.signal.aborted) return;
-      const begun = clock.now();
-      const answer = await lock.heartbeat(doing(), isSure() ? answerMs.sure : answerMs.unsure);
-      if (answer.kind === 'held') heldAt = begun;
-      if (answer.kind === 'taken') taken = true;
-      if (answer.kind === 'taken' || answer.kind === 'released') stops.lockLost(answer.why);
-    }
-  };
-  /** Counted in looks: after a laptop has slept, its clock says that all patience is over. */
-  const wait = async (reads: number, isOver: () => boolean): Promise<void> => {
-    for (let round = 0; round < reads && !isSure() && !isOver(); round += 1) await clock.sleep(1_000, ending.signal);
-  };
-  let doubt: Promise<void> | null = null;
-  const running = loop();
-  return {
-    async untilConfirmed(report) {
-      if (isSure()) return;
-      report(t('waiting until a majority of the controllers confirms the lock'));
-      await wait(patience.onward, () => stops.reason() !== null);
-      if (!isSure() && stops.reason() === null)
-        stops.lockLost(t('too few controllers respond to confirm that this run still holds the lock'));
-    },
-    async isTaken() {
-      // Once a run: a service may stand still until its ways back are gone, and the others may be dead for good.
-      doubt ??= isSure() ? null : wait(patience.back, () => taken);
-      await doubt;
-      return taken;
-    },
-    async stop() {
-      ending.abort();
-      await running;
-    },
-  };
-}
-
-// Releases an orphaned lock, on purpose and by a person: never by time alone, never while its Runner gives a sign.
-
-/** Rejects with `refused` while the holder is alive. Resolves to the controllers on which the lock was released. */
-export async function releaseOrphan(
-  holder: Holder,
-  connections: readonly HostConnection[],
-  signal: AbortSignal,
-): Promise<readonly HostName[]> {
-  if (!holder.orphaned) {
-    throw new HpchaError({
-      code: 'refused',
-      where: 'lock',
-      what: t('the lock is in use; its Runner sent a heartbeat {ago} ago: {who}', {
-        ago: span(holder.lock.heartbeatSeconds),
-        who: holderText(holder),
-      }),
-      hint: t('cancel the run on the host that started it: {command}', {
-        command: `hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
-      }),
-    });
-  }
-  const id = holder.lock.record?.opId;
-  const argv =
-    id === undefined ? script('hpcha-lock-clear', clearScript) : script('hpcha-lock-release', releaseScript, id);
-  const permit = makePermit('release', id ?? 'unknown');
-  const mine = connections.filter(({host}) => holder.hosts.includes(host));
-  for (const {host, writer} of mine) {
-    const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
-    if (output.exitCode !== 0) throw commandFailed(host, argv, output);
-  }
-  return mine.map(({host}) => host);
-}
-
-// What the audit journal tells of a run whose Runner was lost: nobody knows how it ended, and so its class stays closed until somebody has looked.
-
-type Location = {
-  readonly cluster: string;
-  readonly state: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
-};
-
-/** Called when its lock has been released. A run that wrote its own line before it was lost needs none. */
-export async function recordOrphan(
-  {lock, hosts}: Holder,
-  {cluster, state, env}: Location,
-  connections: readonly HostConnection[],
-): Promise<void> {
-  const {record} = lock;
-  if (record === null) return;
-  const signal = AbortSignal.timeout(10_000);
-  const known = mergeAudit(await readAuditEnds(state, cluster, connections, signal));
-  if (known.some(({opId}) => opId === record.opId)) return;
-  const body = {
-    schema: 1 as const,
-    at: new Date().toISOString(),
-    opId: record.opId,
-    epoch: record.epoch,
-    cluster,
-    operator: record.operator,
-    reason: record.reason ?? null,
-    action: record.action,
-    title: String(record.title),
-    // The lock does not say it; what is not known to be safe is not.
-    danger: 'unknown',
-    targets: [...hosts],
-    planHash: record.planHash,
-    decidedBy: {},
-    result: 'unknown',
-    stop: t('the Runner was lost (last status: {doing}); its lock was released by {who}', {
-      doing: lock.doing,
-      who: actorText(currentActor(env)),
-    }).en,
-    counts: {unknown: 1},
-    tookMs: lock.ageSeconds * 1000,
-    saw: [],
-    journal: createHash('sha256').update('').digest('hex'),
-  };
-  const mine = connections.filter(({host}) => hosts.includes(host));
-  await writeAudit(body, state, mine, makePermit('release', record.opId));
 }

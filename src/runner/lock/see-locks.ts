@@ -1,16 +1,14 @@
 // Who holds the lock, on which controllers, since when, and whether anybody is still behind it.
 
 import * as z from 'zod';
-import {programText} from '../../assets.ts';
-import {script, withConstants} from '../../core/argv.ts';
+import {script} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {isText, type Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored, recognized} from '../../text/stored.ts';
 import type {HostInspector} from '../../transport/host.ts';
-
-// What a held lock says about itself: /run/hpcha/op.json on every controller that holds it.
+import {readScript} from './lock-scripts.ts';
 
 const opSchema = z.object({
   opId: z.string(),
@@ -83,25 +81,6 @@ function parseRecord(text: string): OpRecord | null {
     return null;
   }
 }
-
-// The plain shell on the controllers that holds, shows, refreshes and releases the lock; nothing of ours runs there.
-
-export const acquireScript = programText('lock/acquire.sh');
-
-export const commitScript = programText('lock/commit.sh');
-
-export const heartbeatScript = programText('lock/beat.sh');
-
-/** See src/core/order.ts. */
-const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
-
-/** $1: id. Releases only what that operation holds; its claim goes first, so that an attempt that is still on its way takes nothing. */
-export const releaseScript = withConstants(programText('lock/release.sh'), {endOrders});
-
-/** Releases whatever is there, also what cannot be read: for `runs release` alone. */
-export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders});
-
-export const readScript = programText('lock/look.sh');
 
 export type LockSight = {
   readonly host: HostName;

@@ -1,15 +1,23 @@
 // Finds the kind of an operation: the one place where data becomes behaviour.
 
 import type {Operation} from '../../core/operation.ts';
-import {uploadKind} from '../send-file.ts';
+import {blockKind} from './block.ts';
 import type {Applied, ApplyContext, InspectContext, Inspection} from './contract.ts';
-import {redisKind, sqlKind} from './database.ts';
-import {directoryKind, mountKind} from './directories.ts';
-import {drillKind, execKind, verifyKind} from './exec.ts';
-import {blockKind, fileKind, filesKind, lineKind} from './files.ts';
-import {packageKind, programKind} from './packages.ts';
-import {restartKind, unitKind} from './units.ts';
+import {directoryKind} from './directories.ts';
+import {drillKind} from './drill.ts';
+import {execKind} from './exec.ts';
+import {fileKind, filesKind} from './files.ts';
+import {lineKind} from './line.ts';
+import {mountKind} from './mount.ts';
+import {packageKind} from './packages.ts';
+import {programKind} from './program.ts';
+import {redisKind} from './redis.ts';
+import {restartKind} from './restart.ts';
+import {sqlKind} from './sql.ts';
+import {unitKind} from './units.ts';
+import {uploadKind} from './upload.ts';
 import {userKind} from './user.ts';
+import {verifyKind} from './verify.ts';
 
 /** Looks whether the operation is needed on this host and what it would change. Changes nothing. */
 export function inspectOperation(

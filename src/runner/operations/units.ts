@@ -1,74 +1,9 @@
 // The `unit` operation: a systemd unit started or stopped, enabled or not, masked or not; only what differs is touched.
 
-import {programText} from '../../assets.ts';
-import {script} from '../../core/argv.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {MarkName, RestartOperation, UnitOperation} from '../../core/operation.ts';
-import {t} from '../../text/phrases.ts';
+import type {UnitOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {
-  type ApplyContext,
-  commandFailed,
-  inspectTimeoutMs,
-  lastLines,
-  mustRun,
-  type OperationKind,
-} from './contract.ts';
-
-// What systemd says about one unit, as far as an operation needs it.
-
-export type UnitState = {
-  /** LoadState: loaded, not-found, masked … */
-  readonly load: string;
-  /** ActiveState: active, inactive, failed, activating … */
-  readonly active: string;
-  /** UnitFileState: enabled, disabled, static, masked, masked-runtime … or ''. */
-  readonly file: string;
-  readonly mainPid: number;
-  /** Files on disk are newer than what systemd has loaded. */
-  readonly needReload: boolean;
-};
-
-const properties = 'LoadState,ActiveState,UnitFileState,MainPID,NeedDaemonReload';
-
-export async function seeUnit(unit: string, inspector: HostInspector, signal: AbortSignal): Promise<UnitState> {
-  return (await seeUnits([unit], inspector, signal))[0];
-}
-
-/** One question for all of them, answered in their order. */
-export async function seeUnits(
-  units: readonly [string, ...string[]],
-  inspector: HostInspector,
-  signal: AbortSignal,
-): Promise<readonly [UnitState, ...UnitState[]]> {
-  const argv = ['systemctl', 'show', '--no-pager', '-p', properties, '--', ...units] as const;
-  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
-  const [first, ...others] = output.stdout.split('\n\n').flatMap((block) => readState(block) ?? []);
-  if (output.exitCode === 0 && first !== undefined && others.length === units.length - 1) return [first, ...others];
-  const what = t('cannot read the state of {unit} with systemctl: {why}', {
-    unit: units.join(', '),
-    why: lastLines(output.stderr, 3),
-  });
-  throw new HpchaError({code: 'command', where: inspector.host, what});
-}
-
-function readState(block: string): UnitState | null {
-  const values = new Map(block.split('\n').map((line) => splitOnce(line)));
-  const active = values.get('ActiveState');
-  if (active === undefined) return null;
-  return {
-    load: values.get('LoadState') ?? '',
-    active,
-    file: values.get('UnitFileState') ?? '',
-    mainPid: Number(values.get('MainPID') ?? '0'),
-    needReload: values.get('NeedDaemonReload') === 'yes',
-  };
-}
-
-function splitOnce(line: string): [string, string] {
-  const at = line.indexOf('=');
-  return at === -1 ? [line, ''] : [line.slice(0, at), line.slice(at + 1)];
-}
+import {type ApplyContext, mustRun, type OperationKind} from './contract.ts';
+import {seeUnits, type UnitState} from './unit-state.ts';
 
 type Change = 'unmask' | 'enable' | 'start' | 'reload' | 'stop' | 'disable' | 'mask';
 
@@ -162,58 +97,4 @@ async function carryOut(
     default:
       await mustRun(context, ['systemctl', change, unit], signal);
   }
-}
-
-// Restart marks: small files on the controller that outlive this program, its connection and a power cut.
-
-const directory = '/var/lib/hpcha/pending';
-
-const leave = programText('runner/leave-marks.sh');
-
-const remove = programText('runner/remove-marks.sh');
-
-export async function leaveMarks(
-  names: readonly MarkName[],
-  context: ApplyContext,
-  signal: AbortSignal,
-): Promise<void> {
-  if (names.length > 0) await mustRun(context, script('hpcha-mark', leave, directory, ...names), signal);
-}
-
-export async function clearMark(name: MarkName, context: ApplyContext, signal: AbortSignal): Promise<void> {
-  await mustRun(context, script('hpcha-unmark', remove, directory, name), signal);
-}
-
-export async function hasMark(name: MarkName, inspector: HostInspector, signal: AbortSignal): Promise<boolean> {
-  const argv = ['test', '-e', `${directory}/${name}`] as const;
-  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
-  if (output.exitCode > 1) throw commandFailed(inspector.host, argv, output);
-  return output.exitCode === 0;
-}
-
-// The `restart` operation: acts while a restart mark is pending, so a run that died before its restart does not forget it.
-
-export const restartKind: OperationKind<RestartOperation> = {
-  async inspect(restart, {inspector}, signal) {
-    if (!(await hasMark(restart.mark, inspector, signal))) return {needed: false};
-    return {needed: true, diff: `${restart.unit}: ${restart.how} (its configuration changed)\n`};
-  },
-
-  async apply(restart, context, signal) {
-    const state = await seeUnit(restart.unit, context.inspector, signal);
-    if (state.needReload) await mustRun(context, ['systemctl', 'daemon-reload'], signal);
-    // A unit that is stopped reads its configuration when it is started: whoever stopped it decides when.
-    const verb = restart.how === 'reload' ? 'try-reload-or-restart' : 'try-restart';
-    await mustRun(context, ['systemctl', verb, restart.unit], signal);
-    await startFailed(restart.members ?? [], context, signal);
-    return {clears: [restart.mark]};
-  },
-};
-
-async function startFailed(members: readonly string[], context: ApplyContext, signal: AbortSignal): Promise<void> {
-  const [first, ...others] = members;
-  if (first === undefined) return;
-  const states = await seeUnits([first, ...others], context.inspector, signal);
-  const failed = members.filter((_name, index) => states[index]?.active === 'failed');
-  if (failed.length > 0) await mustRun(context, ['systemctl', 'start', ...failed], signal);
 }

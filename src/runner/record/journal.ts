@@ -1,17 +1,17 @@
 // The journal: one JSON line an event, on disk before the next step begins, without any secret in it.
 
 import {closeSync, fdatasyncSync, openSync, writeFileSync} from 'node:fs';
-import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
-import {hasKorean, isRecord, jsonOrUndefined, parseStored, storedJson} from '../../core/json.ts';
+import {storedJson} from '../../core/json.ts';
 import {mapText} from '../../core/message.ts';
-import {isLarge, packPlan, unpackPlan} from '../../core/plan.ts';
+import {isLarge, packPlan} from '../../core/plan.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
-import {revealContent, type SecretValues} from '../../core/secret.ts';
-import {parseAnyStored} from '../../text/stored.ts';
 import type {Clock} from '../clock.ts';
-import {readMeta, runDirectory, runState} from './run-directory.ts';
+import type {Redact} from './redact.ts';
+
+export {eventOf, followJournal} from './follow-journal.ts'; // FORWARD
+export {redactor} from './redact.ts'; // FORWARD
 
 export type Journal = {
   emit(body: RunEventBody): void;
@@ -87,104 +87,4 @@ function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: R
 export function short(text: string, isOfMany = false): string {
   const longest = isOfMany ? 200 : longestText;
   return text.length <= longest ? text : `${Buffer.from(text.slice(0, longest))}… (cut)`;
-}
-
-// Follows a journal from its first line to the end of the run; says so when its Runner is gone without a word.
-
-export type Followed =
-  | {readonly kind: 'event'; readonly event: RunEvent}
-  /** Its process is no longer there and the journal has no end: nobody knows more than the journal says. */
-  | {readonly kind: 'gone'};
-
-const pollMs = 100;
-const aliveEveryMs = 1_000;
-
-/** Yields what is there and what comes, until `run-finished`, until the Runner is gone, or until the signal aborts. */
-export async function* followJournal(
-  state: string,
-  runId: string,
-  clock: Clock,
-  signal: AbortSignal,
-): AsyncGenerator<Followed> {
-  const file = await open(join(runDirectory(state, runId), 'journal.jsonl'), 'r');
-  try {
-    let position = 0;
-    let rest = '';
-    let askedAt = clock.now();
-    let gone = false;
-    let number = 0;
-    let parse = parseAnyStored;
-    let event: RunEvent | undefined;
-    const buffer = Buffer.alloc(256 * 1024);
-    const decoder = new TextDecoder();
-    for (;;) {
-      const {bytesRead} = await file.read(buffer, 0, buffer.length, position);
-      position += bytesRead;
-      const lines = decoder.decode(buffer.subarray(0, bytesRead), {stream: true}).split('\n');
-      lines[0] = rest + lines[0];
-      rest = lines.pop() ?? '';
-      for (const line of lines) {
-        number += 1;
-        if (line === '') continue;
-        // One that begins with Korean has it wherever there is any.
-        if (number === 1 && hasKorean(line)) parse = parseStored;
-        event = eventOf(line, number, event, parse);
-        yield {kind: 'event', event};
-        if (event.type === 'run-finished') return;
-      }
-      if (bytesRead > 0) continue;
-      if (gone) {
-        yield {kind: 'gone'};
-        return;
-      }
-      if (signal.aborted) return;
-      if (clock.now() - askedAt >= aliveEveryMs) {
-        askedAt = clock.now();
-        const meta = await readMeta(state, runId);
-        // One more read after the process was seen to be gone: it may have written its last lines just before.
-        gone = meta === null || (await runState(meta)) !== 'running';
-      }
-      await clock.sleep(pollMs, signal);
-    }
-  } finally {
-    await file.close();
-  }
-}
-
-function isEvent(value: unknown): value is RunEvent {
-  return (
-    isRecord(value) &&
-    typeof value['type'] === 'string' &&
-    Number.isFinite(value['seq']) &&
-    Number.isFinite(value['at'])
-  );
-}
-
-/** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
-export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
-  const event = jsonOrUndefined(line, parse);
-  if (isEvent(event)) return event.type === 'run-started' ? {...event, plan: unpackPlan({...event.plan})} : event;
-  const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
-  return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
-}
-
-// Takes secret values out of everything that may be read later: journals, logs, screens. The last line of defence.
-
-export type Redact = (text: string) => string;
-
-/** Shorter values would turn ordinary words into dots; the configuration refuses such passwords where it matters. */
-const shortestValue = 4;
-
-/** A function that replaces every known secret, plain or in one of its hashed forms, by •••. */
-export function redactor(values: SecretValues): Redact {
-  const needles = new Set<string>();
-  for (const name of values.keys()) {
-    for (const form of ['plain', 'mysql-native', 'sha256'] as const) {
-      const needle = revealContent([{secret: name, form}], values).trim();
-      if (needle.length >= shortestValue) needles.add(needle);
-    }
-  }
-  // Longest first: a value that contains another must not leave its rest behind.
-  const ordered = [...needles].sort((a, b) => b.length - a.length);
-  return (text) => ordered.reduce((masked, needle) => masked.replaceAll(needle, '•••'), text);
 }

@@ -1,19 +1,16 @@
 // Where runs are kept on the machine of the console: $XDG_STATE_HOME/hpcha/runs/RUNID, readable by their owner alone.
 
 import {randomBytes} from 'node:crypto';
-import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
+import {chmod, mkdir, readdir, rm} from 'node:fs/promises';
 import {join} from 'node:path';
-import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
-import {jsonOrUndefined, storedJson} from '../../core/json.ts';
-import {isText, type Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
-import {parseAnyStored} from '../../text/stored.ts';
+
+export {cancelRequestedBy, requestCancel} from './cancel-request.ts'; // FORWARD
+export type {RunMeta} from './run-meta.ts'; // FORWARD
+export {damagedRuns, findRun, listMetas, processStart, readMeta, runState, writeMeta} from './run-meta.ts'; // FORWARD
 
 type Environment = Readonly<Record<string, string | undefined>>;
-
-/** Finished runs beyond this many are removed, oldest first. */
-export const retainedRuns = 50;
 
 /** XDG base directory specification: ~/.local/state where XDG_STATE_HOME is not set (relative values do not count). */
 export function stateDirectory(env: Environment): string {
@@ -55,138 +52,6 @@ export async function runIds(state: string): Promise<readonly string[]> {
 export async function removeRun(state: string, runId: string): Promise<void> {
   await rm(runDirectory(state, runId), {recursive: true, force: true});
 }
-
-// What is known about a run without reading its journal: who, what, when, which process, how it ended.
-
-const metaSchema = z.object({
-  runId: z.string(),
-  cluster: z.string(),
-  action: z.string(),
-  title: z.custom<Text>(isText),
-  user: z.string(),
-  console: z.string(),
-  reason: z.string().optional(),
-  planHash: z.string(),
-  startedAt: z.number(),
-  pid: z.int(),
-  /** Start time of that process in clock ticks since boot: pids are used again, this pair is not. */
-  pidStart: z.string(),
-  endedAt: z.number().optional(),
-  result: z.enum(['done', 'failed', 'unknown', 'cancelled']).optional(),
-});
-
-export type RunMeta = z.output<typeof metaSchema>;
-
-/** Whether its Runner lives, ended by itself, or is gone without a word. */
-export type RunState = 'running' | 'ended' | 'gone';
-
-export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
-  const path = join(runDirectory(state, meta.runId), 'meta.json');
-  await writeFile(`${path}.new`, `${storedJson(meta)}\n`, {mode: 0o600, flush: true});
-  await rename(`${path}.new`, path);
-}
-
-/** null: there is no such run, its Runner has not come far enough to say anything, or the file is damaged (`damagedRuns`). */
-export async function readMeta(state: string, runId: string): Promise<RunMeta | null> {
-  const meta = await metaOf(state, runId);
-  return meta === 'damaged' ? null : meta;
-}
-
-/** Folders of the runs that every list leaves out, because their meta.json cannot be understood. */
-export async function damagedRuns(state: string): Promise<readonly string[]> {
-  const ids = await runIds(state);
-  const metas = await Promise.all(ids.map((id) => metaOf(state, id)));
-  return ids.filter((_id, index) => metas[index] === 'damaged').map((id) => runDirectory(state, id));
-}
-
-async function metaOf(state: string, runId: string): Promise<RunMeta | 'damaged' | null> {
-  let text: string;
-  try {
-    text = await readFile(join(runDirectory(state, runId), 'meta.json'), 'utf8');
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
-    throw thrown;
-  }
-  return metaSchema.safeParse(jsonOrUndefined(text, parseAnyStored)).data ?? 'damaged';
-}
-
-export async function runState(meta: RunMeta): Promise<RunState> {
-  if (meta.result !== undefined) return 'ended';
-  return (await processStart(meta.pid)) === meta.pidStart ? 'running' : 'gone';
-}
-
-/** Field 22 of /proc/PID/stat (proc(5)); null when there is no such process. */
-export async function processStart(pid: number): Promise<string | null> {
-  try {
-    const stat = await readFile(`/proc/${pid}/stat`, 'utf8');
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // A zombie has ended; nobody has asked for its exit code yet.
-    return fields[0] === 'Z' ? null : (fields[19] ?? null);
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && (thrown.code === 'ENOENT' || thrown.code === 'ESRCH'))
-      return null;
-    throw thrown;
-  }
-}
-
-/** All runs that have something to tell, newest first. */
-export async function listMetas(state: string): Promise<readonly RunMeta[]> {
-  const metas = await Promise.all((await runIds(state)).map((id) => readMeta(state, id)));
-  return metas.filter((meta) => meta !== null).sort((a, b) => b.startedAt - a.startedAt);
-}
-
-/** The run that an operator means: its id or the beginning of it; without one the newest. */
-export async function findRun(state: string, given: string | undefined): Promise<RunMeta> {
-  const metas = await listMetas(state);
-  const matching = given === undefined ? metas.slice(0, 1) : metas.filter(({runId}) => runId.startsWith(given));
-  const [only, ...others] = matching;
-  if (only !== undefined && others.length === 0) return only;
-  const known = metas.slice(0, 5).map(({runId}) => runId);
-  throw new HpchaError({
-    code: 'usage',
-    where: 'runs',
-    what:
-      given === undefined
-        ? t('no runs have been recorded yet')
-        : only === undefined
-          ? t('no run ID starts with {run}', {run: given})
-          : t('more than one run ID starts with {given}: {runs}', {
-              given,
-              runs: matching.map((m) => m.runId).join(', '),
-            }),
-    hint:
-      known.length === 0
-        ? t('a run log is stored on the host where the run was started')
-        : `hpcha-tui runs list (newest: ${known.join(', ')})`,
-  });
-}
-
-/** Removes the oldest runs that have ended, so that at most `keptRuns` stay. */
-export async function pruneRuns(state: string): Promise<void> {
-  const ended: string[] = [];
-  for (const meta of (await listMetas(state)).slice(retainedRuns)) {
-    if ((await runState(meta)) !== 'running') ended.push(meta.runId);
-  }
-  for (const runId of ended) await removeRun(state, runId);
-}
-
-// Asking a run to stop after its current steps: a file in its directory, so that any shell of the same user can.
-
-export async function requestCancel(state: string, runId: string, by: string): Promise<void> {
-  await writeFile(join(runDirectory(state, runId), 'cancel'), `${by}\n`, {mode: 0o600});
-}
-
-/** Who asked, or null when nobody has. */
-export async function cancelRequestedBy(state: string, runId: string): Promise<string | null> {
-  try {
-    return (await readFile(join(runDirectory(state, runId), 'cancel'), 'utf8')).trim() || 'somebody';
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
-    throw thrown;
-  }
-}
-
-// Names of runs: short enough to be typed at night, rare enough not to meet twice.
 
 export function newRunId(): string {
   return randomBytes(3).toString('hex');

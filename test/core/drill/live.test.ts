@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import {foldDrill, type LiveDrill, retainedTicks} from '../../../src/core/drill/timeline.ts';
+import {foldDrill, type LiveDrill, retainedTicks} from '../../../src/core/drill/live-drill.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
 
 const spec = {drill: 'D04', target: 'server3', streams: []} as unknown;

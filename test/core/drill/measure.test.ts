@@ -1,8 +1,10 @@
 // What the figures of a drill mean: when a service counts as back, what is lost, and what is only noise.
 
 import {describe, expect, it} from 'vitest';
-import {type Attempt, compareReads, isStable, measureStream} from '../../../src/core/drill/measure.ts';
+import type {Attempt} from '../../../src/core/drill/attempt.ts';
+import {isStable, measureStream} from '../../../src/core/drill/measure.ts';
 import {timelineOf} from '../../../src/core/drill/timeline.ts';
+import {compareReads} from '../../../src/core/drill/write-loss.ts';
 import {drawTimeline} from '../../../src/text/drills.ts';
 
 type Piece = {readonly until: number; readonly result?: Attempt['result']; readonly why?: string};

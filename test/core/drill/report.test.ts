@@ -1,9 +1,10 @@
 // What the figures of a drill are found to mean: predictions, aims, and writes that are gone.
 
 import {describe, expect, it} from 'vitest';
+import type {Attempt} from '../../../src/core/drill/attempt.ts';
 import type {DrillSpec, StreamSpec} from '../../../src/core/drill/drill.ts';
-import type {Attempt, FinalReads} from '../../../src/core/drill/measure.ts';
 import {isFailed, reportFindings, serviceReports} from '../../../src/core/drill/report.ts';
+import type {FinalReads} from '../../../src/core/drill/write-loss.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 
 const moments = {injectAt: 10_000, restoreAt: 30_000, greenAt: 40_000, endAt: 45_000};

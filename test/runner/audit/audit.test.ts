@@ -1,15 +1,8 @@
 // The audit journal: a line cannot be changed, removed, inserted or cut off in one copy without the copies showing it.
 
 import {describe, expect, it} from 'vitest';
-import {
-  type AuditBody,
-  type AuditCopy,
-  auditLine,
-  genesis,
-  mergeAudit,
-  parseAuditLine,
-  verifyAudit,
-} from '../../../src/runner/audit/chain.ts';
+import {type AuditBody, auditLine, genesis, parseAuditLine} from '../../../src/runner/audit/chain.ts';
+import {type AuditCopy, mergeAudit, verifyAudit} from '../../../src/runner/audit/verify.ts';
 
 function body(index: number): Omit<AuditBody, 'copies'> {
   return {

@@ -2,9 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {accountSql} from '../../../src/runner/drill/canary-data.ts';
-import {restoreScript} from '../../../src/runner/drill/fault.ts';
-import {parseLine} from '../../../src/runner/drill/observer-program.ts';
-import {ClockMap} from '../../../src/runner/drill/observers.ts';
+import {ClockMap} from '../../../src/runner/drill/clock-map.ts';
+import {restoreScript} from '../../../src/runner/drill/dead-man.ts';
+import {parseLine} from '../../../src/runner/drill/observer-protocol.ts';
 
 it('a message that was held up on its way does not move the times of the others', () => {
   const clock = new ClockMap();

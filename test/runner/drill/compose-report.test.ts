@@ -1,11 +1,11 @@
 // What a drill's report says of the measuring itself, and what makes a drill passed or failed.
 
 import {describe, expect, it} from 'vitest';
+import type {Attempt} from '../../../src/core/drill/attempt.ts';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import type {Attempt} from '../../../src/core/drill/measure.ts';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
+import {composeReport, type ReportInput} from '../../../src/runner/drill/compose-report.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {composeReport, type ReportInput} from '../../../src/runner/drill/engine.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';

@@ -5,8 +5,8 @@ import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync}
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
+import {armDeadMan, restoreHost} from '../../../src/runner/drill/dead-man.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {armDeadMan, restoreHost} from '../../../src/runner/drill/fault.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {HostWriter} from '../../../src/transport/host.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';

@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {asFinding, type Finding} from '../../../src/core/finding.ts';
-import {Impact} from '../../../src/runner/drill/cluster-checks.ts';
+import {Impact} from '../../../src/runner/drill/impact.ts';
 
 const finding = (code: string, level: Finding['level']): Finding =>
   asFinding({code, level, where: 'server2', params: {}});

@@ -4,16 +4,12 @@ import {mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {type DrillReport, withHistory} from '../../../src/core/drill/report.ts';
+import {withHistory} from '../../../src/core/drill/last-drill.ts';
+import type {DrillReport} from '../../../src/core/drill/report.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import {judge} from '../../../src/monitor/judge.ts';
-import {
-  EarlierDrills,
-  readEarlierDrills,
-  readLastDrills,
-  readReports,
-  writeReport,
-} from '../../../src/runner/drill/drill-store.ts';
+import {readReports, writeReport} from '../../../src/runner/drill/drill-store.ts';
+import {EarlierDrills, readEarlierDrills, readLastDrills} from '../../../src/runner/drill/last-drills.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {configOf, healthy} from '../../probes/support/readings.ts';
 

@@ -4,8 +4,8 @@ import {expect, it} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
 import {asFinding} from '../../../src/core/finding.ts';
 import type {PlanResult} from '../../../src/core/plan.ts';
-import {checkRefusals} from '../../../src/runner/drill/cluster-checks.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
+import {checkRefusals} from '../../../src/runner/drill/expectations.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {buildPlan} from '../../state/builders/state.ts';
 

@@ -2,7 +2,8 @@
 
 import {createServer, type Server} from 'node:https';
 import {afterEach, describe, expect, it} from 'vitest';
-import {type Recorded, runVisits} from '../../../src/runner/drill/stream.ts';
+import {runVisits} from '../../../src/runner/drill/network-canaries.ts';
+import type {Recorded} from '../../../src/runner/drill/stream.ts';
 import {makeCertificate} from '../../support/test-certificate.ts';
 
 const {key, cert} = makeCertificate('DNS:cluster.example');

@@ -1,44 +1,11 @@
-// The `sql` operation: statements on the controller's own server, needed while a query does not answer as expected.
+// The `redis` operation sends commands to one instance, unless the reply to a read command already matches.
 
 import {HpchaError} from '../../core/error.ts';
-import type {RedisOperation, RedisWord, SqlOperation} from '../../core/operation.ts';
-import {maskContent, revealContent} from '../../core/secret.ts';
+import type {RedisOperation, RedisWord} from '../../core/operation.ts';
+import {revealContent} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
-import type {RedisReply, SqlRow} from '../../transport/host.ts';
-import {type ApplyContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
-
-export const sqlKind: OperationKind<SqlOperation> = {
-  async inspect(operation, {inspector, secrets}, signal) {
-    const query = revealContent(operation.look.query, secrets);
-    const rows = await inspector.query(query, signal, {timeoutMs: inspectTimeoutMs});
-    if (asText(rows) === revealContent(operation.look.expect, secrets).trim()) return {needed: false};
-    const diff = operation.statements.map((statement) => `sql: ${maskContent(statement)}\n`).join('');
-    return {needed: true, diff};
-  },
-
-  async apply(operation, context, signal) {
-    for (const statement of operation.statements) {
-      await context.writer.sql(revealContent(statement, context.secrets), context.permit, signal, {
-        timeoutMs: context.timeoutMs,
-      });
-    }
-    return {};
-  },
-};
-
-/** Rows as an operation's `expect` writes them: columns joined by tabs, rows by newlines, NULL as the word. */
-export function asText(rows: readonly SqlRow[]): string {
-  return rows
-    .map((row) =>
-      Object.values(row)
-        .map((value) => value ?? 'NULL')
-        .join('\t'),
-    )
-    .join('\n')
-    .trim();
-}
-
-// The `redis` operation: commands to one instance, needed while a read command's reply does not match.
+import type {RedisReply} from '../../transport/host.ts';
+import type {ApplyContext, OperationKind} from './contract.ts';
 
 type Args = readonly [string, ...string[]];
 

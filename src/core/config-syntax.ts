@@ -1,0 +1,18 @@
+// Removes comments and quotes when a line of a service's configuration file is parsed.
+
+/** The line up to the first of `marks` that stands outside of quotes and after no backslash. */
+export function withoutComment(line: string, marks: string, quotes = `"'`): string {
+  let open = '';
+  for (let at = 0; at < line.length; at += 1) {
+    const char = line.charAt(at);
+    if (char === '\\') at += 1;
+    else if (char === open) open = '';
+    else if (open === '' && quotes.includes(char)) open = char;
+    else if (open === '' && marks.includes(char)) return line.slice(0, at);
+  }
+  return line;
+}
+
+export function unquoted(value: string): string {
+  return /^(["']).*\1$/s.test(value) ? value.slice(1, -1) : value;
+}

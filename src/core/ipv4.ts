@@ -1,0 +1,38 @@
+// IPv4 arithmetic, and compact forms of address lists for firewall rules and options that limit their length.
+
+/** Exactly these addresses as the fewest CIDR blocks, ascending; a single one stays without a prefix. */
+export function addressBlocks(addresses: readonly string[]): readonly string[] {
+  const numbers = [...new Set(addresses)].map(numberOf).sort((a, b) => a - b);
+  const blocks: string[] = [];
+  let covered = 0;
+  for (const [index, first] of numbers.entries()) {
+    if (index < covered) continue;
+    let size = 1;
+    while (first % (size * 2) === 0 && numbers[index + size * 2 - 1] === first + size * 2 - 1) size *= 2;
+    const address = addressOf(first);
+    blocks.push(size === 1 ? address : `${address}/${32 - Math.log2(size)}`);
+    covered = index + size;
+  }
+  return blocks;
+}
+
+/** The addresses themselves or, where they are more than `most`, the narrowest patterns such as `10.0.3.*` that are few enough. */
+export function addressPatterns(addresses: readonly string[], most: number): readonly string[] {
+  const patterns = (retained: number) => [
+    ...new Set(addresses.map((each) => [...each.split('.').slice(0, retained), '*'].slice(0, 4).join('.'))),
+  ];
+  return [4, 3, 2, 1].map(patterns).find((list) => list.length <= most) ?? ['*'];
+}
+
+/** The address that comes `count` after this one. */
+export function addressAfter(address: string, count: number): string {
+  return addressOf(numberOf(address) + count);
+}
+
+function numberOf(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+}
+
+function addressOf(number: number): string {
+  return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
+}

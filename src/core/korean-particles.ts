@@ -1,0 +1,62 @@
+// Chooses the Korean particle that fits the sound before it: `server1이(가)` becomes `server1이`, and `server2이(가)`
+// becomes `server2가`.
+
+/** After a final consonant, and after none; 으로 knows a third case: after ㄹ it is said as after a vowel. */
+const pairs: Readonly<Record<string, readonly [string, string]>> = {
+  '이(가)': ['이', '가'],
+  '은(는)': ['은', '는'],
+  '을(를)': ['을', '를'],
+  '와(과)': ['과', '와'],
+  '(으)로': ['으로', '로'],
+  '(이)라는': ['이라는', '라는'],
+  '(이)어야': ['이어야', '여야'],
+};
+
+type Ending = 'none' | 'rieul' | 'other';
+
+/** How the name of a digit ends: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구. */
+const digits: readonly Ending[] = [
+  'other',
+  'rieul',
+  'none',
+  'other',
+  'none',
+  'none',
+  'other',
+  'rieul',
+  'rieul',
+  'none',
+];
+
+/** A remark in brackets is not read: the word before it decides. */
+function endingOf(before: string): Ending {
+  const spoken = before
+    .slice(-200)
+    .replace(/(?<=\S)\([^()]*\)$/, '')
+    .replace(/[\s)\]}'"”’.,:;]+$/, '');
+  const last = spoken.at(-1) ?? '';
+  if (/\d/.test(last)) return digits[Number(last)] ?? 'none';
+  const code = last.codePointAt(0) ?? 0;
+  if (code >= 0xac00 && code <= 0xd7a3) {
+    const final = (code - 0xac00) % 28;
+    return final === 0 ? 'none' : final === 8 ? 'rieul' : 'other';
+  }
+  return latinEnding(/[a-z]*$/i.exec(spoken)?.[0] ?? '');
+}
+
+/** Capitals and words without a vowel are spelt (엘, 알, 엠, 엔); the others end as loanwords do: 브릭, 웹, 볼륨, but 체크. */
+function latinEnding(word: string): Ending {
+  if (!/[a-z]/.test(word) || !/[aeiouy]/i.test(word))
+    return /[lr]$/i.test(word) ? 'rieul' : /[mn]$/i.test(word) ? 'other' : 'none';
+  if (/le?$/.test(word)) return 'rieul';
+  return /([mn]e?|ng|[aeiou]([bcp]|ck)|ook|[ei]t)$/.test(word) && !/(check|bit)$/.test(word) ? 'other' : 'none';
+}
+
+/** The text with each `이(가)` and the like as it is said after what stands before it. Other text is left as it is. */
+export function withParticles(text: string): string {
+  return text.replace(/이\(가\)|은\(는\)|을\(를\)|와\(과\)|\(으\)로|\(이\)(?:라는|어야)/g, (mark, offset: number) => {
+    const [closed = mark, open = mark] = pairs[mark] ?? [];
+    const ending = endingOf(text.slice(0, offset));
+    return ending === 'none' || (mark === '(으)로' && ending === 'rieul') ? open : closed;
+  });
+}

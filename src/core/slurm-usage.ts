@@ -1,0 +1,14 @@
+// The CPUs and GPUs that each user's running jobs occupy.
+
+export type Usage = {readonly user: string; readonly jobs: number; readonly cpus: number; readonly gpus: number};
+
+/** Who uses what, most CPUs first, from the running jobs and squeue's `tres-alloc` of each. */
+export function usageOf(jobs: readonly {readonly user: string; readonly tres: string}[]): readonly Usage[] {
+  return [...Map.groupBy(jobs, ({user}) => user)]
+    .map(([user, own]) => {
+      const sum = (pattern: RegExp): number =>
+        own.reduce((all, {tres}) => all + Number(pattern.exec(tres)?.[1] ?? 0), 0);
+      return {user, jobs: own.length, cpus: sum(/\bcpu=(\d+)/), gpus: sum(/gres\/gpu=(\d+)/)};
+    })
+    .sort((a, b) => b.cpus - a.cpus);
+}

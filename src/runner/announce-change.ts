@@ -1,0 +1,37 @@
+// Announces on a controller which service the run is about to change, so that monitoring does not report it as a fault.
+
+import {script} from '../core/argv.ts';
+import {toHpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import {orderOf, ordersFolder} from '../core/order.ts';
+import type {Permit} from '../core/permit.ts';
+import type {Plan, Step} from '../core/plan.ts';
+import type {HostConnection} from '../transport/host.ts';
+import {commandFailed} from './operations/contract.ts';
+
+const announceScript = 'mkdir -p "$1" && : >"$1/$2.$3" && find "$1" -name "$2.*" ! -name "$2.$3" -delete';
+
+/**
+ * Leaves each order once a controller. Resolves with what went wrong, or null: an order that is missing costs a needless alarm, which
+ * must not stop a repair.
+ */
+export function announcer(
+  plan: Plan,
+  controllers: readonly HostConnection[],
+  permit: Permit,
+): (step: Step, signal: AbortSignal) => Promise<Text | null> {
+  const left = new Set<string>();
+  return async (step, signal) => {
+    const order = orderOf(plan, step);
+    const writer = controllers.find(({host}) => host === step.on)?.writer;
+    if (order === undefined || writer === undefined || left.has(`${step.on} ${order.service}`)) return null;
+    left.add(`${step.on} ${order.service}`);
+    const argv = script('hpcha-order', announceScript, ordersFolder, order.service, order.action);
+    try {
+      const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
+      return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).text;
+    } catch (thrown) {
+      return toHpchaError(thrown, step.on).text;
+    }
+  };
+}

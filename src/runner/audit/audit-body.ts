@@ -1,0 +1,59 @@
+// Builds a run's audit log entry from its run log, with every secret redacted.
+
+import {createHash} from 'node:crypto';
+import {isLarge} from '../../core/plan.ts';
+import type {RunEvent} from '../../core/run-event.ts';
+import {stepOf} from '../../core/run-progress.ts';
+import {foldHosts} from '../../core/slurm-hostlist.ts';
+import {actorText} from '../actor.ts';
+import {hostsOfPlan} from '../execute-plan.ts';
+import type {Redact} from '../record/redact.ts';
+import type {RunRequest} from '../run-request.ts';
+import type {AuditBody} from './chain.ts';
+
+/** Lines of what was seen that are kept; the run's own journal has all of it. */
+const mostLines = 40;
+const longestLine = 300;
+
+type Known = 'epoch' | 'result' | 'counts' | 'tookMs' | 'stop' | 'copies';
+
+export function auditBody(request: RunRequest, events: readonly RunEvent[], redact: Redact): Omit<AuditBody, Known> {
+  const {plan, runId, cluster, actor, reason, planHash} = request;
+  return {
+    schema: 1,
+    at: new Date(events.at(-1)?.at ?? 0).toISOString(),
+    opId: runId,
+    cluster,
+    operator: actorText(actor),
+    reason: reason === undefined ? null : redact(reason),
+    action: plan.action,
+    title: redact(String(plan.title)),
+    danger: plan.danger,
+    targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
+    planHash,
+    decidedBy: {...plan.decidedBy},
+    saw: sawLines(request, events, redact),
+    journal: events
+      .reduce(
+        (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
+        createHash('sha256').update('['),
+      )
+      .update(']')
+      .digest('hex'),
+  };
+}
+
+/** What failed and why, and what a proof or a measurement has seen. */
+function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
+  return events
+    .flatMap((event): readonly string[] => {
+      if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
+      const step = stepOf(plan, event.step);
+      if (step === undefined) return [];
+      const reports = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
+      return reports
+        ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, longestLine)}`]
+        : [];
+    })
+    .slice(0, mostLines);
+}

@@ -1,0 +1,43 @@
+// Reads the most recent operations from the replicas of the audit log, for the actions that depend on them.
+
+import type {PastOperation} from '../../core/past-operation.ts';
+import {recognized} from '../../text/stored.ts';
+import type {HostConnection} from '../../transport/host.ts';
+import type {AuditLine} from './chain.ts';
+import {readAuditEnds} from './copies.ts';
+import {mergeAudit} from './verify.ts';
+
+/**
+ * Oldest first. A copy that cannot be read leaves no hole: every line is written on all controllers that hold the lock, which
+ * are a majority, and without reaching a majority nothing can be begun.
+ */
+export async function pastOperations(
+  state: string,
+  cluster: string,
+  controllers: readonly HostConnection[],
+  signal: AbortSignal,
+): Promise<readonly PastOperation[]> {
+  return mergeAudit(await readAuditEnds(state, cluster, controllers, signal)).map(asPast);
+}
+
+export function asPast(line: AuditLine): PastOperation {
+  const {changed = 0, failed = 0, unknown = 0} = line.counts;
+  return {
+    runId: line.opId,
+    action: line.action,
+    title: recognized(line.title),
+    at: Date.parse(line.at),
+    result: line.result,
+    stop: line.stop && recognized(line.stop),
+    operator: line.operator,
+    touched: changed + failed + unknown > 0,
+    safe: line.danger === 'safe',
+    settles: settledBy(line),
+  };
+}
+
+/** An acknowledgement names the run that was looked at; an undo the run that it took back. */
+function settledBy({action, decidedBy}: AuditLine): string | null {
+  const named = action === 'acknowledge' ? decidedBy['acknowledges'] : action === 'undo' ? decidedBy['run'] : undefined;
+  return typeof named === 'string' ? named : null;
+}

@@ -1,0 +1,18 @@
+// Converts the timestamps of the observer on a controller to the Runner's monotonic clock.
+
+import type {ObserverLine} from './observer-protocol.ts';
+
+/**
+ * Two monotonic clocks have a constant difference. A line cannot arrive before it was sent: the smallest (arrival − sent) over all
+ * lines is that difference plus the shortest way, a millisecond or less on one network. Wall clocks are never compared.
+ */
+export class ClockMap {
+  offset: number | null = null;
+
+  bring({n, a, b, r, w}: ObserverLine, arrivedAt = performance.now()) {
+    const seen = arrivedAt - b;
+    this.offset = this.offset === null ? seen : Math.min(this.offset, seen);
+    const shift = this.offset;
+    return {seq: n, from: a + shift, to: b + shift, result: r, ...(w === undefined ? {} : {why: w})};
+  }
+}

@@ -1,0 +1,93 @@
+// The canaries that the Runner itself runs, mostly over its existing connections to the controllers.
+
+import {script} from '../../core/argv.ts';
+import type {StreamSpec} from '../../core/drill/drill.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {HostName} from '../../core/service.ts';
+import {commandFailed} from '../operations/contract.ts';
+import {fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
+import type {DrillDeps} from './drill-deps.ts';
+import {runKnocks, runVisits} from './network-canaries.ts';
+import {type RedisLocations, redisCanary} from './redis-canary.ts';
+import {type Canary, runStream} from './stream.ts';
+import type {Watch} from './watch.ts';
+
+/** Created with O_EXCL; file and directory are on disk before it is acknowledged. */
+const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
+
+/** Begins every stream of this vantage; resolves when `stop` aborts and all have ended. */
+export async function watchFromConsole(
+  watch: Watch,
+  locations: RedisLocations,
+  deps: DrillDeps,
+  stop: AbortSignal,
+): Promise<void> {
+  const own = watch.streams.flatMap((stream, index) => (stream.vantage === 'console' ? [{stream, index}] : []));
+  await Promise.all(
+    own.map(async ({stream, index}) => {
+      const record = (attempt: Parameters<Parameters<typeof runStream>[2]>[0]): void =>
+        watch.record(stream.id, attempt);
+      const {vip} = deps.support.config.network;
+      if (stream.way.kind === 'knock') return runKnocks(vip, stream, record, stop);
+      if (stream.way.kind === 'web') return runVisits(vip, stream, record, stop);
+      return runStream(canaryOf(stream, index, locations, deps), stream, record, stop);
+    }),
+  );
+}
+
+function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, deps: DrillDeps): Canary {
+  const {way, timeoutMs} = stream;
+  const {runId, permit, support} = deps;
+  const on = (host: HostName) => deps.connection(host).writer;
+  const close = (): void => undefined;
+  switch (way.kind) {
+    case 'sql':
+      return {
+        close,
+        async write(seq, signal) {
+          await on(way.host).sql(insertSql(runId, index, seq), permit, signal, {timeoutMs});
+        },
+      };
+    case 'redis':
+      return redisCanary(
+        (host, port, command, signal) => on(host).redis(port, command, permit, signal),
+        locations,
+        runId,
+        index,
+      );
+    case 'file': {
+      const directory = `${fileDirectory(support.config, runId)}/${wireName(index)}`;
+      return {
+        close,
+        write: (seq, signal) =>
+          mustEndWell(way.host, script('hpcha-drill-file', writeFile, directory, String(seq)), timeoutMs, deps, signal),
+      };
+    }
+    case 'job': {
+      const bin = support.config.slurm.prefix === undefined ? '' : `${support.config.slurm.prefix}/bin/`;
+      return {
+        close,
+        write: (seq, signal) => mustEndWell(way.host, jobArgv(bin, runId, index, seq), timeoutMs, deps, signal),
+      };
+    }
+    case 'knock':
+    case 'web':
+    case 'sql-vip':
+      throw new HpchaError({
+        code: 'bug',
+        where: stream.id,
+        what: 'the console has no writing canary for this kind of stream',
+      });
+  }
+}
+
+async function mustEndWell(
+  host: HostName,
+  argv: readonly [string, ...string[]],
+  timeoutMs: number,
+  deps: DrillDeps,
+  signal: AbortSignal,
+): Promise<void> {
+  const output = await deps.connection(host).writer.run(argv, deps.permit, {timeoutMs}, signal);
+  if (output.exitCode !== 0) throw commandFailed(host, argv, output);
+}

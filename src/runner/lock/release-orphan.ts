@@ -1,0 +1,93 @@
+// Releases an orphaned cluster lock and records that in the audit log. A lock never expires, and it is never released
+// while its Runner sends heartbeats.
+
+import {createHash} from 'node:crypto';
+import {script} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import type {HostConnection} from '../../transport/host.ts';
+import {actorText, currentActor} from '../actor.ts';
+import {readAuditEnds, writeAudit} from '../audit/copies.ts';
+import {mergeAudit} from '../audit/verify.ts';
+import {commandFailed} from '../operations/contract.ts';
+import {makePermit} from '../permit.ts';
+import {clearScript, releaseScript} from './lock-scripts.ts';
+import {type Holder, holderText, span} from './see-locks.ts';
+
+/** Rejects with `refused` while the holder is alive. Resolves to the controllers on which the lock was released. */
+export async function releaseOrphan(
+  holder: Holder,
+  connections: readonly HostConnection[],
+  signal: AbortSignal,
+): Promise<readonly HostName[]> {
+  if (!holder.orphaned) {
+    throw new HpchaError({
+      code: 'refused',
+      where: 'lock',
+      what: t('the lock is in use; its Runner sent a heartbeat {ago} ago: {who}', {
+        ago: span(holder.lock.heartbeatSeconds),
+        who: holderText(holder),
+      }),
+      hint: t('cancel the run on the host that started it: {command}', {
+        command: `hpcha-tui runs cancel ${holder.lock.record?.opId ?? ''}`.trim(),
+      }),
+    });
+  }
+  const id = holder.lock.record?.opId;
+  const argv =
+    id === undefined ? script('hpcha-lock-clear', clearScript) : script('hpcha-lock-release', releaseScript, id);
+  const permit = makePermit('release', id ?? 'unknown');
+  const mine = connections.filter(({host}) => holder.hosts.includes(host));
+  for (const {host, writer} of mine) {
+    const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
+    if (output.exitCode !== 0) throw commandFailed(host, argv, output);
+  }
+  return mine.map(({host}) => host);
+}
+
+type Location = {
+  readonly cluster: string;
+  readonly state: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+};
+
+/** Called when its lock has been released. A run that wrote its own line before it was lost needs none. */
+export async function recordOrphan(
+  {lock, hosts}: Holder,
+  {cluster, state, env}: Location,
+  connections: readonly HostConnection[],
+): Promise<void> {
+  const {record} = lock;
+  if (record === null) return;
+  const signal = AbortSignal.timeout(10_000);
+  const known = mergeAudit(await readAuditEnds(state, cluster, connections, signal));
+  if (known.some(({opId}) => opId === record.opId)) return;
+  const body = {
+    schema: 1 as const,
+    at: new Date().toISOString(),
+    opId: record.opId,
+    epoch: record.epoch,
+    cluster,
+    operator: record.operator,
+    reason: record.reason ?? null,
+    action: record.action,
+    title: String(record.title),
+    // The lock does not say it; what is not known to be safe is not.
+    danger: 'unknown',
+    targets: [...hosts],
+    planHash: record.planHash,
+    decidedBy: {},
+    result: 'unknown',
+    stop: t('the Runner was lost (last status: {doing}); its lock was released by {who}', {
+      doing: lock.doing,
+      who: actorText(currentActor(env)),
+    }).en,
+    counts: {unknown: 1},
+    tookMs: lock.ageSeconds * 1000,
+    saw: [],
+    journal: createHash('sha256').update('').digest('hex'),
+  };
+  const mine = connections.filter(({host}) => hosts.includes(host));
+  await writeAudit(body, state, mine, makePermit('release', record.opId));
+}

@@ -1,0 +1,27 @@
+// One-time passwords. The process that starts a run generates them, passes them to the Runner on stdin and shows them
+// to the operator. They are never stored in plain text.
+
+import {randomInt} from 'node:crypto';
+import type {Plan} from '../core/plan.ts';
+import {Secret, type SecretValues} from '../core/secret.ts';
+import {secretNames} from './secret-names.ts';
+
+const oncePrefix = 'once.';
+/** Without those that look like another: it is read off a screen and typed. */
+const letters = 'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789';
+const groups = 4;
+const groupLength = 5;
+
+/** A value for each `once.NAME` that the plan refers to: 20 letters of 56, which is 116 bits. */
+export function onceSecrets(plan: Plan): SecretValues {
+  const names = plan.steps
+    .flatMap(({operation}) => secretNames(operation))
+    .filter((name) => name.startsWith(oncePrefix));
+  return new Map([...new Set(names)].map((name) => [name, new Secret(oneTimePassword())]));
+}
+
+function oneTimePassword(): string {
+  const group = (): string =>
+    Array.from({length: groupLength}, () => letters.charAt(randomInt(letters.length))).join('');
+  return Array.from({length: groups}, group).join('-');
+}

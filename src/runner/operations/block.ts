@@ -1,0 +1,81 @@
+// The `block` operation manages the lines between two markers in a file that hpcha-tui does not own, such as
+// /etc/hosts.
+
+import {HpchaError} from '../../core/error.ts';
+import type {BlockOperation} from '../../core/operation.ts';
+import {revealContent, type SecretValues} from '../../core/secret.ts';
+import {t} from '../../text/phrases.ts';
+import type {OperationKind} from './contract.ts';
+import {announce} from './files.ts';
+import {maskedDiff} from './masked-diff.ts';
+
+export const blockKind: OperationKind<BlockOperation> = {
+  async inspect(block, {inspector, secrets}, signal) {
+    const there = await inspector.readFile(block.path, signal);
+    const before = there?.content ?? '';
+    if (withBlock(before, block, secrets) === before) return {needed: false};
+    const old = blockIn(before, block);
+    return {needed: true, diff: maskedDiff(`${block.path} (block ${block.name})`, old, block.content)};
+  },
+
+  async apply(block, context, signal) {
+    const there = await context.inspector.readFile(block.path, signal);
+    await context.writer.writeFile(
+      {
+        path: block.path,
+        content: withBlock(there?.content ?? '', block, context.secrets),
+        mode: there?.mode ?? '0644',
+        owner: there?.owner ?? 'root',
+        group: there?.group ?? 'root',
+      },
+      context.permit,
+      signal,
+    );
+    await announce([block.path], context, signal);
+    return {};
+  },
+};
+
+function withBlock(before: string, block: BlockOperation, secrets: SecretValues) {
+  const inner = revealContent(block.content, secrets).replace(/\n*$/, '\n');
+  const text = `${begin(block.name)}\n${inner}${end(block.name)}\n`;
+  const span = spanOf(before, block);
+  if (span !== null) return before.slice(0, span.from) + text + before.slice(span.to);
+  return before === '' || before.endsWith('\n') ? before + text : `${before}\n${text}`;
+}
+
+function blockIn(before: string, block: BlockOperation): string | null {
+  const span = spanOf(before, block);
+  if (span === null) return null;
+  return before.slice(span.from, span.to).split('\n').slice(1, -2).join('\n').concat('\n');
+}
+
+/** From the beginning of the first marker line to the end of the last, newline included. */
+function spanOf(text: string, {name, path}: BlockOperation): {readonly from: number; readonly to: number} | null {
+  const from = lineStart(text, begin(name), 0);
+  if (from === null) return null;
+  const last = lineStart(text, end(name), from);
+  // Which of the lines after it are ours cannot be told, and left there they would keep old addresses alive.
+  if (last === null)
+    throw new HpchaError({
+      code: 'bad-data',
+      where: path,
+      what: t('the line "{line}" is missing', {line: end(name)}),
+      hint: t('add this line again after the last line of the block, or delete the block'),
+    });
+  const newline = text.indexOf('\n', last);
+  return {from, to: newline === -1 ? text.length : newline + 1};
+}
+
+function lineStart(text: string, line: string, from: number): number | null {
+  let at = text.indexOf(line, from);
+  while (at !== -1) {
+    const next = text[at + line.length];
+    if ((at === 0 || text[at - 1] === '\n') && (next === undefined || next === '\n' || next === '\r')) return at;
+    at = text.indexOf(line, at + 1);
+  }
+  return null;
+}
+
+const begin = (name: string): string => `# BEGIN hpcha ${name}`;
+const end = (name: string): string => `# END hpcha ${name}`;

@@ -1,0 +1,129 @@
+// The `mount` operation manages one line of /etc/fstab and the mount itself.
+
+import {programText} from '../../assets.ts';
+import {script} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {MountOperation} from '../../core/operation.ts';
+import {quote, readFstabField} from '../../core/quoting.ts';
+import {t} from '../../text/phrases.ts';
+import type {HostInspector} from '../../transport/host.ts';
+import {commandFailed, inspectTimeoutMs, mustRun, type OperationKind} from './contract.ts';
+import {plainDiff} from './masked-diff.ts';
+
+const start = programText('runner/start-mount.sh');
+
+export const mountKind: OperationKind<MountOperation> = {
+  async inspect(mount, {inspector}, signal) {
+    const [table, mounted] = await Promise.all([
+      inspector.readFile('/etc/fstab', signal),
+      mountedSource(mount.path, inspector, signal),
+    ]);
+    if (mounted !== null && !(await isSame(mount, mounted, inspector, signal)))
+      throw otherSource(mount, mounted, inspector.host);
+    if (mounted === null) await refuseLink(mount.path, inspector, signal);
+    const before = table?.content ?? '';
+    const after = withEntry(before, mount);
+    const parts = [
+      ...(before === after ? [] : [plainDiff('/etc/fstab', before, after)]),
+      ...(mounted === null ? [`mount ${mount.source} on ${mount.path}\n`] : []),
+    ];
+    return parts.length === 0 ? {needed: false} : {needed: true, diff: parts.join('')};
+  },
+
+  async apply(mount, context, signal) {
+    const table = await context.inspector.readFile('/etc/fstab', signal);
+    const before = table?.content ?? '';
+    const after = withEntry(before, mount);
+    if (before !== after) {
+      const file = {path: '/etc/fstab', content: after, mode: table?.mode ?? '0644', owner: 'root', group: 'root'};
+      await context.writer.writeFile(file, context.permit, signal);
+    }
+    // Also where the line was there: a run that died right after writing it, or somebody's editor, told systemd nothing of it.
+    await mustRun(context, ['systemctl', 'daemon-reload'], signal);
+    if ((await mountedSource(mount.path, context.inspector, signal)) === null) {
+      await mustRun(context, script('hpcha-mount', start, mount.path), signal);
+    }
+    return {};
+  },
+};
+
+/** The kernel's own table, which answers also when the mount itself hangs; null when nothing is mounted there. */
+async function mountedSource(path: string, inspector: HostInspector, signal: AbortSignal): Promise<string | null> {
+  const argv = ['findmnt', '-n', '-o', 'SOURCE,FSTYPE', '--mountpoint', path] as const;
+  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
+  if (output.exitCode > 1) throw commandFailed(inspector.host, argv, output);
+  const lines = output.stdout.split('\n').filter((line) => line.trim() !== '' && !line.includes(' autofs'));
+  return lines.at(-1)?.trim().split(/\s+/)[0] ?? null;
+}
+
+/**
+ * systemd names the unit by where the path leads, and starts the one that the path itself names: that does not exist. Asked only while
+ * nothing is mounted: whoever touches a mount that hangs, hangs with it.
+ */
+async function refuseLink(path: string, inspector: HostInspector, signal: AbortSignal): Promise<void> {
+  const argv = ['realpath', '--canonicalize-missing', path] as const;
+  const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
+  if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
+  const real = output.stdout.replace(/\n$/, '');
+  if (real === path) return;
+  const what = t('{path} resolves to {real} through a symbolic link, so systemd cannot mount it at boot', {
+    path,
+    real,
+  });
+  throw new HpchaError({
+    code: 'refused',
+    where: inspector.host,
+    what,
+    hint: t('set storage.gluster.mount_point: {path}', {path: real}),
+  });
+}
+
+function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
+  const what = t('{found} is mounted on {path}; expected {wanted}', {
+    found: mounted,
+    path: mount.path,
+    wanted: mount.source,
+  });
+  const hint = t('if that mount is no longer needed, run on {host}: umount {path}', {host, path: mount.path});
+  return new HpchaError({code: 'refused', where: host, what, hint});
+}
+
+/** Any server of the pool gives the same volume. One of another cluster may have a volume of the same name. */
+async function isSame(
+  {source, servers, path}: MountOperation,
+  mounted: string,
+  inspector: HostInspector,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const [wanted, found] = [partsOf(source), partsOf(mounted)];
+  if (found.name !== wanted.name) return false;
+  if ([wanted.server, ...servers].includes(found.server)) return true;
+  // The kernel goes on naming a controller that has left since; the client knows its spare servers too.
+  const {stdout} = await inspector.inspect(
+    ['ps', '-ww', '-C', 'glusterfs', '-o', 'args='],
+    {timeoutMs: inspectTimeoutMs},
+    signal,
+  );
+  const client =
+    stdout
+      .split('\n')
+      .find((line) => line.endsWith(` ${path}`))
+      ?.split(' ') ?? [];
+  return servers.some((each) => client.includes(`--volfile-server=${each}`));
+}
+
+function partsOf(source: string): {readonly server: string; readonly name: string} {
+  const cut = source.indexOf(':');
+  return {server: source.slice(0, Math.max(0, cut)), name: source.slice(cut + 1).replace(/^\//, '')};
+}
+
+function withEntry(before: string, mount: MountOperation): string {
+  const fields = [mount.source, mount.path, mount.fstype, mount.options].map(quote.fstab);
+  const entry = `${fields.join(' ')} 0 0`;
+  const lines = before.split('\n');
+  // With a slash at its end it is the same place, and a second line would be one too many.
+  const locationOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
+  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && locationOf(line) === mount.path);
+  if (at !== -1) return lines.with(at, entry).join('\n');
+  return before === '' || before.endsWith('\n') ? `${before}${entry}\n` : `${before}\n${entry}\n`;
+}

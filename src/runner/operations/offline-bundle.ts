@@ -1,0 +1,63 @@
+// Uploads the packages that a host needs from an offline bundle.
+
+import {existsSync} from 'node:fs';
+import {join} from 'node:path';
+import {programText} from '../../assets.ts';
+import {aptFailure} from '../../bundle/apt-failure.ts';
+import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
+import {script} from '../../core/argv.ts';
+import {HpchaError} from '../../core/error.ts';
+import {t} from '../../text/phrases.ts';
+import {copyProgress, digestOf, sendFile} from '../send-file.ts';
+import type {ApplyContext} from './contract.ts';
+
+export const bundlePath = '/var/cache/hpcha/bundle';
+
+/** Its own apt says which. Rejects with HpchaError; files that are missing or damaged here are named before any is sent. */
+export async function bringPackages(
+  folder: string,
+  names: readonly string[],
+  context: ApplyContext,
+  signal: AbortSignal,
+): Promise<void> {
+  const where = context.writer.host;
+  const manifest = await readManifest(folder);
+  const send = async (files: readonly BundleFile[]): Promise<void> => {
+    const bad: string[] = [];
+    for (const {file, sha256} of files)
+      if (!existsSync(join(folder, file)) || (await digestOf(join(folder, file))) !== sha256) bad.push(file);
+    if (bad.length > 0)
+      throw new HpchaError({
+        code: 'missing',
+        where,
+        what: t('missing or damaged in the bundle: {names}', {names: bad.join(', ')}),
+        hint: `hpcha-tui bundle --release ${manifest.system} --output ${folder}`,
+      });
+    const report = copyProgress(
+      files.reduce((sum, {bytes}) => sum + bytes, 0),
+      context,
+    );
+    let done = 0;
+    for (const {file, bytes} of files) {
+      await sendFile(
+        join(folder, file),
+        {path: `${bundlePath}/${file}`, mode: '0644'},
+        context,
+        (sent) => report(done + sent),
+        signal,
+      );
+      done += bytes;
+    }
+  };
+  await send([manifest.index]);
+  const argv = script('hpcha-bundle-needs', programText('host/bundle-needs.sh'), bundlePath, ...names);
+  const {exitCode, stdout, stderr} = await context.writer.run(
+    argv,
+    context.permit,
+    {timeoutMs: context.timeoutMs},
+    signal,
+  );
+  if (exitCode !== 0) throw new HpchaError({code: 'command', where, ...aptFailure(`${stdout}\n${stderr}`)});
+  const needed = [...stdout.matchAll(/^Inst (\S+)/gm)].flatMap(([, name = '']) => manifest.packages[name] ?? []);
+  await send(needed.filter(({sha256}) => !stdout.includes(sha256)));
+}

@@ -1,0 +1,37 @@
+// The `program` operation installs this build's single executable on a controller. It is uploaded only if the SHA-256
+// differs.
+
+import {HpchaError} from '../../core/error.ts';
+import type {ProgramOperation} from '../../core/operation.ts';
+import {t} from '../../text/phrases.ts';
+import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
+import {type InspectContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
+
+export const programKind: OperationKind<ProgramOperation> = {
+  async inspect({path}, context, signal) {
+    const wanted = await digestOf(await localProgram(context));
+    const there = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
+    const found = there.exitCode === 0 ? (there.stdout.trim().split(/\s+/)[0] ?? '') : '';
+    if (found === wanted) return {needed: false};
+    return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};
+  },
+
+  async apply({path}, context, signal) {
+    const {writer, permit} = context;
+    const local = await localProgram(context);
+    context.progress(t('uploading the hpcha-tui executable (once per build)'));
+    await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
+    return {saw: `sha256 ${(await digestOf(local)).slice(0, 12)}`};
+  },
+};
+
+async function localProgram({program, inspector}: InspectContext): Promise<string> {
+  const source = (await program?.()) ?? {path: null, why: t('this run has no hpcha-tui executable to upload')};
+  if (source.path !== null) return source.path;
+  throw new HpchaError({
+    code: 'missing',
+    where: inspector.host,
+    what: source.why,
+    hint: t('build the executable with npm run package, then run the command again'),
+  });
+}

@@ -1,0 +1,81 @@
+// Runs a long command as a transient systemd unit, so that it survives the loss of the Runner's connection.
+
+import {randomBytes} from 'node:crypto';
+import {programText} from '../../assets.ts';
+import {script} from '../../core/argv.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
+import {pauseUnlessAborted} from '../../transport/errors.ts';
+import {type ApplyContext, lastLines, mustRun} from './contract.ts';
+
+/** Under /run: gone with a reboot, like the job itself. */
+const directory = '/run/hpcha/jobs';
+
+const begin = programText('packages/begin.sh');
+
+const wait = programText('packages/wait.sh');
+
+const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
+
+/** How often a job's last line comes back while it runs. */
+const longestWaitSeconds = 3;
+
+export type JobResult = {readonly exitCode: number; readonly tail: Text};
+
+/**
+ * Runs a POSIX shell script on the host as root and waits for its end, over as many connections as that takes.
+ * Rejects with `unreachable` or `timeout` while its end has not been seen: the caller must call that unknown.
+ */
+export async function runJob(body: string, context: ApplyContext, signal: AbortSignal): Promise<JobResult> {
+  const id = randomBytes(6).toString('hex');
+  const deadline = performance.now() + context.timeoutMs;
+  await mustRun(context, script('hpcha-job-begin', begin, directory, id), signal, {stdin: body});
+  let shown = '';
+  while (performance.now() < deadline) {
+    const seen = await inspectJob(id, context, deadline, signal);
+    if (seen.kind === 'ended') {
+      await mustRun(context, script('hpcha-job-clear', clear, directory, id), signal);
+      return seen;
+    }
+    if (seen.kind === 'gone') {
+      const what = t('the command on {host} was interrupted by a reboot or by systemctl stop; last output: {what}', {
+        host: context.writer.host,
+        what: seen.tail,
+      });
+      throw new HpchaError({code: 'unreachable', where: context.writer.host, what});
+    }
+    if (seen.tail !== '' && String(seen.tail) !== shown) context.progress(seen.tail);
+    shown = String(seen.tail);
+  }
+  const what = t('still running after {seconds} s as unit {unit}: {what}', {
+    seconds: Math.round(context.timeoutMs / 1000),
+    unit: `hpcha-job-${id}`,
+    what: shown,
+  });
+  throw new HpchaError({
+    code: 'timeout',
+    where: context.writer.host,
+    what,
+    hint: t('wait for the unit to finish, then run the command again'),
+  });
+}
+
+type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: Text};
+
+async function inspectJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
+  const turn = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
+  const argv = script('hpcha-job-wait', wait, directory, id, String(turn));
+  try {
+    const output = await mustRun(context, argv, signal, {timeoutMs: 15_000});
+    const [first = '', ...rest] = output.stdout.split('\n');
+    if (first === 'running' || first === 'gone') return {kind: first, tail: lastLines(rest.join('\n'), 3)};
+    return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 200)};
+  } catch (thrown) {
+    // The job goes on without us: a lost connection is a reason to connect again, not a verdict.
+    const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
+    if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
+    await pauseUnlessAborted(1000, signal);
+    return {kind: 'running', tail: t('connection lost, reconnecting')};
+  }
+}

@@ -1,0 +1,43 @@
+// The `verify` operation tests a service by using it. It leaves the cluster as it was and counts as unchanged.
+
+import {HpchaError, isHpchaError} from '../../core/error.ts';
+import type {VerifyOperation} from '../../core/operation.ts';
+import {type ApplyContext, lastLines, mustRun, type OperationKind} from './contract.ts';
+
+type RedisAct = Extract<VerifyOperation['act'], {via: 'redis'}>;
+
+export const verifyKind: OperationKind<VerifyOperation> = {
+  async inspect() {
+    return {needed: true};
+  },
+
+  async apply({act}, context, signal) {
+    if (act.via === 'redis') return verifyRedis(act, context, signal);
+    const output = await mustRun(
+      context,
+      act.argv,
+      signal,
+      act.showsProgress ? {...act, onLine: context.progress} : act,
+    );
+    return {saw: lastLines(`${output.stdout}\n${output.stderr}`, 8)};
+  },
+};
+
+async function verifyRedis(act: RedisAct, context: ApplyContext, signal: AbortSignal) {
+  const tolerated = new RegExp(act.tolerates);
+  const saw = new Set<string>();
+  for (const command of act.commands) {
+    const [first, ...rest] = command;
+    if (first === undefined) {
+      throw new HpchaError({code: 'bug', where: context.writer.host, what: 'an empty Redis command in a plan'});
+    }
+    try {
+      await context.writer.redis(act.port, [first, ...rest], context.permit, signal);
+    } catch (thrown) {
+      if (!isHpchaError(thrown) || thrown.code !== 'command' || !tolerated.test(String(thrown.what))) throw thrown;
+      // Expected of a replica. In Redis' own words, once for each command, it reads like a failure of the deployment.
+      saw.add(`skipped: another instance accepts this write (${tolerated.exec(String(thrown.what))?.[0]})`);
+    }
+  }
+  return {saw: [...saw].join('\n')};
+}

@@ -1,0 +1,119 @@
+// Evaluates a step's checks, either once or repeatedly until they pass or time out. The last observation goes into the
+// run log.
+
+import type {Check, CheckResult} from '../core/check.ts';
+import {toHpchaError} from '../core/error.ts';
+import {concat, firstLine, joinTexts, type Text} from '../core/message.ts';
+import {fewOf} from '../core/quantity.ts';
+import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
+import type {CheckRegistry, HostInspector, HostReader} from '../transport/host.ts';
+import type {Clock} from './clock.ts';
+
+export type CheckDeps = {
+  readonly checks: CheckRegistry;
+  readonly clock: Clock;
+  reader(host: HostName): HostReader;
+  inspector(host: HostName): HostInspector;
+};
+
+export type ChecksSeen = {
+  /** `yes`: all hold. `no`: at least one was seen not to. `unknown`: none was refuted, at least one could not be asked. */
+  readonly holds: CheckResult['holds'];
+  /** One line a check that does not hold; all of them when all do. */
+  readonly saw: Text;
+  /** Names of those that do not hold. */
+  readonly waitingFor: string;
+};
+
+/** One question may not eat the time of the others. */
+export const askTimeoutMs = 15_000;
+const firstPauseMs = 150;
+const longestPauseMs = 1_000;
+/** How often a wait says that it still waits. */
+const progressEveryMs = 5_000;
+
+/** Asks every check once, side by side. */
+export async function askChecks(
+  checks: readonly Check[],
+  home: HostName,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<ChecksSeen> {
+  const answers = await Promise.all(
+    checks.map(async (check) => ({check, result: await ask(check, home, deps, signal)})),
+  );
+  const failing = answers.filter(({result}) => result.holds !== 'yes');
+  const shown = failing.length === 0 ? answers : failing;
+  return {
+    holds: failing.length === 0 ? 'yes' : failing.some(({result}) => result.holds === 'no') ? 'no' : 'unknown',
+    saw: joinTexts(
+      shown.map(({check, result}) => concat`${checkText(check)}: ${result.saw}`),
+      '\n',
+    ),
+    waitingFor: failing.map(({check}) => checkText(check)).join(', '),
+  };
+}
+
+export type WaitOptions = {
+  readonly timeoutMs: number;
+  readonly progress: (line: Text) => void;
+  /** Whether somebody no longer wants to wait. */
+  readonly isEnough: () => boolean;
+};
+
+/** Polls until all hold, `timeoutMs` is over or it is enough; the last answers decide. Always asks at least once. */
+export async function waitForChecks(
+  checks: readonly Check[],
+  home: HostName,
+  options: WaitOptions,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<ChecksSeen> {
+  const start = deps.clock.now();
+  let reportedAt = start;
+  let pause = firstPauseMs;
+  for (;;) {
+    const seen = await askChecks(checks, home, deps, signal);
+    const now = deps.clock.now();
+    if (seen.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.isEnough()) return seen;
+    if (now - reportedAt >= progressEveryMs) {
+      reportedAt = now;
+      const times = {passed: seconds(now - start), limit: seconds(options.timeoutMs)};
+      options.progress(
+        t('waiting for {checks}, {passed} s of {limit} s: {saw}', {
+          checks: seen.waitingFor,
+          ...times,
+          saw: firstLine(seen.saw),
+        }),
+      );
+    }
+    await deps.clock.sleep(Math.min(pause, Math.max(1, options.timeoutMs - (now - start))), signal);
+    pause = Math.min(longestPauseMs, pause * 1.5);
+  }
+}
+
+async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortSignal): Promise<CheckResult> {
+  const question = deps.checks.get(check.name);
+  if (question === undefined) return {holds: 'unknown', saw: t('this version of hpcha-tui has no such check')};
+  const host = check.on ?? home;
+  const bounded = AbortSignal.any([signal, AbortSignal.timeout(askTimeoutMs)]);
+  const context = {host, reader: deps.reader, inspector: deps.inspector};
+  try {
+    return await question(context, check.args, bounded);
+  } catch (thrown) {
+    return {holds: 'unknown', saw: toHpchaError(thrown, host).text};
+  }
+}
+
+function checkText(check: Check): string {
+  const args = Object.values(check.args)
+    .map((value) => (Array.isArray(value) && value.length > 20 ? fewOf(value, 5) : String(value)))
+    .join(' ');
+  const name = args === '' ? check.name : `${check.name} ${args}`;
+  return check.on === undefined ? name : `${name} on ${check.on}`;
+}
+
+function seconds(ms: number): number {
+  return Math.round(ms / 1000);
+}

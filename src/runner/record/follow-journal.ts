@@ -1,0 +1,88 @@
+// Follows a run log from its first line to the end of the run, and detects a Runner that died without finishing it.
+
+import {open} from 'node:fs/promises';
+import {join} from 'node:path';
+import {hasKorean, isRecord, jsonOrUndefined, parseStored} from '../../core/json.ts';
+import {unpackPlan} from '../../core/plan.ts';
+import type {RunEvent} from '../../core/run-event.ts';
+import {parseAnyStored} from '../../text/stored.ts';
+import type {Clock} from '../clock.ts';
+import {runDirectory} from './run-directory.ts';
+import {readMeta, runState} from './run-meta.ts';
+
+export type Followed =
+  | {readonly kind: 'event'; readonly event: RunEvent}
+  /** Its process is no longer there and the journal has no end: nobody knows more than the journal says. */
+  | {readonly kind: 'gone'};
+
+const pollMs = 100;
+const aliveEveryMs = 1_000;
+
+/** Yields what is there and what comes, until `run-finished`, until the Runner is gone, or until the signal aborts. */
+export async function* followJournal(
+  state: string,
+  runId: string,
+  clock: Clock,
+  signal: AbortSignal,
+): AsyncGenerator<Followed> {
+  const file = await open(join(runDirectory(state, runId), 'journal.jsonl'), 'r');
+  try {
+    let position = 0;
+    let rest = '';
+    let askedAt = clock.now();
+    let gone = false;
+    let number = 0;
+    let parse = parseAnyStored;
+    let event: RunEvent | undefined;
+    const buffer = Buffer.alloc(256 * 1024);
+    const decoder = new TextDecoder();
+    for (;;) {
+      const {bytesRead} = await file.read(buffer, 0, buffer.length, position);
+      position += bytesRead;
+      const lines = decoder.decode(buffer.subarray(0, bytesRead), {stream: true}).split('\n');
+      lines[0] = rest + lines[0];
+      rest = lines.pop() ?? '';
+      for (const line of lines) {
+        number += 1;
+        if (line === '') continue;
+        // One that begins with Korean has it wherever there is any.
+        if (number === 1 && hasKorean(line)) parse = parseStored;
+        event = eventOf(line, number, event, parse);
+        yield {kind: 'event', event};
+        if (event.type === 'run-finished') return;
+      }
+      if (bytesRead > 0) continue;
+      if (gone) {
+        yield {kind: 'gone'};
+        return;
+      }
+      if (signal.aborted) return;
+      if (clock.now() - askedAt >= aliveEveryMs) {
+        askedAt = clock.now();
+        const meta = await readMeta(state, runId);
+        // One more read after the process was seen to be gone: it may have written its last lines just before.
+        gone = meta === null || (await runState(meta)) !== 'running';
+      }
+      await clock.sleep(pollMs, signal);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+function isEvent(value: unknown): value is RunEvent {
+  return (
+    isRecord(value) &&
+    typeof value['type'] === 'string' &&
+    Number.isFinite(value['seq']) &&
+    Number.isFinite(value['at'])
+  );
+}
+
+/** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
+export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
+  const event = jsonOrUndefined(line, parse);
+  if (isEvent(event)) return event.type === 'run-started' ? {...event, plan: unpackPlan({...event.plan})} : event;
+  const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;
+  return {type: 'note', finding, seq: (before?.seq ?? -1) + 1, at: before?.at ?? 0};
+}
