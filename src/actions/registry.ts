@@ -41,6 +41,7 @@ import {
   slurmWorkNeeds,
 } from './slurm/slurm-work.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
+import {withUniqueStepIds} from './step-id.ts';
 import {planStop} from './stop.ts';
 import {testNames} from './test/scenario.ts';
 import {planTest, type TestInput, testNeeds} from './test.ts';
@@ -120,12 +121,17 @@ const planners: Readonly<
 /** The planner of that action; HpchaError `usage` where there is none. */
 export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
-  if (found !== undefined) return {needs: found.needs, plan: guarded(id, (context) => found.plan(context))};
+  if (found !== undefined)
+    return {needs: found.needs, plan: guarded(id, (context) => withUniqueIds(found.plan(context)))};
   throw wrongInput(
     id,
     t('there is no action {action}', {action: id}),
     t('one of: {names}', {names: Object.keys(planners).join(', ')}),
   );
+}
+
+function withUniqueIds(result: PlanResult): PlanResult {
+  return result.kind === 'refusal' ? result : {...result, plan: withUniqueStepIds(result.plan)};
 }
 
 /** `skip`: numbers with blanks between them, because a value of an input is no list. */

@@ -5,10 +5,11 @@ import type {Argv} from '../core/argv.ts';
 import {script} from '../core/argv.ts';
 import {type Text, translate} from '../core/message.ts';
 import type {Check, ExecOperation, Operation} from '../core/operation.ts';
-import type {Step} from '../core/plan.ts';
+import {isSame, type Step} from '../core/plan.ts';
 import type {Content} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
+import {stepName} from './step-id.ts';
 
 /** Milliseconds; generous, because a step that is given up too early ends as `unknown`. */
 export const timeouts = {
@@ -28,8 +29,6 @@ export const awaitsTransfer = {timeoutMs: timeouts.transfer, receives: '/var/lib
 /** The `unless` of a command that every run needs: nothing that is there already does instead. */
 export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
 
-import {isSame} from '../core/plan.ts';
-
 const noChecks: readonly Check[] = [];
 
 export type StepSpec = {
@@ -45,11 +44,11 @@ export type StepSpec = {
   readonly receives?: string;
 };
 
-/** A step. Its id is stage, host and title: titles are unique within a stage and host (held by a test over whole plans). */
+/** Builds a step. Its ID is `stage/host/NAME`, where NAME comes from the operation (step-id.ts). */
 export function step(spec: StepSpec): Step {
-  const {title, slug, operation, after} = sharedParts(spec);
+  const {title, name, operation, after} = sharedParts(spec);
   const {stage, on, before = noChecks, undo, undoAfter, receives, timeoutMs = defaultTimeout(operation)} = spec;
-  const id = [stage, on, slug].join('/');
+  const id = [stage, on, name].join('/');
   // Nearly all of a large plan's steps; spreading would leave garbage behind each.
   if (undo === undefined && undoAfter === undefined && receives === undefined)
     return {id, stage, on, title, operation, before, after, timeoutMs};
@@ -62,7 +61,7 @@ export function step(spec: StepSpec): Step {
   };
 }
 
-type SharedParts = Pick<Step, 'title' | 'operation' | 'after'> & {readonly slug: string};
+type SharedParts = Pick<Step, 'title' | 'operation' | 'after'> & {readonly name: string};
 const lastByTitle = new Map<string, SharedParts>();
 
 /** What ten thousand machines get alike is held in memory once. */
@@ -71,7 +70,7 @@ function sharedParts({title, operation, after = noChecks}: StepSpec): SharedPart
   const last = lastByTitle.get(english);
   if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
   if (lastByTitle.size > 1000) lastByTitle.clear();
-  const parts = {title, operation, after, slug: english.replaceAll(/[^A-Za-z0-9.@_-]+/g, '-')};
+  const parts = {title, operation, after, name: stepName(operation, after)};
   lastByTitle.set(english, parts);
   return parts;
 }

@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto';
 import type {Finding} from './finding.ts';
 import {memoized} from './many.ts';
-import {Phrase, type Text, translate} from './message.ts';
+import type {Text} from './message.ts';
 import type {Check, Operation} from './operation.ts';
 import type {HostName} from './service.ts';
 
@@ -95,20 +95,49 @@ export type PlanResult =
   | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: Text}
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]; readonly evidence?: EvidenceTable};
 
-/** Covers the steps and the facts that decided them; compared again with fresh evidence just before a run. */
+/**
+ * Covers what a plan does and the facts that decided it. The Runner plans again under the lock and compares the hashes.
+ * Titles and other texts for people are left out, so rewording one does not change the hash.
+ */
 export function planHash(plan: Plan): string {
   const {packed} = packPlan(plan);
   const basis = {
     action: plan.action,
-    stages: plan.stages,
-    steps: packed === undefined ? plan.steps : {...packed, order: JSON.stringify(packed.order)},
+    stages: plan.stages.map(({title: _title, ...stage}) => stage),
+    steps: packed === undefined ? plan.steps.map(withoutTexts) : packedWithoutTexts(packed),
     decidedBy: plan.decidedBy,
   };
-  return createHash('sha256').update(canonicalJson(basis)).digest('hex').slice(0, 16);
+  return sha256(canonicalJson(basis)).slice(0, 16);
+}
+
+function withoutTexts({title: _title, ...step}: Step): object {
+  if (step.operation.kind !== 'drill') return step;
+  const {title: _drillTitle, unwatched = {}, ...spec} = step.operation.spec;
+  return {...step, operation: {kind: 'drill', spec: {...spec, unwatched: Object.keys(unwatched).sort()}}};
+}
+
+/** Models that differ only in their title and host count as one, because titles affect how a plan is packed. */
+function packedWithoutTexts({models, hosts, order}: Packed): object {
+  const indexByDigest = new Map<string, number>();
+  const indexOfModel = models.map((model) => {
+    const digest = sha256(canonicalJson(withoutTexts(copyFor(model, ''))));
+    const index = indexByDigest.get(digest) ?? indexByDigest.size;
+    indexByDigest.set(digest, index);
+    return index;
+  });
+  return {
+    models: [...indexByDigest.keys()],
+    hosts,
+    modelOfStep: order.map(([model]) => indexOfModel[model]).join(),
+    hostOfStep: order.map(([, host]) => host).join(),
+  };
+}
+
+function sha256(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
 }
 
 function canonicalJson(value: unknown): string {
-  if (value instanceof Phrase) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
   if (typeof value === 'object' && value !== null) {
     const entries = Object.entries(value)
@@ -139,15 +168,22 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
   if (!isLarge(plan)) return plan;
   const models: Step[] = [];
   const hosts = new Map<HostName, number>();
-  const newestOfStage = new Map<string, Map<string, number>>();
+  const modelByOperation = new Map<Operation, number>();
+  const modelByName = new Map<string, number>();
+  const ifMatching = (index: number | undefined, step: Step): number | undefined => {
+    const model = index === undefined ? undefined : models[index];
+    return model !== undefined && isCopyOf(model, step) ? index : undefined;
+  };
+  const findOrAddModel = (step: Step): number => {
+    const name = idFor(step, '');
+    const index = ifMatching(modelByName.get(name), step) ?? models.push(step) - 1;
+    modelByName.set(name, index);
+    modelByOperation.set(step.operation, index);
+    return index;
+  };
   const order = plan.steps.map((step) => {
-    const kind = translate(step.title, 'en');
-    const newest = newestOfStage.get(step.stage) ?? new Map<string, number>();
-    newestOfStage.set(step.stage, newest);
-    let index = newest.get(kind) ?? -1;
-    const model = models[index];
-    if (model === undefined || !isCopyOf(model, step)) index = models.push(step) - 1;
-    newest.set(kind, index);
+    // Most equal steps share one operation object, which is faster to look up than the name.
+    const index = ifMatching(modelByOperation.get(step.operation), step) ?? findOrAddModel(step);
     const host = hosts.get(step.on) ?? hosts.size;
     hosts.set(step.on, host);
     return [index, host] as const;

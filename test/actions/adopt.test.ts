@@ -1,56 +1,12 @@
 // Discovery and the plan of a takeover, from what was read on `lab up --like legacy`.
 
-import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {planAdopt} from '../../src/actions/adopt/plan.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {resolveConfig} from '../../src/config/resolve.ts';
-import {clusterSchema} from '../../src/config/schema.ts';
-import {HpchaError} from '../../src/core/error.ts';
 import {translate} from '../../src/core/message.ts';
 import {expandHosts, slurmEntities} from '../../src/core/slurm-conf.ts';
-import {describeCluster} from '../../src/discover/describe.ts';
-import {explore} from '../../src/discover/explore.ts';
 import {judge} from '../../src/monitor/judge.ts';
-
-const recorded = readFileSync(new URL('../fixtures/legacy-cluster.json', import.meta.url), 'utf8');
-
-async function found(off?: string) {
-  const {snapshot, machines} = JSON.parse(recorded, (key, value) =>
-    key === 'seqno' ? BigInt(value) : key === 'mounts' ? new Map(value) : value,
-  );
-  for (const machine of machines) machine.inventory = snapshot.hosts.inventory[machine.hostname].value;
-  const members = await explore(machines[0], async ({name, address}) => {
-    if (name === off) throw new HpchaError({code: 'timeout', where: name, what: 'silent'});
-    return machines[Number(address.at(-1)) - 1];
-  });
-  const file = JSON.parse(
-    JSON.stringify(
-      describeCluster({
-        members,
-        ssh: {},
-        vip: '10.77.1.100/24',
-        volume: 'data_volume',
-        nodeAddresses: new Map([['node001', '10.77.1.201']]),
-        passwords: {DB_ROOT_PASSWORD: 'a', DB_SLURM_PASSWORD: 'b', REDIS_PASSWORD: 'c', SESSION_SECRET: 'd'},
-      }),
-    ),
-  );
-  return {snapshot, file, first: machines[0].inventory, database: snapshot.hosts.mariadb.server1.value};
-}
-
-type Change = (cluster: Awaited<ReturnType<typeof found>>) => unknown;
-
-async function context(change?: Change, overrides: string[] = []) {
-  const cluster = await found();
-  change?.(cluster);
-  return {
-    snapshot: cluster.snapshot,
-    config: resolveConfig(clusterSchema.parse(cluster.file), {}),
-    input: {from: 0, to: 7},
-    overrides,
-  };
-}
+import {type Change, discoverLegacyCluster, legacyContext} from './support/legacy-cluster.ts';
 
 const refusal = (code: string) => ({
   kind: 'refusal',
@@ -60,7 +16,7 @@ const set = Object.assign;
 
 describe('discovery', () => {
   it.each(['server2', 'server3'])('describes the same cluster with %s off', async (off) => {
-    expect((await found(off)).file).toEqual((await found()).file);
+    expect((await discoverLegacyCluster(off)).file).toEqual((await discoverLegacyCluster()).file);
   });
   it('reads lists of nodes as Slurm does, and ends soon on absurd ones', () => {
     expect(expandHosts('r[1-2]n[09-10],gpu')).toEqual(['r1n09', 'r1n10', 'r2n09', 'r2n10', 'gpu']);
@@ -76,25 +32,25 @@ describe('discovery', () => {
 
 describe('a cluster of others', () => {
   it('is never set up or started, nor advised to be', async () => {
-    const given = await context();
+    const given = await legacyContext();
     expect(plannerOf('phases').plan(given)).toMatchObject(refusal('ClusterOfOthers'));
     expect(new Set(judge({...given, history: []}).findings.flatMap(({remedy}) => remedy ?? []))).toEqual(
       new Set(['adopt']),
     );
   });
   it('is not bootstrapped from files that are not its data', async () => {
-    const given = await context(({database}) => set(database, {otherDatadir: '/srv/mysql'}));
+    const given = await legacyContext(({database}) => set(database, {otherDatadir: '/srv/mysql'}));
     expect(plannerOf('bootstrap-galera').plan(given)).toMatchObject(refusal('GaleraDatadirElsewhere'));
   });
   it('is warned of two copies without a quorum', async () => {
-    const given = await context(({snapshot}) => {
+    const given = await legacyContext(({snapshot}) => {
       const {volume} = snapshot.shared.glusterVolume.value;
       set(volume, {replicaCount: 2, bricks: volume.bricks.slice(0, 2), options: {}});
     });
     expect(judge({...given, history: []}).findings.map(({code}) => code)).toContain('GlusterTwoCopies');
   });
   it.each(['backup', 'failover-vip'])('%s says "nobody" of nobody who was not asked', async (action) => {
-    const given = await context(({snapshot}) => {
+    const given = await legacyContext(({snapshot}) => {
       for (const column of Object.values<object>(snapshot.hosts))
         for (const reading of Object.values(column))
           set(reading, {kind: 'lost', error: {code: 'timeout', what: 'silent'}});
@@ -105,7 +61,7 @@ describe('a cluster of others', () => {
 
 describe('a takeover', () => {
   it('keeps its order, gives every master a replica, and says what stays', async () => {
-    const answer = planAdopt(await context(({first}) => first.hosts.push(['10.9.9.9', 'server2'])));
+    const answer = planAdopt(await legacyContext(({first}) => first.hosts.push(['10.9.9.9', 'server2'])));
     if (answer.kind !== 'plan') throw new Error(JSON.stringify(answer));
     const {stages, steps, notes} = answer.plan;
     expect(stages.map(({id}) => id).join(' ')).toMatch(
@@ -148,8 +104,8 @@ describe('a takeover', () => {
       ],
     ],
   ])('is refused with %s; can be accepted: %s', async (code, acceptable, change) => {
-    expect(planAdopt(await context(change))).toMatchObject(refusal(code));
-    expect(planAdopt(await context(change, [code]))).toMatchObject(
+    expect(planAdopt(await legacyContext(change))).toMatchObject(refusal(code));
+    expect(planAdopt(await legacyContext(change, [code]))).toMatchObject(
       acceptable ? {plan: {danger: 'destructive'}} : refusal(code),
     );
   });

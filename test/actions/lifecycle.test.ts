@@ -5,53 +5,25 @@ import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import {slurmSuccessors} from '../../src/core/capabilities.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
-import {bareSnapshot, configOf, gluster, lost, planOf, running, seen, survey, withReadings} from './support/cluster.ts';
-import {healthy} from './support/healthy.ts';
+import {bareSnapshot, planOf} from './support/cluster.ts';
+import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';
 import {saidBy} from './support/words.ts';
 
-const file = (count: number, more = {}) =>
-  configOf(count, {storage: {gluster: {brick_path: '/brick', volume_name: 'data_volume'}}, ...more});
-const ask = (action: string, input: ActionInput, snapshot: Snapshot, config = file(3)) =>
+const ask = (action: string, input: ActionInput, snapshot: Snapshot, config = configWith(3)) =>
   plannerOf(action).plan({config, snapshot, input, overrides: []});
 const codes = (...asked: Parameters<typeof ask>) => saidBy(ask(...asked)).map(({code}) => code);
-
-/** Three serve, and a fourth is bare. */
-function cluster(found = {}, jobsByState = {}): Snapshot {
-  const bare = bareSnapshot(file(4));
-  const {hosts, shared} = healthy();
-  const glusterVolumes = [{name: 'data_volume', type: 'Replicate', replica: 3, bricks: []}];
-  const {controllers, compute_nodes} = file(3).nodes;
-  const surveys = [...controllers, ...compute_nodes].map((each) => [
-    each.hostname,
-    seen(survey(each.ip_address, {brick: 'volume', glusterVolumes, ...found})),
-  ]);
-  let snapshot: Snapshot = {...bare, shared: {...shared, slurmCluster: seen({jobsByState} as never)}};
-  for (const probe of ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'] as const)
-    snapshot = withReadings(snapshot, probe, hosts[probe]);
-  return withReadings(snapshot, 'survey', Object.fromEntries(surveys));
-}
-
-function withThirdDead(connected = false): Snapshot {
-  let snapshot = cluster();
-  for (const probe of ['reach', 'survey', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'] as const)
-    snapshot = withReadings(snapshot, probe, {server3: lost('off')});
-  snapshot = withReadings(snapshot, 'mariadb', {server1: seen(running({wsrep_cluster_size: '2'}))});
-  return withReadings(snapshot, 'glusterfs', {
-    server1: seen({...gluster(), peers: [{uuid: 'c', hostname: 'server3', connected, state: ''}]}),
-  });
-}
 
 describe('node', () => {
   const swap = {comes: 'server4', goes: 'server3'};
 
   it('lets the owner of the address know a new controller before that one starts', () => {
-    const ids = planOf(ask('node', {comes: 'server4'}, cluster(), file(4))).stages.map(({id}) => id);
+    const ids = planOf(ask('node', {comes: 'server4'}, servingCluster(), configWith(4))).stages.map(({id}) => id);
     expect(ids.filter((id) => /vip-(peers|others)/.test(id))).toEqual(['vip-peers', 'vip-others']);
   });
 
   it('moves the brick of a dead one, and asks it for nothing', () => {
-    const {steps, without, notes} = planOf(ask('node', swap, withThirdDead(), file(4)));
+    const {steps, without, notes} = planOf(ask('node', swap, withThirdDead(), configWith(4)));
     expect(steps.map(({title}) => title).map(String)).toContain(
       'gluster replace-brick server3:/brick server4:/brick commit force',
     );
@@ -63,7 +35,7 @@ describe('node', () => {
   });
 
   it('resets a sentinel by who is down, wherever in its list that one stands', () => {
-    const {steps} = planOf(ask('node', swap, withThirdDead(), file(4)));
+    const {steps} = planOf(ask('node', swap, withThirdDead(), configWith(4)));
     const operation = steps.find(({stage}) => stage === 'members-redis')?.operation;
     const isDone = new RegExp(operation?.kind === 'redis' ? operation.look.matches : '', 'm');
     const lists = ['sentinel\nsentinel', 's_down,sentinel\nsentinel', 'sentinel\ns_down,sentinel'];
@@ -71,13 +43,13 @@ describe('node', () => {
   });
 
   it('refuses what would cost data or the quorum', () => {
-    expect(codes('node', swap, withThirdDead(true), file(4))).toEqual(['MembersStillAlive']);
-    expect(codes('node', swap, withVolume(withThirdDead(), {bricks: [{}, {online: false}]}), file(4))).toEqual([
+    expect(codes('node', swap, withThirdDead(true), configWith(4))).toEqual(['MembersStillAlive']);
+    expect(codes('node', swap, withVolume(withThirdDead(), {bricks: [{}, {online: false}]}), configWith(4))).toEqual([
       'MembersVolumeUnfit',
     ]);
-    expect(codes('node', {goes: 'server3'}, cluster())).toContain('MembersTooFew');
-    expect(codes('node', {comes: 'server3'}, bareSnapshot(file(3)))).toContain('MembersNotServing');
-    expect(codes('node', {comes: 'server4'}, cluster(), file(4, {redis: {mode: 'cluster'}}))).toContain(
+    expect(codes('node', {goes: 'server3'}, servingCluster())).toContain('MembersTooFew');
+    expect(codes('node', {comes: 'server3'}, bareSnapshot(configWith(3)))).toContain('MembersNotServing');
+    expect(codes('node', {comes: 'server4'}, servingCluster(), configWith(4, {redis: {mode: 'cluster'}}))).toContain(
       'MembersRedisCluster',
     );
   });
@@ -94,14 +66,14 @@ describe('upgrade', () => {
   });
 
   it('refuses before anything changes', () => {
-    expect(codes('upgrade', {to: '13'}, cluster())).toEqual(['UpgradeSlurmTooFar']);
-    expect(codes('upgrade', {to: '13', emptyQueue: true}, cluster({}, {pending: 1}))).toEqual(['UpgradeJobs']);
-    expect(codes('upgrade', {to: 'forky'}, cluster())).toEqual(['UpgradeSkipsRelease']);
-    expect(codes('upgrade', {to: '12'}, cluster())).toEqual(['UpgradeThere']);
+    expect(codes('upgrade', {to: '13'}, servingCluster())).toEqual(['UpgradeSlurmTooFar']);
+    expect(codes('upgrade', {to: '13', emptyQueue: true}, servingCluster({}, {pending: 1}))).toEqual(['UpgradeJobs']);
+    expect(codes('upgrade', {to: 'forky'}, servingCluster())).toEqual(['UpgradeSkipsRelease']);
+    expect(codes('upgrade', {to: '12'}, servingCluster())).toEqual(['UpgradeThere']);
   });
 
   it('fetches and copies before it stops, and holds before it installs', () => {
-    const {stages, notes} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, cluster()));
+    const {stages, notes} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, servingCluster()));
     expect(stages.map(({id}) => id).join()).toMatch(
       /^upgrade-fetch,.*backup-take.*stop-mariadb.*upgrade-hold,upgrade-packages$/,
     );
@@ -109,12 +81,12 @@ describe('upgrade', () => {
   });
 
   it('says that it has not been proven on Ubuntu', () => {
-    const jammy = cluster({os: {id: 'ubuntu', version: '22.04', codename: 'jammy'}});
+    const jammy = servingCluster({os: {id: 'ubuntu', version: '22.04', codename: 'jammy'}});
     expect(codes('upgrade', {to: 'noble', emptyQueue: true}, jammy)).toContain('NotTriedYet');
   });
 
   it('keeps setup away from machines that are half upgraded', () => {
-    const half = cluster({underWay: ['held', 'upgrade+to_trixie+empty-queue']});
+    const half = servingCluster({underWay: ['held', 'upgrade+to_trixie+empty-queue']});
     expect(saidBy(ask('phases', {from: 0, to: 7}, half))).toMatchObject([
       {code: 'WorkUnfinished', params: {command: 'upgrade --to trixie --empty-queue'}},
     ]);
@@ -122,11 +94,11 @@ describe('upgrade', () => {
 });
 
 describe('restore from a snapshot', () => {
-  const config = file(3, {backup: {repository: '/srv/r', password: 'in the safe'}});
+  const config = configWith(3, {backup: {repository: '/srv/r', password: 'in the safe'}});
 
   it('needs a repository, and bare machines for everything', () => {
-    expect(codes('restore', {service: 'redis'}, cluster())).toEqual(['BackupNoRepository']);
-    expect(codes('restore-cluster', {}, cluster(), config)).toEqual(['RestoreNotBare']);
+    expect(codes('restore', {service: 'redis'}, servingCluster())).toEqual(['BackupNoRepository']);
+    expect(codes('restore-cluster', {}, servingCluster(), config)).toEqual(['RestoreNotBare']);
   });
 
   it('makes no new secret before the old ones are back', () => {
@@ -138,7 +110,7 @@ describe('restore from a snapshot', () => {
   it.each(['/etc/passwd', '/mnt/glusterfs/../x', '/mnt/glusterfs', '/mnt/glusterfs/slurm'])(
     'takes no --path %s',
     (path) => {
-      expect(() => ask('restore', {path}, cluster(), config)).toThrow('--path');
+      expect(() => ask('restore', {path}, servingCluster(), config)).toThrow('--path');
     },
   );
 });

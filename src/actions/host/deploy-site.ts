@@ -44,20 +44,19 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   return [
     ...(args.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('make the users'), operation: users}))),
     ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
-    ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}, index) => {
+    ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
       return hosts
         .filter((on) => chosen.has(on))
-        .map((on) => ({
-          ...step({
+        .map((on) =>
+          step({
             stage,
             on,
             title: t('copy files to {path}', {path}),
             operation: {kind: 'upload', source, path, mode, optional},
             timeoutMs: copyTimeoutMs,
           }),
-          id: `${stage}/${on}/files-${index}`,
-        }));
+        );
     }),
   ];
 }
