@@ -70,7 +70,7 @@ export function wrongInput(action: string, what: Text, hint?: Text): HpchaError 
 
 export function textOf(action: string, field: string, value: unknown): string {
   if (typeof value === 'string' && value.trim() !== '') return value.trim();
-  throw wrongInput(action, t('--{flag} is needed', {flag: field}));
+  throw wrongInput(action, t('--{flag} is required', {flag: field}));
 }
 
 /** The names of a list such as `node[01-08],gpu1`. HpchaError `usage` where the file lacks one. */
@@ -80,7 +80,7 @@ export function knownHosts(config: ClusterConfig, list: string, action: string):
   if (unknown === undefined) return names;
   throw wrongInput(
     action,
-    t('the file has no machine "{host}"', {host: unknown}),
+    t('the configuration has no host "{host}"', {host: unknown}),
     t('one of: {names}', {names: foldHosts(hostsOf(config).map(({hostname}) => hostname))}),
   );
 }

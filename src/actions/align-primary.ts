@@ -39,7 +39,7 @@ export function planAlign(context: ActionContext<AlignInput>): PlanResult {
 function joined(plans: readonly Plan[], to: HostName): Plan {
   return {
     action: 'align-primary',
-    title: t('bring the virtual address and the control of Slurm to {host}', {host: to}),
+    title: t('move the VIP and the active slurmctld to {host}', {host: to}),
     danger: 'disruptive',
     target: to,
     stages: plans.flatMap(({stages}) => stages),

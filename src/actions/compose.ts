@@ -82,8 +82,8 @@ export function marksCleared(hosts: readonly HostName[]): Part {
   };
   return part(
     'finished',
-    t('note that it is finished'),
-    hosts.map((on) => ({on, title: t('note that it is finished'), operation})),
+    t('remove the progress markers'),
+    hosts.map((on) => ({on, title: t('remove the progress markers'), operation})),
   );
 }
 

@@ -83,10 +83,10 @@ export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, targe
     controllersOf(config, service)
       .map(({hostname}) => hostname)
       .filter((host) => host !== target);
-  if (others('web').length === 0) return t('the configuration enables them on no other controller');
-  if (others('keepalived').length === 0) return t('no other controller can take the virtual address');
+  if (others('web').length === 0) return t('the web services are not enabled on any other controller');
+  if (others('keepalived').length === 0) return t('no other controller can take over the VIP');
   const deployed = others('web').some((host) => readingOf(snapshot, 'web', host).kind === 'seen');
-  return deployed ? null : t('they were not seen on any other controller: phase 6 sets them up');
+  return deployed ? null : t('the web services were not found on any other controller; phase 6 deploys them');
 }
 
 /** The last in the columns' order: the address goes to the first, and a watcher should not watch itself. */
@@ -123,7 +123,7 @@ export function planDrill(context: ActionContext<DrillInput>): PlanResult {
     kind: 'plan',
     plan: {
       action: 'drill',
-      title: t('drill {drill}, {title}, on {host}', {drill: definition.id, title: definition.title, host: chosen}),
+      title: t('drill {drill} on {host}: {title}', {drill: definition.id, title: definition.title, host: chosen}),
       danger: definition.class === 'L' ? 'destructive' : 'disruptive',
       target: definition.class === 'L' ? config.cluster.name : chosen,
       stages: [{id: 'drill', title: concat`${definition.id}: ${definition.title}`, mode: 'parallel'}],
@@ -214,11 +214,11 @@ function targetOf(
     where: 'cluster',
     params: {...base.params, given: given ?? '', why},
   });
-  if (given !== undefined && !hosts.includes(given)) return wrong(t('it is no controller of this cluster'));
+  if (given !== undefined && !hosts.includes(given)) return wrong(t('it is not a controller of this cluster'));
   if (definition.target === 'bystander') {
-    if (given !== undefined) return given === roles.vipOwner ? wrong(t('it holds the virtual address')) : given;
+    if (given !== undefined) return given === roles.vipOwner ? wrong(t('it holds the VIP')) : given;
     const free = controllersOf(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
-    return free.at(-1)?.hostname ?? wrong(t('no other controller is left'));
+    return free.at(-1)?.hostname ?? wrong(t('there is no other controller'));
   }
   const bearer = roles[definition.target];
   // Power may be taken from any controller; a role is what the others are about.
@@ -229,7 +229,7 @@ function targetOf(
   }
   return given === undefined || given === bearer
     ? bearer
-    : wrong(t('{host} is the one that it is about', {host: bearer}));
+    : wrong(t('this drill must run on {host}, which has the role under test', {host: bearer}));
 }
 
 function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContext<DrillInput>): readonly Finding[] {
@@ -242,7 +242,7 @@ function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContex
   for (const {hostname} of config.nodes.controllers) {
     const reading = readingOf(snapshot, 'reach', hostname);
     if (reading.kind === 'seen') continue;
-    const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
+    const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
     found.push({code: 'ControllerUnseen', level: 'critical', where: hostname, service: 'host', params: {why}});
   }
   return found;
@@ -255,14 +255,14 @@ function refusal(finding: Statement & Omit<Finding, 'level' | keyof Statement>):
 function lossOf(definition: DrillDefinition): Text {
   switch (definition.class) {
     case 'P':
-      return t('Nothing that is stored: a service may answer late for seconds.');
+      return t('No stored data. A service may respond slowly for a few seconds.');
     case 'W':
       return t(
-        'Nothing that Galera or Gluster acknowledged; Redis and Slurm within their windows (a second or two of writes). A brief outage is expected.',
+        'No write that Galera or GlusterFS has acknowledged. Redis and Slurm may lose the last second or two of writes. Expect a brief outage.',
       );
     case 'L':
       return t(
-        'Possibly everything of this lab: faults of this class can destroy data where a service is not as safe as believed.',
+        'Possibly all data in this lab. Faults of this class can destroy data if a service is less safe than expected.',
       );
   }
 }

@@ -58,7 +58,7 @@ function copyStep({stage, on}: Step, path: string): Step {
   return step({
     stage,
     on,
-    title: t('keep a copy of {path}', {path}),
+    title: t('save a reference copy of {path}', {path}),
     operation: {
       kind: 'exec',
       argv: ['install', '-D', '-m', '0600', path, copy],

@@ -29,15 +29,15 @@ import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm
  */
 export const returnStages: readonly Stage[] = [
   ...managedServices.flatMap((id) => operatedServices[id].drain?.back?.stages ?? []),
-  {id: 'return-vip', title: t('let it take the address again'), mode: 'rolling', group: 'vip'},
-  {id: 'return-heal', title: t('see the volume healed'), mode: 'rolling', group: 'gluster'},
+  {id: 'return-vip', title: t('allow the controller to take the VIP again'), mode: 'rolling', group: 'vip'},
+  {id: 'return-heal', title: t('wait for the volume to heal'), mode: 'rolling', group: 'gluster'},
 ];
 
 export type MaintenanceInput = {readonly host: HostName; readonly mode: 'on' | 'off'; readonly hours: number};
 
 export const maintenanceNeeds: readonly ProbeId[] = [...planningProbes, 'glusterVolume'];
 
-const flagStage: Stage = {id: 'leave-vip', title: t('keep the address away from it'), mode: 'parallel'};
+const flagStage: Stage = {id: 'leave-vip', title: t('prevent the controller from taking the VIP'), mode: 'parallel'};
 
 export function planMaintenance(context: ActionContext<MaintenanceInput>): PlanResult {
   const controller = context.config.nodes.controllers.find(({hostname}) => hostname === context.input.host);
@@ -64,7 +64,7 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
   return {
     kind: 'plan',
     plan: compose(context, {
-      title: t('take {host} out of service for {hours} h', {host: input.host, hours: input.hours}),
+      title: t('put {host} into maintenance for {hours} h', {host: input.host, hours: input.hours}),
       stages: [
         leaveNodeStage,
         ...moveStages,
@@ -76,9 +76,12 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
       ],
       steps,
       notes: effects,
-      mayLose: t('Nothing: {host} leaves every service in order; until it is back, one controller less may fail.', {
-        host: input.host,
-      }),
+      mayLose: t(
+        'Nothing. {host} leaves each service cleanly. Fault tolerance is reduced by one controller until it returns.',
+        {
+          host: input.host,
+        },
+      ),
     }),
   };
 }
@@ -98,7 +101,7 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
   return {
     kind: 'plan',
     plan: compose(context, {
-      title: t('bring {host} back into service', {host: input.host}),
+      title: t('return {host} to service', {host: input.host}),
       stages: returnStages,
       steps: [
         ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
@@ -110,7 +113,7 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
         ...ways.toReversed().flatMap((way) => way.notes?.(input.host, config, snapshot) ?? []),
         ...failback(context),
       ],
-      mayLose: t('Nothing: each service receives what it has missed before it serves again.'),
+      mayLose: t('Nothing. Each service catches up with the other controllers before it serves clients again.'),
     }),
   };
 }
@@ -231,7 +234,7 @@ function unseen(snapshot: Snapshot, config: ClusterConfig, host: HostName): read
   return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'reach', hostname);
     if (reading.kind === 'seen' || hostname === host) return [];
-    const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
+    const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
     return [{code: 'PartNotSeen', level: 'critical', where: hostname, service: 'host', params: {why}}];
   });
 }

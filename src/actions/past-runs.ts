@@ -163,14 +163,14 @@ export function planAcknowledge({input, past = []}: ActionContext<ActionInput>):
   const [run] = found;
   if (run === undefined || found.length > 1) {
     const open = past.filter((each) => endedBadly(each) && !isSettled(each, past)).map(({runId}) => runId);
-    return refused('AcknowledgeUnknown', {run: given, open: open.join(', ') || '-'});
+    return refused('AcknowledgeUnknown', {run: given, open: open.join(', ') || t('none')});
   }
   if (!endedBadly(run) || isSettled(run, past)) return refused('AcknowledgeNothing', {run: run.runId});
   return {
     kind: 'plan',
     plan: {
       action: 'acknowledge',
-      title: t('say that run {run} was looked at: {title} ({result})', {
+      title: t('acknowledge run {run}: {title} ({result})', {
         run: run.runId,
         title: run.title,
         result: phraseOf(run.result),
@@ -179,7 +179,9 @@ export function planAcknowledge({input, past = []}: ActionContext<ActionInput>):
       target: run.action,
       stages: [],
       steps: [],
-      mayLose: t('Nothing now: {action} may be run again on what that run left behind.', {action: run.action}),
+      mayLose: t('Nothing. {action} is allowed again, and will start from the state that this run left behind.', {
+        action: run.action,
+      }),
       notes: [],
       decidedBy: {acknowledges: run.runId},
     },

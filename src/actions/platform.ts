@@ -87,7 +87,7 @@ export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readon
 
 function lostReason(snapshot: Snapshot, host: HostName): Text {
   const reading = readingOf(snapshot, 'survey', host);
-  return reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
+  return reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
 }
 
 function unseen(snapshot: Snapshot, host: HostName): Finding {
@@ -172,7 +172,8 @@ function obstacle(
 
 /** What a version lacks that `tooOld` names. */
 const lacks = {
-  mariadb: 'MariaDB {version}, and 10.5 with Galera 4 is the least (separate monitoring rights, safe bootstrap)',
-  redis: 'Redis {version}, and 6.0 is the least (access control lists)',
-  slurm: 'Slurm {version}, and 20.11 is the least; an installation of your own under slurm.prefix is accepted',
+  mariadb:
+    'MariaDB {version}; 10.5 or later with Galera 4 is required for separate monitoring privileges and safe bootstrap',
+  redis: 'Redis {version}; 6.0 or later is required for ACLs',
+  slurm: 'Slurm {version}; 20.11 or later is required, or your own installation under slurm.prefix',
 } as const;

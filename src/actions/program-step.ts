@@ -20,7 +20,7 @@ export function programStep(stage: string, on: HostName, config: ClusterConfig):
   return step({
     stage,
     on,
-    title: t('bring the program'),
+    title: t('install the hpcha-tui executable'),
     operation: {kind: 'program', path: program, marks},
     after: [check('path-exists', {path: program})],
     timeoutMs: timeouts.transfer,

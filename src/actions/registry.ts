@@ -125,7 +125,7 @@ export function plannerOf(id: string): Planner {
     return {needs: found.needs, plan: guarded(id, (context) => withUniqueIds(found.plan(context)))};
   throw wrongInput(
     id,
-    t('there is no action {action}', {action: id}),
+    t('unknown action {action}', {action: id}),
     t('one of: {names}', {names: Object.keys(planners).join(', ')}),
   );
 }
@@ -138,11 +138,14 @@ function withUniqueIds(result: PlanResult): PlanResult {
 function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
   const left = argsOf(skip).map(Number);
   if (!left.every(isPhase))
-    throw wrongInput('phases', t('{given}: a phase is a number from 0 to 7', {given: String(skip)}));
+    throw wrongInput('phases', t('{given}: a phase must be a number from 0 to 7', {given: String(skip)}));
   if (isPhase(from) && isPhase(to) && from <= to) return left.length === 0 ? {from, to} : {from, to, skip: left};
   throw wrongInput(
     'phases',
-    t('phases {from} to {to}: expected two numbers from 0 to 7, in order', {from: String(from), to: String(to)}),
+    t('phases {from} to {to}: expected two numbers from 0 to 7 in ascending order', {
+      from: String(from),
+      to: String(to),
+    }),
   );
 }
 
@@ -161,11 +164,7 @@ function readStop({service}: ActionInput): StopInput {
   const found = services.find((one) => one === service);
   if (found !== undefined && found !== 'host') return {service: found};
   const names = services.filter((one) => one !== 'host').join(', ');
-  throw wrongInput(
-    'stop',
-    t('there is no service {service}', {service: String(service)}),
-    t('one of: {names}', {names}),
-  );
+  throw wrongInput('stop', t('unknown service {service}', {service: String(service)}), t('one of: {names}', {names}));
 }
 
 function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
@@ -173,7 +172,7 @@ function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
   if (found === undefined) {
     throw wrongInput(
       'test',
-      t('there is no test {test}', {test: String(test)}),
+      t('unknown test {test}', {test: String(test)}),
       t('all, or one of: {names}', {names: testNames.join(', ')}),
     );
   }
@@ -182,7 +181,7 @@ function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
     if (known !== undefined) return known;
     throw wrongInput(
       'test',
-      t('there is no test {test}', {test: name}),
+      t('unknown test {test}', {test: name}),
       t('one of: {names}', {names: testNames.join(', ')}),
     );
   });
@@ -190,7 +189,11 @@ function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
   if (webUser === undefined || webUser === '') return input;
   // As useradd(8) takes it: it becomes a word of commands and a folder's name.
   if (typeof webUser === 'string' && /^[a-z_][a-z0-9_-]{0,31}$/.test(webUser)) return {...input, webUser};
-  throw wrongInput('test', t('{account} is no name of a Unix account', {account: String(webUser)}), '--web-user NAME');
+  throw wrongInput(
+    'test',
+    t('{account} is not a valid Unix account name', {account: String(webUser)}),
+    '--web-user NAME',
+  );
 }
 
 function readTarget({to}: ActionInput): {readonly to?: string} {
@@ -198,18 +201,22 @@ function readTarget({to}: ActionInput): {readonly to?: string} {
 }
 
 function readDrill({drill, target}: ActionInput): DrillInput {
-  if (typeof drill !== 'string') throw wrongInput('drill', t('no drill was named'), 'hpcha-tui drill list');
+  if (typeof drill !== 'string') throw wrongInput('drill', t('no drill was specified'), 'hpcha-tui drill list');
   return {drill, ...(typeof target === 'string' ? {target} : {})};
 }
 
 /** Hours until the flag counts as forgotten; two where nothing is said. */
 function readMaintenance({host, mode, hours}: ActionInput): MaintenanceInput {
-  if (typeof host !== 'string' || host === '') throw wrongInput('maintenance', t('which controller?'), '--host HOST');
+  if (typeof host !== 'string' || host === '')
+    throw wrongInput('maintenance', t('no controller was specified'), '--host HOST');
   if (mode !== 'on' && mode !== 'off')
-    throw wrongInput('maintenance', t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'on, off'}));
+    throw wrongInput(
+      'maintenance',
+      t('{given}: must be one of {names}', {given: `--mode ${String(mode)}`, names: 'on, off'}),
+    );
   const wanted = hours ?? 2;
   if (typeof wanted === 'number' && wanted > 0 && wanted <= 720) return {host, mode, hours: wanted};
-  throw wrongInput('maintenance', t('--hours {given}: more than 0 and at most 720', {given: String(hours)}));
+  throw wrongInput('maintenance', t('--hours {given}: must be greater than 0 and at most 720', {given: String(hours)}));
 }
 
 function readUser({user}: ActionInput): ResetInput {
@@ -217,7 +224,7 @@ function readUser({user}: ActionInput): ResetInput {
   if (isUserName(name)) return {user: name};
   throw wrongInput(
     'reset-web-password',
-    t('--user {given}: lower-case letters, digits and . _ @ -, at most 64', {given: name}),
+    t('--user {given}: use at most 64 lower-case letters, digits and . _ @ -', {given: name}),
   );
 }
 
@@ -231,11 +238,11 @@ function readRestore({from, host, database}: ActionInput): RestoreInput {
   if (words.from !== undefined && !backupName.test(words.from))
     throw wrongInput(
       'restore',
-      t('--from {given}: no name of a copy', {given: words.from}),
-      t('such as 20261218T023000Z; restore --dry-run lists them'),
+      t('--from {given}: not a valid backup name', {given: words.from}),
+      t('use a name such as 20261218T023000Z; restore --dry-run lists the backups'),
     );
   if (words.database !== undefined && !/^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/.test(words.database))
-    throw wrongInput('restore', t('--database {name}: letters, digits, _ and -', {name: words.database}));
+    throw wrongInput('restore', t('--database {name}: use only letters, digits, _ and -', {name: words.database}));
   return words;
 }
 
@@ -244,6 +251,6 @@ function readEntry({path, keep}: ActionInput): {readonly path: string; readonly 
   if (text.startsWith('/')) return {path: text, keep: textOf('settle-gluster-entry', 'keep', keep)};
   throw wrongInput(
     'settle-gluster-entry',
-    t('--path {given}: a path from the root of the volume, beginning with /', {given: text}),
+    t('--path {given}: must start with / and be relative to the root of the volume', {given: text}),
   );
 }

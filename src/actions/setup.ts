@@ -90,13 +90,15 @@ function compose(
     action: whole ? 'setup' : 'start',
     title: whole
       ? t('set up {cluster}', {cluster: config.cluster.name})
-      : t('converge {range} of {cluster}', {range: rangeTitle(planned), cluster: config.cluster.name}),
+      : t('apply {range} to {cluster}', {range: rangeTitle(planned), cluster: config.cluster.name}),
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
     stages: builtSideBySide(planned) ? inLanes(stages) : stages,
     steps,
-    mayLose: t('Nothing: what exists is kept, and whatever has to be restarted is restarted one controller at a time.'),
+    mayLose: t(
+      'Nothing. Existing data is kept, and services that need a restart are restarted on one controller at a time.',
+    ),
     notes: sortFindings([...platform, ...planned.flatMap(({part}) => notesOf(part))]),
     decidedBy: Object.assign({}, {from: input.from, to: input.to}, skipped(input), ...planned.map(decidedBy)),
   };

@@ -58,9 +58,9 @@ function compose(
 function loss(service: ServiceId | undefined): Text {
   if (service === undefined || service === 'host')
     return t(
-      'No stored data: every service is away until the next start, and jobs run on without a controller to record them.',
+      'No stored data. All services are down until the next start. Running jobs continue, but no controller records them.',
     );
-  return operatedServices[service].mayLose ?? t('No stored data: {service} is away until the next start.', {service});
+  return operatedServices[service].mayLose ?? t('No stored data. {service} is down until the next start.', {service});
 }
 
 function unseenControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {
@@ -77,7 +77,7 @@ function unseenControllers({snapshot, config, overrides, input}: ActionContext<S
     .filter((host) => !leftOut.includes(host))
     .map((host): Finding => {
       const reading = readingOf(snapshot, 'reach', host);
-      const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
+      const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
       return {
         code: 'ControllerUnseen',
         level: 'critical',

@@ -52,15 +52,17 @@ function compose(
   const used = new Set(parts.flatMap(({steps}) => steps.map(({stage}) => stage)));
   return {
     action: 'test',
-    title: t('test {test} of {cluster}', {test, cluster: config.cluster.name}),
+    title: t('test {cluster}: {test}', {test, cluster: config.cluster.name}),
     danger: interrupted === null ? 'safe' : 'disruptive',
     target: interrupted ?? config.cluster.name,
     stages: parts.flatMap(({stages}) => stages).filter(({id}) => used.has(id)),
     steps: parts.flatMap(({steps}) => steps),
     mayLose:
       interrupted === null
-        ? t('Nothing: it writes its own files, rows, keys, jobs and users, and takes them away.')
-        : t('Connections to the virtual address: it moves away and back, each time within a fraction of a second.'),
+        ? t('Nothing. The test creates its own files, rows, keys, jobs and users, and removes them afterwards.')
+        : t(
+            'Connections to the VIP. It moves to another controller and back, with less than a second of downtime each time.',
+          ),
     notes: [...parts.flatMap(({notes}) => notes), ...notRun],
     decidedBy: {
       test,
@@ -79,6 +81,6 @@ function notEnabled(name: TestName): Finding {
 }
 
 function unseenController(host: string, reading: ReturnType<typeof readingOf<'reach'>>): Finding {
-  const why = reading.kind === 'lost' ? reading.error.what : t('it was not looked at');
+  const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params: {why}};
 }

@@ -29,12 +29,12 @@ export function planUndo(
     kind: 'plan',
     plan: {
       action: 'undo',
-      title: t('undo of run {run}: {title}', {run, title: plan.title}),
+      title: t('undo run {run}: {title}', {run, title: plan.title}),
       danger: overrides.length > 0 ? 'destructive' : plan.danger,
       target: plan.danger === 'destructive' ? config.cluster.name : plan.target,
       stages,
       steps: undone,
-      mayLose: t('What the run had brought about: {count} of its steps are taken back, the others have no way back.', {
+      mayLose: t('The changes of that run. Steps to be undone: {count}. Its other steps cannot be undone.', {
         count: undone.length,
       }),
       notes: [],

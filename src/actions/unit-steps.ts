@@ -56,7 +56,7 @@ export function down(
   return step({
     stage,
     on,
-    title: t('stop {unit} and mask it', {unit: unit.replace(/\.service$/, '')}),
+    title: t('stop and mask {unit}', {unit: unit.replace(/\.service$/, '')}),
     operation: {kind: 'unit', unit, state: 'stopped', masked: 'runtime'},
     before: more.before ?? [],
     after: [check('unit-inactive', {unit}), ...(more.after ?? [])],
@@ -68,7 +68,7 @@ export function back(stage: string, on: HostName, unit: string, after: readonly 
   return step({
     stage,
     on,
-    title: t('unmask {unit} and start it', {unit: unit.replace(/\.service$/, '')}),
+    title: t('unmask and start {unit}', {unit: unit.replace(/\.service$/, '')}),
     operation: {kind: 'unit', unit, state: 'started', masked: false},
     after: [check('unit-active', {unit}), ...after],
     timeoutMs,

@@ -67,7 +67,7 @@ export function fileProof(config: ClusterConfig): readonly Step[] {
       argv: ['cp', '/proc/sys/kernel/random/uuid', path],
       after: [check('verify-same-file', {path, hosts})],
     }),
-    proof(cleanStage, {on, title: t('remove the file'), argv: ['rm', '-f', path]}),
+    proof(cleanStage, {on, title: t('delete the test file'), argv: ['rm', '-f', path]}),
   ];
 }
 
@@ -90,7 +90,7 @@ export function rowProof(config: ClusterConfig): readonly Step[] {
     }),
     proof(cleanStage, {
       on,
-      title: t('drop the database of the row'),
+      title: t('drop the test database'),
       argv: ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_verify'],
     }),
   ];
@@ -118,7 +118,7 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
   const hosts = controllers.map(({hostname}) => hostname);
   const act = (
     stage: string,
-    title: 'count on' | 'remove the counter from',
+    title: 'increment the test counter on {instance}' | 'delete the test counter from {instance}',
     commands: readonly (readonly string[])[],
     after: readonly Check[],
   ) =>
@@ -127,7 +127,7 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
         step({
           stage,
           on,
-          title: t(`${title} {instance}`, {instance: `redis:${port}`}),
+          title: t(title, {instance: `redis:${port}`}),
           operation: {kind: 'verify', act: {via: 'redis', port, commands, tolerates: 'READONLY|MOVED'}},
           after,
         }),
@@ -142,19 +142,19 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
     ? keys.map((key) => check('verify-one-owner', {key, hosts, ports: ports.map(String)}))
     : [check('verify-same-value', {key: prefix, hosts})];
   return [
-    ...act(stages.prove, 'count on', count, []),
+    ...act(stages.prove, 'increment the test counter on {instance}', count, []),
     ...hosts.slice(0, 1).map((on) =>
       step({
         stage: stages.see,
         on,
-        title: t('read the counters back'),
+        title: t('read the test counters back'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
         after: seen,
       }),
     ),
     ...act(
       stages.clean,
-      'remove the counter from',
+      'delete the test counter from {instance}',
       keys.map((key) => ['DEL', key]),
       [],
     ),
@@ -184,7 +184,7 @@ export function addressProof(config: ClusterConfig): readonly Step[] {
   return hosts.map((on) =>
     proof(proveStage, {
       on,
-      title: t('reach the virtual address'),
+      title: t('check that the VIP is reachable'),
       argv: ['true'],
       after: [check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
     }),
@@ -192,9 +192,9 @@ export function addressProof(config: ClusterConfig): readonly Step[] {
 }
 
 const stages: readonly Stage[] = [
-  {id: proveStage, title: t('Verify: files, rows, counters, a job, the address'), mode: 'parallel'},
-  {id: 'verify-see', title: t('Verify: what was written is seen'), mode: 'parallel'},
-  {id: cleanStage, title: t('Verify: take the proofs away'), mode: 'parallel'},
+  {id: proveStage, title: t('Verify: test the volume, MariaDB, Redis, Slurm and the VIP'), mode: 'parallel'},
+  {id: 'verify-see', title: t('Verify: read the test data back'), mode: 'parallel'},
+  {id: cleanStage, title: t('Verify: remove the test data'), mode: 'parallel'},
 ];
 
 export const verifyPhase: Phase = {

@@ -44,7 +44,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       kind: 'refusal',
       findings: sortFindings([...blockers, ...(setup.kind === 'refusal' ? setup.findings : [])]),
     };
-  const named = {...setup.plan, action: 'adopt', title: t('take over {cluster}', {cluster: config.cluster.name})};
+  const named = {...setup.plan, action: 'adopt', title: t('adopt {cluster}', {cluster: config.cluster.name})};
   if (!due) return {kind: 'plan', plan: named};
   return {
     kind: 'plan',
@@ -53,7 +53,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       ...interleaved(setup.plan, insertionsOf(takeover)),
       danger: accepted.length > 0 ? 'destructive' : 'disruptive',
       mayLose: t(
-        'No data and no job. Connections to each database node end once, and Slurm takes no commands for some seconds.',
+        'No data or jobs. Connections to each database node are dropped once, and Slurm accepts no commands for several seconds.',
       ),
       notes: [...accepted, ...takeoverNotes(takeover), ...setup.plan.notes],
     },

@@ -42,11 +42,11 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'first',
-      {id: 'adopt-begin', title: t('keep the settings as they are'), mode: 'parallel', atOnce: hostsAtOnce},
+      {id: 'adopt-begin', title: t('back up the existing configuration'), mode: 'parallel', atOnce: hostsAtOnce},
       hosts.flatMap((on) => [
         {
           on,
-          title: t('archive the settings'),
+          title: t('archive the configuration files'),
           operation: once(
             'begun',
             program('begin', takeoverFolder, ...new Set([...settings, slurmPaths(takeover.config).etc])),
@@ -54,7 +54,7 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
         },
         {
           on,
-          title: t('switch off package lists whose folder is gone'),
+          title: t('disable APT sources whose directory is missing'),
           operation: unlessWell(program('dead-sources', 'mend'), program('dead-sources', 'look')),
         },
       ]),
@@ -62,8 +62,8 @@ export function insertionsOf(takeover: Takeover): readonly Insertion[] {
     ...[database, volume, address, redis, slurm, web].flatMap((part) => part(takeover)),
     insertion(
       'last',
-      {id: 'adopt-end', title: t('end the takeover'), mode: 'parallel', atOnce: hostsAtOnce},
-      hosts.map((on) => ({on, title: t('end the takeover'), operation: once('ended', ['true'])})),
+      {id: 'adopt-end', title: t('mark the adoption as complete'), mode: 'parallel', atOnce: hostsAtOnce},
+      hosts.map((on) => ({on, title: t('mark the adoption as complete'), operation: once('ended', ['true'])})),
     ),
   ];
 }
@@ -79,12 +79,12 @@ function database(takeover: Takeover): readonly Insertion[] {
   const count = (where: string): Content => [`SELECT COUNT(*) AS n FROM mysql.global_priv WHERE ${where}`];
   const old = [['sstuser', 'localhost'], ...(accountingHosts(config).length > 0 ? [['slurm', '%']] : [])];
   return [
-    insertion('first', {id: 'adopt-mariadb', title: t('MariaDB: make a restart safe'), mode: 'parallel'}, [
+    insertion('first', {id: 'adopt-mariadb', title: t('MariaDB: prepare for a safe restart'), mode: 'parallel'}, [
       // Before anything else: a server with an empty gcomm:// that restarts now would begin a second cluster.
       ...hosts.map(
         (host): Work => ({
           on: host,
-          title: t('name all members of the cluster'),
+          title: t('list all members in wsrep_cluster_address'),
           operation: {
             kind: 'file',
             path: serverSettingsFile,
@@ -98,7 +98,7 @@ function database(takeover: Takeover): readonly Insertion[] {
       ),
       {
         on,
-        title: t('let root log in by socket too'),
+        title: t('enable unix_socket authentication for root'),
         operation: {
           kind: 'sql',
           look: {query: count("User='root' AND Host='localhost' AND Priv LIKE '%unix_socket%'"), expect: ['1']},
@@ -110,10 +110,10 @@ function database(takeover: Takeover): readonly Insertion[] {
     ]),
     insertion(
       'last',
-      {id: 'adopt-accounts', title: t('MariaDB: remove accounts that are replaced'), mode: 'parallel'},
+      {id: 'adopt-accounts', title: t('MariaDB: drop obsolete accounts'), mode: 'parallel'},
       old.map(([user, host]) => ({
         on,
-        title: t('remove the account {user}@{host}', {user: String(user), host: String(host)}),
+        title: t('drop the account {user}@{host}', {user: String(user), host: String(host)}),
         operation: {
           kind: 'sql',
           look: {query: count(`User='${user}' AND Host='${host}'`), expect: ['0']},
@@ -150,7 +150,7 @@ function volume(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'glusterfs-volume',
-      {id: 'adopt-glusterfs', title: t('GlusterFS: add the missing copies'), mode: 'parallel'},
+      {id: 'adopt-glusterfs', title: t('GlusterFS: add the missing bricks'), mode: 'parallel'},
       [
         {
           on,
@@ -182,7 +182,7 @@ function address(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       'vip-first',
-      {id: 'adopt-vip-standbys', title: t('Keepalived: stop the standbys'), mode: 'parallel'},
+      {id: 'adopt-vip-standbys', title: t('keepalived: stop the standbys'), mode: 'parallel'},
       others.map((on) => ({
         on,
         title: t('stop {unit}', {unit: 'keepalived'}),
@@ -192,13 +192,17 @@ function address(takeover: Takeover): readonly Insertion[] {
     ),
     insertion(
       'vip-first',
-      {id: 'adopt-vip-owner', title: t('Keepalived: change the owner while it keeps the address'), mode: 'parallel'},
+      {
+        id: 'adopt-vip-owner',
+        title: t('keepalived: reconfigure the VIP owner without releasing the VIP'),
+        mode: 'parallel',
+      },
       owner === undefined
         ? []
         : [
             {
               on: owner,
-              title: t('restart keepalived with the address held'),
+              title: t('restart keepalived and keep the VIP'),
               operation: once('keepalived', program('hand-over-vip', vip, `${takeoverFolder}/before.tar`)),
               before: [check('vip-owned-once', {vip, hosts})],
               after: [check('vip-owned-once', {vip, hosts})],
@@ -214,13 +218,13 @@ function redis(takeover: Takeover): readonly Insertion[] {
     const {redis: server, sentinel} = takeover.inventories.get(on) ?? {};
     const link = (theirs: string, ours: string): Work => ({
       on,
-      title: t('go on with {path}', {path: theirs}),
+      title: t('keep using {path}', {path: theirs}),
       operation: unlessWell(['ln', '-s', theirs, ours], ['test', '-e', ours]),
     });
     if (!server) return [];
     const login: Work = {
       on,
-      title: t('let Redis log in to a master'),
+      title: t('set masterauth in Redis'),
       operation: {
         kind: 'redis',
         port: firstInstance.port,
@@ -234,7 +238,11 @@ function redis(takeover: Takeover): readonly Insertion[] {
     return [link(server.path, firstInstance.file), ...(sentinel ? [link(sentinel.path, sentinelFile)] : []), login];
   });
   return [
-    insertion('redis-files', {id: 'adopt-redis', title: t('Redis: keep data and roles'), mode: 'parallel'}, work),
+    insertion(
+      'redis-files',
+      {id: 'adopt-redis', title: t('Redis: keep the existing data and roles'), mode: 'parallel'},
+      work,
+    ),
   ];
 }
 
@@ -267,7 +275,7 @@ function slurm(takeover: Takeover): readonly Insertion[] {
         ? [
             {
               on,
-              title: t('put {path} aside', {path}),
+              title: t('move {path} aside', {path}),
               operation: unlessWell(program('unit-aside', `${daemon}.service`), ['test', '!', '-f', path]),
             },
           ]
@@ -278,12 +286,16 @@ function slurm(takeover: Takeover): readonly Insertion[] {
   return [
     insertion(
       stray ? 'slurm-ground' : 'slurm-accounting',
-      {id: 'adopt-slurm-control', title: t('Slurm: stop the old controllers; jobs run on'), mode: 'rolling'},
+      {
+        id: 'adopt-slurm-control',
+        title: t('Slurm: stop the old slurmctld daemons (jobs keep running)'),
+        mode: 'rolling',
+      },
       hosts.map(stop('slurmctld', 'stop')),
     ),
     insertion(
       'slurm-ground',
-      {id: 'adopt-slurm-state', title: t('Slurm: shared state'), mode: 'parallel'},
+      {id: 'adopt-slurm-state', title: t('Slurm: copy the state to the shared volume'), mode: 'parallel'},
       stray === undefined
         ? []
         : [
@@ -297,12 +309,17 @@ function slurm(takeover: Takeover): readonly Insertion[] {
     ),
     insertion(
       'slurm-munge',
-      {id: 'adopt-slurm-units', title: t('Slurm: the units of the packages'), mode: 'parallel', atOnce: hostsAtOnce},
+      {
+        id: 'adopt-slurm-units',
+        title: t('Slurm: switch to the packaged systemd units'),
+        mode: 'parallel',
+        atOnce: hostsAtOnce,
+      },
       wholeUnits,
     ),
     insertion(
       'slurm-accounting',
-      {id: 'adopt-slurm-accounting', title: t('Slurm: stop the old accounting'), mode: 'parallel'},
+      {id: 'adopt-slurm-accounting', title: t('Slurm: stop the old slurmdbd daemons'), mode: 'parallel'},
       accounting.map(stop('slurmdbd', 'disable', '--now')),
     ),
   ];
@@ -324,10 +341,10 @@ function web(takeover: Takeover): readonly Insertion[] {
       .filter((path) => hasFile(takeover, on, path))
       .map((path) => ({
         on,
-        title: t('put {path} aside', {path}),
+        title: t('move {path} aside', {path}),
         operation: move(path, `${path}.replaced`),
         undo: move(`${path}.replaced`, path),
       })),
   ]);
-  return [insertion('web-', {id: 'adopt-web', title: t('Web: put the old site aside'), mode: 'parallel'}, work)];
+  return [insertion('web-', {id: 'adopt-web', title: t('Web: disable the old portal'), mode: 'parallel'}, work)];
 }

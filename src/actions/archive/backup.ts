@@ -30,17 +30,17 @@ export function planEverything(context: ActionContext<ActionInput>): PlanResult 
     input: {mode},
   } = context;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
-    throw wrongInput('backup', t('{given}: one of {names}', {given: String(mode), names: 'verify, list'}));
+    throw wrongInput('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
   const copies = planBackup(context);
   const on = archivist(context);
   if (copies.kind !== 'plan') return copies;
   if (typeof on !== 'string') return mode === undefined ? copies : {kind: 'refusal', findings: [on]};
   const title =
     mode === undefined
-      ? t('take a snapshot of everything')
+      ? t('take a snapshot of the cluster')
       : mode === 'list'
-        ? t('list the newest snapshots')
-        : t('prove the newest snapshot');
+        ? t('list the latest snapshots')
+        : t('verify the latest snapshot');
   const work = part('archive-work', title, [
     {
       on,
@@ -69,7 +69,7 @@ export function repositoryOpens(on: HostName): Part {
     '[ -x "$1" ] || { echo "first: hpcha-tui start --phase 2" >&2; exit 1; }; "$1" open',
     archiveProgram,
   );
-  return part('archive-open', t('open the repository'), [
-    {on, title: t('open the repository'), operation: act(opens), timeoutMs: timeouts.unit},
+  return part('archive-open', t('open the restic repository'), [
+    {on, title: t('open the restic repository'), operation: act(opens), timeoutMs: timeouts.unit},
   ]);
 }

@@ -40,7 +40,7 @@ export function archiveTools(
       packageStep('', on, ['restic']),
       {
         on,
-        title: t('write the program that takes snapshots'),
+        title: t('write the snapshot script, units and keys'),
         operation: {kind: 'files', files: filesOn(on, config, redisKey)},
       },
     ]),
@@ -57,18 +57,18 @@ export function archiveSetup(config: ClusterConfig, hosts = archivists(config)):
     archiveTools(config, hosts),
     part(
       'archive-open',
-      t('open the repository'),
+      t('open the restic repository'),
       hosts.flatMap((on, index) => [
         {
           on,
-          title: t('open the repository'),
+          title: t('open the restic repository'),
           operation: {
             kind: 'exec',
             argv: [archiveProgram, index === 0 ? 'init' : 'open'],
             unless: succeeds([archiveProgram, 'open']),
           },
         },
-        {on, title: t('set the timer of snapshots'), operation: {kind: 'unit', unit: timer, ...wanted}},
+        {on, title: t('configure the snapshot timer'), operation: {kind: 'unit', unit: timer, ...wanted}},
       ]),
       {mode: 'rolling'},
     ),

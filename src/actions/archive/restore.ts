@@ -31,7 +31,7 @@ export function isOfSnapshot({from, path, service}: ActionInput): boolean {
 
 function snapshotOf({from}: ActionInput): string {
   if (!from || isOfSnapshot({from})) return String(from || 'latest');
-  throw wrongInput('restore', t('--from {id}: no id of a snapshot', {id: String(from)}), 'hpcha-tui backup list');
+  throw wrongInput('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
 }
 
 /** `database` has been seen to be a plain name. */
@@ -39,13 +39,13 @@ export function planFromSnapshot(context: Context, database: string | undefined)
   const {snapshot, config, input} = context;
   const from = snapshotOf(input);
   if ([input['path'], input['service'], database].filter(Boolean).length > 1)
-    throw wrongInput('restore', t('only one of --path, --service and --database'));
+    throw wrongInput('restore', t('use only one of --path, --service and --database'));
   const path = input['path'] ? pathOf(String(input['path']), config) : undefined;
   const service = String(input['service'] || 'mariadb');
   if (!['mariadb', 'redis', 'slurm'].includes(service))
     throw wrongInput(
       'restore',
-      t('{given}: one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
+      t('{given}: must be one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
     );
   const on = archivist(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
@@ -54,7 +54,7 @@ export function planFromSnapshot(context: Context, database: string | undefined)
     part(id, title, [{on, title, ...everyTime([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
   const load = run(
     'archive-load',
-    t('bring back {database}', {database: what}),
+    t('restore {database}', {database: what}),
     ...(path === undefined ? [service] : ['files', path]),
   );
   let work = load;
@@ -78,18 +78,18 @@ export function planFromSnapshot(context: Context, database: string | undefined)
       hasSlurmLease(config) ? importState(on, config) : inOrder(),
       part(
         'restore-slurm',
-        t('let the services start again'),
+        t('start the Slurm controllers'),
         controllerSteps(config, firstController(snapshot, config) === 'free' ? 'free' : 'needed'),
         {mode: 'rolling', when: 'always'},
       ),
     );
   const losses: Readonly<Record<string, Text>> = {
     slurm: t(
-      'Jobs that came after the snapshot are ended, and those that waited then run again. The present state stays beside it.',
+      'Jobs submitted after the snapshot are terminated, and jobs that were pending in the snapshot run again. The current state is kept next to the restored one.',
     ),
-    redis: t('Newer values of the keys that the snapshot has. Other keys stay.'),
+    redis: t('The current values of all keys that exist in the snapshot. Other keys are kept.'),
     mariadb: t(
-      'What was written to {what} after {name}. What is there now is copied first and can be brought back the same way.',
+      'Everything written to {what} after {name}. The current data is backed up first, and can be restored in the same way.',
       {what, name: from},
     ),
   };
@@ -97,13 +97,13 @@ export function planFromSnapshot(context: Context, database: string | undefined)
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: t('bring back {database} as of {name}', {database: what, name: from}),
+      title: t('restore {database} from {name}', {database: what, name: from}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
       ...inOrder(repositoryOpens(on), run('archive-fetch', t('fetch the snapshot'), 'fetch', from), work),
       mayLose:
         (path === undefined ? losses[service] : undefined) ??
-        t('Nothing: what is there stays beside it under another name.'),
+        t('Nothing. The current file or directory is kept under another name.'),
       notes: [],
       decidedBy: {from, what},
     },
@@ -122,9 +122,13 @@ function pathOf(given: string, config: ClusterConfig): string {
   const mount = config.storage.gluster.mount_point;
   const path = posix.resolve('/', given);
   if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
-    throw wrongInput('restore', t('--path {path}: a file or folder below {mount}', {path: given, mount}));
+    throw wrongInput('restore', t('--path {path}: must be a file or directory under {mount}', {path: given, mount}));
   if (`${slurmPaths(config).state}/`.startsWith(`${path}/`))
-    throw wrongInput('restore', t('--path {path}: Slurm keeps its state there', {path: given}), '--service slurm');
+    throw wrongInput(
+      'restore',
+      t('--path {path}: this path contains the Slurm state, which must be restored as a service', {path: given}),
+      '--service slurm',
+    );
   return path;
 }
 
@@ -140,18 +144,18 @@ export function planClusterRestore(context: Context): PlanResult {
   const head = {
     ...setup.plan,
     action: 'restore',
-    title: t('bring back {database} as of {name}', {database: config.cluster.name, name: from}),
+    title: t('restore {database} from {name}', {database: config.cluster.name, name: from}),
     danger: 'disruptive',
-    mayLose: t('Nothing on these bare machines. Jobs that waited at the time of the snapshot will run.'),
+    mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
   } as const;
   const back = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
     on,
-    title: t('bring back {database}', {database: what}),
+    title: t('restore {database}', {database: what}),
     operation: once(what, argv),
     timeoutMs: snapshotTimeoutMs,
   });
   if (hosts.every((host) => marksOn(snapshot, host).includes(restoreMark))) {
-    const data = part('restore-data', t('bring the data back'), [
+    const data = part('restore-data', t('restore the data'), [
       back(first, 'files'),
       back(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
       back(first, 'accounts'),
@@ -188,7 +192,7 @@ export function planClusterRestore(context: Context): PlanResult {
         ),
         part(
           'restore-secrets',
-          t('bring back {database}', {database: 'secrets'}),
+          t('restore {database}', {database: 'secrets'}),
           hosts.map((on) => ({...back(on, 'secrets'), operation: once(restoreMark, [archiveProgram, 'secrets'])})),
         ),
       ),

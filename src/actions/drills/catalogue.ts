@@ -57,7 +57,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D01',
     class: 'P',
-    title: t('planned move of the virtual address'),
+    title: t('planned switchover of the VIP'),
     target: 'vipOwner',
     fault: () => ({inject: `set -e\necho injecting\necho 1 > ${flag}`, restore: `echo 0 > ${flag}`}),
     predict: () => ({...nothing, keepalived: 1_000}),
@@ -65,7 +65,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D02',
     class: 'W',
-    title: t('orderly switch of the Redis master and of slurmctld'),
+    title: t('switchover of the Redis master and of slurmctld'),
     target: 'redisMaster',
     fault: switchOver,
     predict: ({roles, target}) => ({...nothing, redis: 3_000, slurm: roles.slurmControl === target ? 15_000 : 0}),
@@ -73,7 +73,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D03',
     class: 'W',
-    title: t('keepalived killed on the owner of the address'),
+    title: t('keepalived killed on the VIP owner'),
     target: 'vipOwner',
     fault: killKeepalived,
     predict: ({config, target}) => ({...nothing, keepalived: vipTakeover(config, target)}),
@@ -90,7 +90,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D05',
     class: 'W',
-    title: t('mariadbd stopped on the owner of the address'),
+    title: t('mariadbd stopped on the VIP owner'),
     target: 'vipOwner',
     fault: () => stopUnit('mariadb'),
     // vrrp-check: three failures, two seconds apart; meanwhile the address points at a node without a database.
@@ -100,7 +100,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D06',
     class: 'W',
-    title: t('slurmctld in control killed'),
+    title: t('active slurmctld killed'),
     target: 'slurmControl',
     fault: killSlurmctld,
     predict: ({config}) => slurm(slurmTakeover(config)),
@@ -149,7 +149,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D12',
     class: 'W',
-    title: t('one controller cut off from the others'),
+    title: t('one controller partitioned from the others'),
     target: 'bystander',
     fault: ({config, target}) => {
       const peers = config.nodes.controllers.filter(({hostname}) => hostname !== target);
@@ -160,7 +160,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D14',
     class: 'L',
-    title: t('power of a controller taken away'),
+    title: t('one controller powered off'),
     target: 'vipOwner',
     predict: ({config, snapshot, roles, target}) => predictLoss(config, snapshot, roles, target),
     lasts: 10,
@@ -168,7 +168,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D16',
     class: 'L',
-    title: t("a database node's disk full"),
+    title: t('disk full on a database node'),
     target: 'bystander',
     fault: () => fillDisk('/var/lib/mysql', 1),
     predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
@@ -177,7 +177,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D19',
     class: 'L',
-    title: t('orderly full stop and cold start'),
+    title: t('clean full stop and cold start'),
     target: 'vipOwner',
     injections: () => ({injections: [], restore: ''}),
     predict: () => ({}),
@@ -196,7 +196,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D21',
     class: 'L',
-    title: t('trap: a stopped node that claims to be safe to bootstrap'),
+    title: t('stopped node wrongly marked safe_to_bootstrap'),
     target: 'bystander',
     fault: trap,
     predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
@@ -205,7 +205,7 @@ export const drills: readonly DrillDefinition[] = [
   {
     id: 'D23',
     class: 'W',
-    title: t('the database on the owner of the address frozen'),
+    title: t('mariadbd frozen on the VIP owner'),
     target: 'vipOwner',
     fault: () => freezeUnit('mariadb'),
     // The view change, then vrrp-check: three failures of up to three seconds each, two seconds apart.

@@ -69,7 +69,7 @@ export function firewallSteps(
     step({
       stage,
       on,
-      title: t('write the firewall table'),
+      title: t('write the nftables rules'),
       operation: {kind: 'file', path: '/etc/hpcha-firewall.nft', content: rules, mode: '0644', ...owned},
     }),
     step({
@@ -88,14 +88,14 @@ export function firewallSteps(
     step({
       stage,
       on,
-      title: t('load the firewall table'),
+      title: t('load the nftables rules'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
     }),
     reviveStep(stage, on),
     step({
       stage,
       on,
-      title: t('reload the firewall table if it changed'),
+      title: t('reload the nftables rules if they changed'),
       operation: {kind: 'restart', unit, mark, how: 'reload'},
       after: [check('firewall-loaded')],
     }),
@@ -128,7 +128,7 @@ export function siteFirewallSteps(
     step({
       stage,
       on,
-      title: t('let the cluster pass {tool}', {tool}),
+      title: t('allow cluster traffic in {tool}', {tool}),
       operation: converge('host/firewall-rules', 'add', tool, ...openings(on, config)),
     }),
   ];
@@ -149,7 +149,7 @@ function reviveStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('load the firewall table again if it is gone'),
+    title: t('reload the nftables rules if they were flushed'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'restart', unit],
@@ -163,7 +163,7 @@ function removeStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('unload the firewall table'),
+    title: t('unload the nftables rules'),
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'disable', '--now', unit],
@@ -185,7 +185,7 @@ export function nameSteps(stage: string, on: HostName, config: ClusterConfig): r
     step({
       stage,
       on,
-      title: t('name all machines in /etc/hosts'),
+      title: t('list all hosts in /etc/hosts'),
       operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: hostsText(config)},
     }),
     loopbackNameStep(stage, on),
@@ -206,7 +206,7 @@ function loopbackNameStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('let the own name mean the real address'),
+    title: t('disable the 127.0.1.1 entry in /etc/hosts'),
     operation: {
       kind: 'exec',
       argv: ['sed', '-i', '-E', 's/^[[:space:]]*127\\.0\\.1\\.1[[:space:]]/# hpcha: &/', '/etc/hosts'],

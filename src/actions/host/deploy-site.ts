@@ -42,7 +42,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   };
   const packages = config.packages?.nodes ?? [];
   return [
-    ...(args.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('make the users'), operation: users}))),
+    ...(args.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('create the users'), operation: users}))),
     ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
     ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
@@ -66,7 +66,7 @@ export function homeSteps(stage: string, on: HostName, config: ClusterConfig): r
   const args = userArgs(config);
   return args.length === 0
     ? []
-    : [step({stage, on, title: t('make the homes of the users'), operation: converge('host/homes', 'add', ...args)})];
+    : [step({stage, on, title: t('create the home directories'), operation: converge('host/homes', 'add', ...args)})];
 }
 
 /** Other numbers than the file's are refused; users of a directory are only compared. */

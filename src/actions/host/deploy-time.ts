@@ -35,7 +35,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
     step({
       stage,
       on,
-      title: t('write the time servers'),
+      title: t('configure the NTP servers'),
       operation: {kind: 'file', path: '/etc/chrony/sources.d/hpcha.sources', content: sources, ...owned},
     }),
     ...(controller
@@ -43,7 +43,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
           step({
             stage,
             on,
-            title: t('serve time to the cluster'),
+            title: t('allow the cluster to use this host for NTP'),
             operation: {
               kind: 'file',
               path: '/etc/chrony/conf.d/hpcha.conf',
@@ -75,7 +75,7 @@ function watchOnlyStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('leave the clock to the machine below'),
+    title: t('stop chronyd from setting the clock in this container'),
     operation: {
       kind: 'line',
       path: '/etc/default/chrony',

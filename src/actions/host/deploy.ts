@@ -140,7 +140,7 @@ export function directorySteps(stage: string, on: HostName, controller: boolean)
     step({
       stage,
       on,
-      title: t('make {path}', {path}),
+      title: t('create the directory {path}', {path}),
       operation: {kind: 'directory', path, mode, owner: 'root', group: 'root'},
     }),
   );
@@ -152,7 +152,7 @@ function runtimeStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('keep /run/hpcha over a boot'),
+    title: t('create /run/hpcha at every boot'),
     operation: {
       kind: 'file',
       path: '/etc/tmpfiles.d/hpcha.conf',
@@ -169,7 +169,7 @@ export function logSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: t('rotate the logs'),
+      title: t('configure log rotation'),
       operation: {
         kind: 'file',
         path: '/etc/logrotate.d/hpcha',
@@ -191,7 +191,7 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
   const sessions = step({
     stage,
     on,
-    title: t('raise the limits of sessions'),
+    title: t('raise the resource limits of login sessions'),
     operation: {
       kind: 'file',
       path: '/etc/security/limits.d/90-hpcha.conf',
@@ -207,7 +207,7 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
     step({
       stage,
       on,
-      title: t('write the kernel settings'),
+      title: t('write the sysctl settings'),
       operation: {kind: 'file', path: kernelFile, content, ...owned},
     }),
     applyKernelStep(stage, on),
@@ -221,7 +221,7 @@ function applyKernelStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
-    title: t('apply the kernel settings'),
+    title: t('apply the sysctl settings'),
     operation: {
       kind: 'exec',
       argv: ['sysctl', '-q', '-p', kernelFile],
@@ -230,7 +230,7 @@ function applyKernelStep(stage: string, on: HostName): Step {
   });
 }
 
-const stage: Stage = {id: 'prepare', title: t('prepare every machine'), mode: 'parallel', atOnce: hostsAtOnce};
+const stage: Stage = {id: 'prepare', title: t('prepare all hosts'), mode: 'parallel', atOnce: hostsAtOnce};
 
 export const preparePhase: Phase = {
   number: 0,

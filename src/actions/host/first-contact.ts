@@ -18,7 +18,7 @@ export type FirstContactInput = {
 
 export const firstContactNeeds: readonly ProbeId[] = ['reach'];
 
-const stage: Stage = {id: 'first-contact', title: t('let the key log in'), mode: 'parallel'};
+const stage: Stage = {id: 'first-contact', title: t('authorize the SSH key'), mode: 'parallel'};
 
 /** As the account that logged in (sudo names it), in its own home: a folder of somebody else's is nothing for root to write in. */
 const asLogin = 'user=${SUDO_USER:-root}; exec runuser -u "$user" -- sh -c "$1" sh "$2"';
@@ -33,7 +33,7 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
   const words = (script: string): Argv => ['sh', '-c', asLogin, 'sh', script, key];
   const plan: Plan = {
     action: 'first-contact',
-    title: t('bring the ssh key {key} to {hosts}', {key: key.split(' ').at(-1) ?? '', hosts: hosts.join(', ')}),
+    title: t('install the SSH key {key} on {hosts}', {key: key.split(' ').at(-1) ?? '', hosts: hosts.join(', ')}),
     danger: 'safe',
     target: config.cluster.name,
     stages: [stage],
@@ -45,7 +45,7 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
         operation: {kind: 'exec', argv: words(add), unless: {argv: words(there), expect: {kind: 'exit', codes: [0]}}},
       }),
     ),
-    mayLose: t('Nothing: a line is added, and keys that stand there stay.'),
+    mayLose: t('Nothing. One line is added to authorized_keys, and existing keys are kept.'),
     notes: [],
     decidedBy: {hosts: hosts.join(' ')},
   };
@@ -57,5 +57,9 @@ export function readFirstContact({key, hosts}: Readonly<Record<string, unknown>>
   // It becomes a line of a file that decides who may log in: one line, one key, no options before it.
   if (typeof key === 'string' && typeof hosts === 'string' && /^(ssh|ecdsa|sk)-[\w@.-]+ [\w+/=]+ [^\s]+$/.test(key))
     return {key, hosts: hosts.split(' ')};
-  throw new HpchaError({code: 'usage', where: 'first-contact', what: t('no public key, or no hosts')});
+  throw new HpchaError({
+    code: 'usage',
+    where: 'first-contact',
+    what: t('a valid public key and a list of hosts are required'),
+  });
 }

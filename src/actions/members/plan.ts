@@ -103,14 +103,14 @@ export function planMembers(context: Context): PlanResult {
       action: 'node',
       title:
         removed === ''
-          ? t('take {hosts} into the cluster', {hosts: added})
+          ? t('add {hosts} to the cluster', {hosts: added})
           : added === ''
-            ? t('take {hosts} out for good', {hosts: removed})
-            : t('put {host} in the place of {old}', {host: added, old: removed}),
+            ? t('remove {hosts} from the cluster', {hosts: removed})
+            : t('replace {old} with {host}', {host: added, old: removed}),
       danger: leaver === undefined ? 'disruptive' : 'destructive',
       mayLose: isOfControllers
         ? t(
-            'No data. Until the end no other controller may fail; Slurm takes no new jobs for some seconds, and running ones go on.',
+            'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.',
           )
         : phased.plan.mayLose,
       notes: [
@@ -135,7 +135,7 @@ function withoutRestart(each: Step): Step {
 /** Before the members change, and without a restart. */
 function timeToAgree(snapshot: Snapshot, config: ClusterConfig): Part {
   const options = agreementOptions(config);
-  const title = t('give the databases time to agree');
+  const title = t('set the Galera membership timeouts');
   return part(
     'members-galera',
     title,
@@ -205,7 +205,7 @@ function drained({snapshot, config}: Context, target: ClusterConfig, nodes: read
   const isKnown = seenValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
   return part(
     'members-drain',
-    t('let its jobs end'),
+    t('drain the nodes and wait for their jobs'),
     on === undefined || nodes.length === 0 || !isKnown
       ? []
       : drainSteps(on, foldHosts(nodes), 'is taken out for good', config),
@@ -215,7 +215,7 @@ function drained({snapshot, config}: Context, target: ClusterConfig, nodes: read
 function retired({snapshot, config, input}: Context): Part {
   return part(
     'members-retire',
-    t('keep it from coming back'),
+    t('prevent the removed hosts from rejoining'),
     input.goes
       .filter((host) => surveyOf(snapshot, host) !== undefined)
       .flatMap((on) => {
@@ -226,7 +226,7 @@ function retired({snapshot, config, input}: Context): Part {
         return [
           {
             on,
-            title: t('switch its services off for good'),
+            title: t('stop and disable the cluster services'),
             operation: converge('members/retire', 'retire', ...own, 'slurm*.service', 'hpcha-*'),
           },
           {
@@ -258,7 +258,7 @@ function idleArbitrators(config: ClusterConfig): Part {
 function forgetSentinels(config: ClusterConfig): Part {
   const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
   const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
-  const title = t('let the sentinels forget who is gone');
+  const title = t('Redis: remove departed members from the sentinels');
   const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
   const reset = (list: string): Operation => ({
     kind: 'redis',
@@ -274,8 +274,8 @@ function forgetSentinels(config: ClusterConfig): Part {
         on,
         title: t(
           list === 'SENTINELS'
-            ? 'let its sentinel forget sentinels that are gone'
-            : 'let its sentinel forget replicas that are gone',
+            ? 'reset the sentinel if it lists a sentinel that is down'
+            : 'reset the sentinel if it lists a replica that is down',
         ),
         operation: reset(list),
         after: [check('sentinel-agrees', {name, others})],
@@ -308,7 +308,7 @@ function pauseSlurm(context: Context, config: ClusterConfig): Part {
       ...steps.filter(({stage}) => stage === 'stop-slurmdbd'),
       ...idle.map((on) => ({
         on,
-        title: t('keep accounting off here'),
+        title: t('stop and disable slurmdbd'),
         operation: converge('members/retire', 'retire', 'slurmdbd.service'),
       })),
     ]),

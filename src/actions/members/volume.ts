@@ -75,7 +75,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
   ];
   const healed = {
     on: helper,
-    title: t('wait until everything is healed'),
+    title: t('wait until no heal entries are pending'),
     operation: act(['true']),
     timeoutMs: 24 * healTimeoutMs,
     after: [
@@ -92,10 +92,14 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
         pool,
         hosts.filter((host) => !knows(host)),
       ),
-      part('members-spare', t('see the volume healed'), isLive ? [{...healed, after: healed.after.slice(1)}] : []),
+      part(
+        'members-spare',
+        t('wait for the volume to heal'),
+        isLive ? [{...healed, after: healed.after.slice(1)}] : [],
+      ),
       part(
         'members-brick-place',
-        t('make its place'),
+        t('create the brick directory'),
         brickSteps('', config)
           .filter(({on}) => filled.includes(on))
           .map((each) => ({...each, before})),
@@ -103,15 +107,15 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
       // A glusterd that learnt of its brick before the folder was there calls the brick new (GlusterFS 10.3), until it starts again.
       part(
         'members-brick-path',
-        t('let glusterd find its brick'),
+        t('restart glusterd so that it detects the brick'),
         blank.map(({host: on}) => ({
           on,
-          title: t('let glusterd find its brick'),
+          title: t('restart glusterd so that it detects the brick'),
           ...everyTime(['systemctl', 'restart', 'glusterd.service']),
           after: [check('gluster-volume-started', {volume: volume.name})],
         })),
       ),
-      part('members-bricks', t('move the bricks'), [
+      part('members-bricks', t('update the bricks of the volume'), [
         optionStep('', helper, config),
         ...changes.map(([verb = '', ...args]) => ({
           on: helper,
@@ -127,7 +131,7 @@ export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: r
             ...everyTime(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
           })),
       ]),
-      part('members-heal', t('see the volume healed'), owners.length > 1 ? [healed] : []),
+      part('members-heal', t('wait for the volume to heal'), owners.length > 1 ? [healed] : []),
     ),
   };
 }
@@ -171,7 +175,7 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
             : [
                 {
                   on,
-                  title: t('give glusterd its old identity'),
+                  title: t('restore the previous UUID of glusterd'),
                   operation: converge('members/identity', 'give', own, version, ...peers),
                 },
               ]),
@@ -181,10 +185,10 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
     ),
     part(
       'members-gluster-pool',
-      t('form the pool'),
+      t('form the trusted storage pool'),
       strangers.map((host) => ({
         on: helper,
-        title: t('probe {host}', {host}),
+        title: t('probe the peer {host}', {host}),
         ...everyTime(shellProgram('members/gluster', 'peer', 'probe', host)),
         after: [checkOn(host, 'gluster-volume-started', {volume: volume.name})],
       })),

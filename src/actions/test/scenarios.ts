@@ -24,21 +24,21 @@ const writeFile = 'mkdir -p "${1%/*}" && cat /proc/sys/kernel/random/uuid > "$1"
 /** A file with fresh content, written through each controller's mount and read through all. */
 export function glusterScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const prove = stage('glusterfs', 'prove', t('written through each mount, read through all'));
-  const clean = stage('glusterfs', 'clean', t('the files are taken away'));
+  const prove = stage('glusterfs', 'prove', t('write through each mount and read through all'));
+  const clean = stage('glusterfs', 'clean', t('delete the test files'));
   const pathOf = (host: string) => `${config.storage.gluster.mount_point}/.hpcha/test-${host}`;
   const steps = hosts.flatMap((on) => {
     const path = pathOf(on);
     return [
       act(prove, {
         on,
-        title: t('write a file on {host}, read it on every controller', {host: on}),
+        title: t('write a file on {host} and read it on every controller', {host: on}),
         argv: ['sh', '-c', writeFile, 'hpcha-test-file', path],
         after: [check('verify-same-file', {path, hosts})],
       }),
       act(clean, {
         on,
-        title: t('remove the file of {host}', {host: on}),
+        title: t('delete the test file of {host}', {host: on}),
         argv: ['rm', '-f', path],
         after: [check('verify-no-file', {path, hosts})],
       }),
@@ -54,9 +54,9 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const [first] = hosts;
   if (first === undefined) return nothing;
-  const prove = stage('mariadb', 'prove', t('a database made on one node'));
-  const see = stage('mariadb', 'see', t('a row written on each node, read on all'));
-  const clean = stage('mariadb', 'clean', t('the database is taken away'));
+  const prove = stage('mariadb', 'prove', t('create a database on one node'));
+  const see = stage('mariadb', 'see', t('write a row on each node and read it on all'));
+  const clean = stage('mariadb', 'clean', t('drop the test database'));
   const create =
     `CREATE DATABASE IF NOT EXISTS ${database};` +
     ` CREATE TABLE IF NOT EXISTS ${database}.proof (id INT PRIMARY KEY, value CHAR(36)) ENGINE=InnoDB;`;
@@ -64,18 +64,18 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
     ...nothing,
     stages: [prove, see, clean],
     steps: [
-      act(prove, {on: first, title: t('make a database and a table'), argv: ['mariadb', '-e', create]}),
+      act(prove, {on: first, title: t('create the test database and table'), argv: ['mariadb', '-e', create]}),
       ...hosts.map((on, id) =>
         act(see, {
           on,
-          title: t('write a row on {host}, read it on every node', {host: on}),
+          title: t('write a row on {host} and read it on every node', {host: on}),
           argv: ['mariadb', '-e', `REPLACE INTO ${database}.proof VALUES (${id}, UUID())`],
           after: [check('verify-same-row', {hosts, database, id})],
         }),
       ),
       act(clean, {
         on: first,
-        title: t('drop the database'),
+        title: t('drop the test database'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${database}`],
         after: [check('verify-no-database', {database, hosts})],
       }),
@@ -85,9 +85,9 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
 
 /** A counter on the master, whoever that is, with its new value on every replica. */
 export function redisScenario(config: ClusterConfig): Scenario {
-  const prove = stage('redis', 'prove', t('count on the master'));
-  const see = stage('redis', 'see', t('the new value is on every instance'));
-  const clean = stage('redis', 'clean', t('the counters are taken away'));
+  const prove = stage('redis', 'prove', t('increment a counter on the master'));
+  const see = stage('redis', 'see', t('read the new value on every instance'));
+  const clean = stage('redis', 'clean', t('delete the test counters'));
   const stages = {prove: prove.id, see: see.id, clean: stageId('redis', 'clean')};
   return {...nothing, stages: [prove, see, clean], steps: redisProof(config, {stages, key: 'hpcha:test'})};
 }
@@ -100,16 +100,16 @@ export function slurmScenario(config: ClusterConfig): Scenario {
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return nothing;
   const {bin} = slurmPaths(config);
-  const prove = stage('slurm', 'prove', t('a job submitted on each controller, seen on all'));
-  const run = stage('slurm', 'run', t('a job run through each controller'), 'rolling');
-  const clean = stage('slurm', 'clean', t('the held jobs are cancelled'));
+  const prove = stage('slurm', 'prove', t('submit a job on each controller and find it on all'));
+  const run = stage('slurm', 'run', t('run a job from each controller'), 'rolling');
+  const clean = stage('slurm', 'clean', t('cancel the held jobs'));
   const steps = hosts.flatMap((on) => {
     const job = `hpcha-test-${on}`;
     const held = ['--hold', `--job-name=${job}`, `--partition=${partition.name}`, '--output=/dev/null', '--wrap=true'];
     return [
       act(prove, {
         on,
-        title: t('submit a held job on {host}, see it on every controller', {host: on}),
+        title: t('submit a held job on {host} and find it on every controller', {host: on}),
         argv: [`${bin}sbatch`, ...held],
         after: [check('slurm-queue-has', {bin, job, hosts, present: true})],
       }),
@@ -139,22 +139,22 @@ export function backupScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const on = hosts.at(-1);
   if (on === undefined) return nothing;
-  const prove = stage('backup', 'prove', t('copied, and brought back beside the cluster'));
-  const clean = stage('backup', 'clean', t('the row of the proof is taken away'));
+  const prove = stage('backup', 'prove', t('back up and restore into a temporary server'));
+  const clean = stage('backup', 'clean', t('delete the test row'));
   return {
     ...nothing,
     stages: [prove, clean],
     steps: [
       act(prove, {
         on,
-        title: t('copy every database and bring it back in a server of its own'),
+        title: t('back up all databases and restore them into a temporary server'),
         argv: ['sh', '-c', run, 'hpcha-test-backup', backupProgram],
         before: [check('galera-synced')],
         timeoutMs: 3_600_000,
       }),
       act(clean, {
         on,
-        title: t('drop the database of the proof'),
+        title: t('drop the test database'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${backupProof}`],
         after: [check('verify-no-database', {database: backupProof, hosts})],
       }),
@@ -168,11 +168,11 @@ export function backupScenario(config: ClusterConfig): Scenario {
 const flag = '/run/hpcha/vrrp.maint';
 
 const stages = {
-  prove: stage('keepalived', 'prove', t('one owner, and it answers every controller')),
-  move: stage('keepalived', 'move', t('keepalived stops on the owner, another takes the address')),
-  start: {...stage('keepalived', 'start', t('keepalived is started again')), when: 'always' as const},
-  back: stage('keepalived', 'back', t('the others stand aside, the address goes back')),
-  clean: stage('keepalived', 'clean', t('the others take part again')),
+  prove: stage('keepalived', 'prove', t('check that the VIP has one owner and is reachable from all controllers')),
+  move: stage('keepalived', 'move', t('stop keepalived on the owner and wait for the VIP to fail over')),
+  start: {...stage('keepalived', 'start', t('start keepalived again')), when: 'always' as const},
+  back: stage('keepalived', 'back', t('move the VIP back to its original owner')),
+  clean: stage('keepalived', 'clean', t('allow the other controllers to take the VIP again')),
 };
 
 function setFlag(value: 0 | 1): Argv {
@@ -186,7 +186,7 @@ export function keepalivedScenario(config: ClusterConfig, snapshot: Snapshot): S
   const prove = hosts.map((on) =>
     act(stages.prove, {
       on,
-      title: t('reach the virtual address'),
+      title: t('check that the VIP is reachable'),
       argv: ['true'],
       after: [check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
     }),
@@ -208,7 +208,7 @@ function moveAway(owner: HostName, others: readonly HostName[], vip: string): re
   return [
     act(stages.move, {
       on: owner,
-      title: t('stop keepalived on the owner'),
+      title: t('stop keepalived on the VIP owner'),
       argv: ['systemctl', 'stop', 'keepalived'],
       before: others.map((host) => checkOn(host, 'vrrp-takes-part')),
       after: [
@@ -232,7 +232,7 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
     ...others.map((on) =>
       act(stages.back, {
         on,
-        title: t('stand aside'),
+        title: t('set the VRRP maintenance flag'),
         argv: setFlag(1),
         before: [checkOn(owner, 'vrrp-takes-part')],
         after: [check('vip-owned-once', {vip, hosts: [owner]})],
@@ -241,7 +241,7 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
     ...others.map((on) =>
       act(stages.clean, {
         on,
-        title: t('take part again'),
+        title: t('clear the VRRP maintenance flag'),
         argv: setFlag(0),
         after: [check('vrrp-takes-part'), check('vip-owned-once', {vip, hosts}), check('vip-answers', {vip})],
       }),
@@ -255,11 +255,11 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
 const visitTimeoutMs = 180_000;
 
 const webStages = {
-  prove: stage('web', 'prove', t('every service through nginx')),
+  prove: stage('web', 'prove', t('reach every service through nginx')),
   // Here and below one after the other: what they make and take away is the cluster's, and nginx counts who signs in by address.
-  prepare: stage('web', 'prepare', t('the account of the test'), 'rolling'),
-  visit: stage('web', 'visit', t('signed in, files, a job and its events, signed out'), 'rolling'),
-  clean: stage('web', 'clean', t('user, job, files and account of the test are taken away'), 'rolling'),
+  prepare: stage('web', 'prepare', t('prepare the test account'), 'rolling'),
+  visit: stage('web', 'visit', t('sign in, use files, run a job, receive its events and sign out'), 'rolling'),
+  clean: stage('web', 'clean', t('remove the test user, job, files and account'), 'rolling'),
 };
 
 /**
@@ -290,17 +290,17 @@ export function webScenario(config: ClusterConfig, account: string | null = null
         on,
         title:
           wish.account === null
-            ? t('take away what tests left')
+            ? t('clean up after earlier tests')
             : t('prepare the account {account}', {account: wish.account}),
         argv: trip('prepare'),
       }),
       act(webStages.visit, {
         on,
-        title: t('sign in, work and sign out through {way}', {way: nameOf(way, vip)}),
+        title: t('sign in, use the portal and sign out through {way}', {way: nameOf(way, vip)}),
         argv: trip(way),
         timeoutMs: visitTimeoutMs,
       }),
-      act(webStages.clean, {on, title: t('take away what the test made'), argv: trip('sweep')}),
+      act(webStages.clean, {on, title: t('remove the test data'), argv: trip('sweep')}),
     ];
   });
   return {...nothing, stages: Object.values(webStages), steps, notes: [wish.note]};
@@ -324,5 +324,5 @@ function wishOf(config: ClusterConfig, account: string): Wish {
 }
 
 function nameOf(address: string, vip: string): Text {
-  return address === vip ? t('the virtual address') : t('its own nginx');
+  return address === vip ? t('the VIP') : t('the local nginx');
 }

@@ -17,13 +17,13 @@ import {copiesFirst, fetchStep, planRelease, upgradeStep} from './release.ts';
 export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
 
 export function readUpgrade({to, emptyQueue}: ActionInput): UpgradeInput {
-  if (to === undefined && emptyQueue === true) throw wrongInput('upgrade', t('--{flag} is needed', {flag: 'to'}));
+  if (to === undefined && emptyQueue === true) throw wrongInput('upgrade', t('--{flag} is required', {flag: 'to'}));
   if (to === undefined) return {emptyQueue: false};
   const codename = distributionNamed(String(to))?.codename ?? String(to);
   if (releaseBefore(codename) !== undefined) return {to: codename, emptyQueue: emptyQueue === true};
   throw wrongInput(
     'upgrade',
-    t('--to {to}: no release to which a way is known', {to: String(to)}),
+    t('--to {to}: upgrading to this release is not supported', {to: String(to)}),
     t('one of: {names}', {names: 'bookworm, trixie, forky, jammy, noble, resolute'}),
   );
 }
@@ -49,7 +49,7 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
   const head = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
   const restarts = (on: HostName, ...units: readonly string[]) => ({
     on,
-    title: t('restart what still runs the old version'),
+    title: t('restart services that still run the old version'),
     operation: once('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
   });
   if (host === undefined) {
@@ -59,7 +59,7 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
       plan: {
         ...head,
         title: t('upgrade the compute nodes'),
-        mayLose: t('Nothing: jobs go on. A new kernel needs slurm-node --mode reboot.'),
+        mayLose: t('Nothing. Jobs keep running. To load a new kernel, run slurm-node --mode reboot.'),
         notes: platformNotes(snapshot, config),
         decidedBy: {},
         failAlone: nodes,
@@ -84,12 +84,12 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
   const whole = isInstalled
     ? inOrder(
         turn.plan,
-        part('upgrade-returned', t('note how far it has come'), [
-          {on: host, title: t('note how far it has come'), operation: once('returned')},
+        part('upgrade-returned', t('record the progress'), [
+          {on: host, title: t('record the progress'), operation: once('returned')},
         ]),
       )
     : inOrder(
-        part('upgrade-fetch', t('fetch the packages'), fetches),
+        part('upgrade-fetch', t('download the packages'), fetches),
         host === controllers[0] ? copiesFirst(context) : inOrder(),
         turn.plan,
         part('upgrade-packages', t('upgrade the packages'), [
@@ -105,11 +105,11 @@ function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
       ...head,
       continues: true,
       ...(!isInstalled && {
-        title: t('upgrade {hosts}, one after the other', {
+        title: t('upgrade {hosts}, one at a time', {
           hosts: controllers.slice(controllers.indexOf(host)).join(', '),
         }),
         mayLose: t(
-          'Nothing; meanwhile one controller less may fail. The way back: install the old package again, then maintenance off {host}.',
+          'Nothing. Fault tolerance is reduced by one controller during the upgrade. To roll back, reinstall the old packages and run maintenance off {host}.',
           {host},
         ),
       }),

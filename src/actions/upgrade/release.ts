@@ -98,7 +98,7 @@ export function planRelease(context: Context): PlanResult {
       ...inOrder(
         part(
           'upgrade-fetch',
-          t('fetch the packages'),
+          t('download the packages'),
           old
             .filter((host) => !has(mark)(host))
             .map((on) =>
@@ -113,7 +113,7 @@ export function planRelease(context: Context): PlanResult {
         isBegun ? inOrder() : preparation(context),
         part(
           'upgrade-nodes',
-          t('take the compute nodes off the volume'),
+          t('stop slurmd and unmount the volume on the compute nodes'),
           nodes.flatMap((on) => [
             {
               on,
@@ -126,12 +126,12 @@ export function planRelease(context: Context): PlanResult {
         stop?.plan ?? inOrder(),
         part(
           'upgrade-hold',
-          t('hold all services; until here the way back is start'),
+          t('block all services from starting (before this stage, roll back with start)'),
           old.flatMap((on) => [
-            {on, title: t('note how far it has come'), operation: once(mark)},
+            {on, title: t('record the progress'), operation: once(mark)},
             {
               on,
-              title: t('hold its services, also over a boot'),
+              title: t('block the services from starting, even after a reboot'),
               operation: once(
                 'held',
                 shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...heldUnits),
@@ -141,25 +141,25 @@ export function planRelease(context: Context): PlanResult {
         ),
         part(
           'upgrade-packages',
-          t('upgrade the packages; the way back is the backup on the old release'),
+          t('upgrade the packages (to roll back, restore the backup on the old release)'),
           old.flatMap((on) => [
             {
               on,
-              title: t('let the package sources name {to}', {to}),
+              title: t('switch the APT sources to {to}', {to}),
               operation: once('switched', shellProgram('upgrade/sources', 'switch', from, to)),
               timeoutMs: timeouts.packages,
             },
             upgradeStep(on),
             {
               on,
-              title: t('restart what still runs the old version'),
+              title: t('restart services that still run the old version'),
               operation: once('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
             },
           ]),
         ),
       ),
       mayLose: t(
-        'All services are away for 10 to 30 minutes, and while Slurm converts a large database. Once packages are installed, only the backup leads back.',
+        'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
       ),
       notes: [
         ...platformNotes(snapshot, config),
@@ -221,13 +221,13 @@ function preparation(context: Context): Part {
     copiesFirst(context),
     part(
       'upgrade-healed',
-      t('see the volume healed'),
+      t('wait for the volume to heal'),
       brick === undefined || replica_count === 1
         ? []
         : [
             {
               on: brick,
-              title: t('wait until everything is healed'),
+              title: t('wait until no heal entries are pending'),
               operation: act(['true']),
               after: [check('gluster-heal-zero', {volume})],
             },
@@ -235,7 +235,7 @@ function preparation(context: Context): Part {
     ),
     part(
       'upgrade-queue',
-      t('let no more jobs begin'),
+      t('prevent new jobs from starting'),
       on === undefined
         ? []
         : [
@@ -243,7 +243,7 @@ function preparation(context: Context): Part {
               ? [
                   {
                     on,
-                    title: t('export accounts and history'),
+                    title: t('export the Slurm accounts and job history'),
                     ...everyTime(accounting(context, 'export')),
                     timeoutMs: copyTimeoutMs,
                   },
@@ -251,7 +251,7 @@ function preparation(context: Context): Part {
               : []),
             {
               on,
-              title: t('let no more jobs begin'),
+              title: t('prevent new jobs from starting'),
               ...everyTime(
                 shellProgram(
                   'upgrade/close-queue',
@@ -287,7 +287,7 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
     .filter((on) => marked.includes(on))
     .map((on) => ({
       on,
-      title: t('upgrade the system tables'),
+      title: t('upgrade the MariaDB system tables'),
       operation: once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']),
       timeoutMs: copyTimeoutMs,
     }));
@@ -301,8 +301,8 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
   whole = insertBefore(
     whole,
     /^slurm-state/,
-    part('upgrade-tables', t('upgrade the system tables'), tables, {mode: 'rolling'}),
-    slurmStep(t('put the old state and accounting aside'), 'empty'),
+    part('upgrade-tables', t('upgrade the MariaDB system tables'), tables, {mode: 'rolling'}),
+    slurmStep(t('archive the old Slurm state and accounting database'), 'empty'),
   );
   if (emptyQueue && hasSlurmLease(config))
     whole = insertBefore(
@@ -311,13 +311,13 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
       emptyStores(marked.filter((on) => on === keeperOf(config))),
     );
   if (accountingHosts(config).length > 0)
-    whole = insertBefore(whole, /^slurm-primary/, slurmStep(t('bring accounts and QOS back'), 'import'));
+    whole = insertBefore(whole, /^slurm-primary/, slurmStep(t('import the Slurm accounts and QOS'), 'import'));
   const release = part(
     'upgrade-release',
-    t('let the services start again'),
+    t('allow the services to start again'),
     marked.map((on) => ({
       on,
-      title: t('let the services start again'),
+      title: t('allow the services to start again'),
       operation: once('released', shellProgram('upgrade/hold', 'release')),
     })),
   );
@@ -330,7 +330,7 @@ function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
       title: t('start {cluster} on {to}', {cluster: config.cluster.name, to}),
       danger: 'destructive',
       mayLose: t(
-        'The services convert their data. Afterwards reboot one controller after the other, each in maintenance, for the new kernel.',
+        'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time.',
       ),
     },
   };
@@ -363,7 +363,7 @@ function versionsTable(context: Context): EvidenceTable {
   const both = [versionsNow(context), distributionNamed(context.input.to)?.versions];
   const programs = ['slurm', 'mariadb', 'glusterfs', 'redis', 'keepalived'] as const;
   return {
-    head: [t('program'), t('now'), t('afterwards')],
+    head: [t('program'), t('now'), t('after the upgrade')],
     rows: programs.map((name) => [name, ...both.map((versions) => shownVersion(versions?.[name] ?? '?'))]),
   };
 }
@@ -372,7 +372,7 @@ function versionsTable(context: Context): EvidenceTable {
 export function fetchStep(on: HostName, from: string, to: string, slurm: readonly string[]): Spec {
   return {
     on,
-    title: t('fetch the packages'),
+    title: t('download the packages'),
     operation: act(shellProgram('upgrade/sources', 'fetch', from, to, ...slurm)),
     timeoutMs: timeouts.packages,
   };

@@ -25,9 +25,9 @@ export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult 
 export function planSilence(context: ActionContext<ActionInput>): PlanResult {
   const {hours, host} = context.input;
   if (typeof hours !== 'number' || hours < 0 || hours > 720)
-    throw wrongInput('silence', t('--hours {hours}: 0 to 720', {hours: String(hours)}));
+    throw wrongInput('silence', t('--hours {hours}: must be from 0 to 720', {hours: String(hours)}));
   const about = host ? controllerNamed(context.config, String(host))?.hostname : 'all';
-  if (about === undefined) throw wrongInput('silence', t('there is no controller {host}', {host: String(host)}));
+  if (about === undefined) throw wrongInput('silence', t('unknown controller {host}', {host: String(host)}));
   const path = `${silencesFolder}/${about}`;
   const argv = script(
     'hpcha-silence',
@@ -35,7 +35,7 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
     path,
     String(Math.round(hours * 3600)),
   );
-  return onObservers(context, 'silence', t('no alerts about {about} for {hours} h', {about, hours}), {
+  return onObservers(context, 'silence', t('silence alerts about {about} for {hours} h', {about, hours}), {
     operation: {kind: 'exec', argv, unless: never},
     after: [check('path-exists', {path})],
   });

@@ -117,7 +117,7 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig):
     step({
       stage,
       on,
-      title: t('make the account {account}', {account}),
+      title: t('create the account {account}', {account}),
       operation: {
         ...{kind: 'user', name: account, group: account, home: '/nonexistent', system: true},
         shell: '/usr/sbin/nologin',
@@ -170,7 +170,7 @@ export function directory(stage: string, on: HostName, path: string, mode: strin
   return step({
     stage,
     on,
-    title: t('make {path}', {path}),
+    title: t('create the directory {path}', {path}),
     operation: {kind: 'directory', path, mode, owner, group: owner},
   });
 }
@@ -205,8 +205,8 @@ const timer = 'hpcha-inventory.timer';
 export function appStages({web}: ClusterConfig): readonly Stage[] {
   if (web.apps === undefined) return [];
   return [
-    {id: folders, title: t('Web: folders of apps and templates'), mode: 'parallel'},
-    {id: nodes, title: t('Web: apps on the nodes'), mode: 'parallel'},
+    {id: folders, title: t('Web: create the directories for apps and templates'), mode: 'parallel'},
+    {id: nodes, title: t('Web: prepare the compute nodes for apps'), mode: 'parallel'},
   ];
 }
 
@@ -225,7 +225,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
       return [
         packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
         directory(nodes, on, scripts, '0755'),
-        filesStep(nodes, on, t('write the units of the inventory'), [
+        filesStep(nodes, on, t('write the software inventory script and units'), [
           file(script, [programText('apps/inventory.sh'), '\n']),
           file(
             `${system}/hpcha-inventory.service`,
@@ -236,13 +236,13 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
         step({
           stage: nodes,
           on,
-          title: t('list programs and images'),
+          title: t('list the installed programs and images'),
           operation: converge('apps/inventory', 'write', ...args),
         }),
         step({
           stage: nodes,
           on,
-          title: t('keep that list current'),
+          title: t('enable the software inventory timer'),
           operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
         }),
       ];

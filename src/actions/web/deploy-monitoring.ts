@@ -56,7 +56,7 @@ export function historySteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: t('restart Prometheus if it has changed'),
+      title: t('restart Prometheus if its files changed'),
       operation: {kind: 'restart', unit, mark, how: 'restart'},
       after: [check('unit-active', {unit})],
     }),
@@ -103,7 +103,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
   return [
     directory(stage, on, folder, '0755'),
     directory(stage, on, files, '0755'),
-    filesStep(stage, on, t('write the settings of Grafana'), [
+    filesStep(stage, on, t('write the Grafana settings'), [
       {path: password, content: text`${{secret: 'web.grafana_password'}}`, mode: '0600', marks: [grafanaMark]},
       file(`${files}/hpcha-overview.json`, 'web/grafana-dashboard.json'),
       file(`${provisioning}/datasources/hpcha.yaml`, 'web/grafana-datasource.yml'),
@@ -121,7 +121,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: t('restart Grafana if it has changed'),
+      title: t('restart Grafana if its files changed'),
       operation: {kind: 'restart', unit, mark: grafanaMark, how: 'restart'},
       after: [check('unit-active', {unit})],
     }),
@@ -129,7 +129,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     step({
       stage,
       on,
-      title: t('give the administrator of Grafana the configured password'),
+      title: t('set the Grafana admin password'),
       operation: {
         kind: 'exec',
         argv: [script, 'set'],

@@ -66,7 +66,7 @@ export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: t("take the distribution's own page away"),
+      title: t('disable the default nginx site'),
       operation: {
         kind: 'exec',
         argv: ['rm', '-f', distributionSite],
@@ -78,7 +78,7 @@ export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: t('let nginx hold more connections'),
+      title: t('raise worker_connections in nginx'),
       operation: {
         kind: 'line',
         path: '/etc/nginx/nginx.conf',
@@ -115,8 +115,8 @@ export function proxyRestarts(stage: string, on: HostName): readonly Step[] {
       after: [check('web-front-answers')],
     });
   return [
-    restart(t('reload nginx if its site has changed'), siteMark, 'reload'),
-    restart(t('restart nginx if its unit has changed'), daemonMark, 'restart'),
+    restart(t('reload nginx if its configuration changed'), siteMark, 'reload'),
+    restart(t('restart nginx if its unit changed'), daemonMark, 'restart'),
   ];
 }
 
@@ -148,7 +148,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
     step({
       stage,
       on,
-      title: t('make the certificate'),
+      title: t('install the TLS certificate'),
       operation: {
         kind: 'exec',
         argv: [script, 'make-startable'],
@@ -158,7 +158,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
     step({
       stage,
       on,
-      title: t('renew the certificate in time'),
+      title: t('enable the certificate renewal timer'),
       operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
       after: [check('unit-active', {unit: timer})],
     }),
@@ -172,7 +172,7 @@ export function authoritySteps(stage: string, on: HostName, config: ClusterConfi
     step({
       stage,
       on,
-      title: t('fetch the certificate from the authority'),
+      title: t('request the certificate from the ACME server'),
       operation: {
         kind: 'exec',
         argv: [script, 'renew'],

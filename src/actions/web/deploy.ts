@@ -117,13 +117,13 @@ export function helperSteps(stage: string, on: HostName): readonly Step[] {
     step({
       stage,
       on,
-      title: t('listen for the helpers'),
+      title: t('start the helper sockets'),
       operation: {kind: 'unit', unit, members, state: 'started', enabled: true, clears: [helpersMark]},
     }),
     step({
       stage,
       on,
-      title: t('listen anew for the helpers if their sockets have changed'),
+      title: t('restart the helper sockets if their units changed'),
       operation: {kind: 'restart', unit, members, mark: helpersMark, how: 'restart'},
       after: members.map((each) => check('unit-active', {unit: each})),
     }),
@@ -154,7 +154,7 @@ export function restartSteps(stage: string, controller: ControllerConfig): reado
     step({
       stage,
       on,
-      title: t('restart the web services if they have changed'),
+      title: t('restart the web services if their files changed'),
       operation: {kind: 'restart', unit: webTarget, members: names.map(unitOf), mark: servicesMark, how: 'restart'},
       after: [answers(names)],
       timeoutMs: 120_000,
@@ -172,7 +172,7 @@ export function answers(services: readonly WebServiceName[]): Check {
 
 /** The one-time password, which is never kept: it is made by whoever starts the run, who shows it when the step has changed something. */
 export const firstPassword = 'once.web_administrator';
-export const administratorStep = t('make the first administrator');
+export const administratorStep = t('create the first administrator');
 
 /** The program itself makes the tables of auth_db and, where there is no administrator yet, the first one. */
 export function administratorSteps(stage: string, config: ClusterConfig): readonly Step[] {
@@ -194,14 +194,14 @@ export function administratorSteps(stage: string, config: ClusterConfig): readon
 }
 
 const stages: readonly Stage[] = [
-  {id: 'web-files', title: t('Web: packages, program, files, certificate'), mode: 'parallel'},
-  {id: 'web-administrator', title: t('Web: the first administrator'), mode: 'parallel'},
+  {id: 'web-files', title: t('Web: install packages, executable, files and certificate'), mode: 'parallel'},
+  {id: 'web-administrator', title: t('Web: create the first administrator'), mode: 'parallel'},
   {id: 'web-start', title: t('Web: start the services'), mode: 'parallel'},
-  {id: 'web-restart', title: t('Web: restart the services where they changed'), mode: 'rolling'},
-  {id: 'web-proxy', title: t('Web: nginx'), mode: 'parallel'},
-  {id: 'web-proxy-reload', title: t('Web: reload nginx where it changed'), mode: 'rolling'},
-  {id: 'web-authority', title: t('Web: the certificate of the authority'), mode: 'rolling'},
-  {id: 'web-ready', title: t('Web: every service answers'), mode: 'parallel'},
+  {id: 'web-restart', title: t('Web: restart the services if their files changed'), mode: 'rolling'},
+  {id: 'web-proxy', title: t('Web: start nginx'), mode: 'parallel'},
+  {id: 'web-proxy-reload', title: t('Web: reload nginx if its files changed'), mode: 'rolling'},
+  {id: 'web-authority', title: t('Web: obtain the ACME certificate'), mode: 'rolling'},
+  {id: 'web-ready', title: t('Web: wait for all services'), mode: 'parallel'},
 ];
 
 export const webPhase: Phase = {
@@ -244,7 +244,7 @@ function fileSteps(
   const stage = 'web-files';
   const on = controller.hostname;
   const sets = distributionOn(snapshot, on)?.packages;
-  const title = t('write settings, secrets and units of the web services');
+  const title = t('write the settings, secrets and units of the web services');
   const common = [...groundFiles(config, controller), ...unitFiles(config, controller)];
   if (!controller.services.web)
     return [
@@ -282,7 +282,7 @@ function readySteps(stage: string, on: string): readonly Step[] {
     step({
       stage,
       on,
-      title: t('wait until every service answers'),
+      title: t('wait until all services respond'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [answers(webServices.map(({name}) => name)), check('web-front-answers')],
       timeoutMs: 90_000,

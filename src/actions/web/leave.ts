@@ -12,7 +12,7 @@ import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {helpers} from './deploy.ts';
 import {inService, prometheus, proxyUnit, webTarget} from './paths.ts';
 
-const away: Stage = {id: 'stop-web-mark', title: t('no longer look for nginx behind the address'), mode: 'parallel'};
+const away: Stage = {id: 'stop-web-mark', title: t('exclude nginx from the VIP health check'), mode: 'parallel'};
 const front: Stage = {id: 'stop-web-front', title: t('stop nginx'), mode: 'parallel'};
 const services: Stage = {id: 'stop-web-services', title: t('stop the web services'), mode: 'parallel'};
 
@@ -52,7 +52,7 @@ function takeMarkAway(on: HostName): Step {
   return step({
     stage: away.id,
     on,
-    title: t('take the mark away that web is in service here'),
+    title: t('remove the in-service marker of the web services'),
     operation: {
       kind: 'exec',
       argv: ['rm', '-f', inService],

@@ -32,14 +32,14 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
   if (on === undefined) return {kind: 'refusal', findings: [nowhere(user)]};
   const stage = {
     id: 'reset-web-password',
-    title: t('a password for one use for {user}', {user}),
+    title: t('issue a one-time password for {user}', {user}),
     mode: 'parallel',
   } as const;
   return {
     kind: 'plan',
     plan: {
       action: 'reset-web-password',
-      title: t('give {user} of the web services a new password for one use', {user}),
+      title: t('reset the portal password of {user}', {user}),
       danger: 'disruptive',
       target: user,
       stages: [stage],
@@ -47,7 +47,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
         step({
           stage: stage.id,
           on,
-          title: t('write the one-time password of {user}', {user}),
+          title: t('set the one-time password of {user}', {user}),
           operation: {
             kind: 'exec',
             argv: [program, 'administrator', 'reset', user],
@@ -59,7 +59,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
         }),
       ],
       mayLose: t(
-        'What {user} is doing in a browser: all sessions of this user end, and the old password opens nothing any more.',
+        'Unsaved work of {user} in the portal. All sessions of this user are signed out, and the old password stops working.',
         {user},
       ),
       notes: [],
