@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
-import {afterSwaps, apart, type Located} from '../../src/actions/redis/switch-cluster.ts';
+import {afterSwaps, apart, type Located} from '../../src/actions/redis/cluster-swaps.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {lossOf, mastersOf, servingNodes} from '../../src/cluster/redis-cluster.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';

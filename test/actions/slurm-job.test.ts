@@ -5,7 +5,7 @@ import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterAll, beforeAll, beforeEach, expect, it} from 'vitest';
-import {type JobOrder, jobOperation} from '../../src/actions/slurm/slurm-work.ts';
+import {type JobOrder, jobOperation} from '../../src/actions/slurm/job-operation.ts';
 
 let bin: string;
 

@@ -4,7 +4,7 @@ import {describe, expect, test} from 'vitest';
 import {slurmPhase} from '../../src/actions/slurm/deploy.ts';
 import {planAcknowledgeLostJobs} from '../../src/actions/slurm/lease/acknowledge-lost-jobs.ts';
 import {planRestoreState} from '../../src/actions/slurm/lease/restore-state.ts';
-import {stopSlurm} from '../../src/actions/slurm/leave.ts';
+import {stopSlurm} from '../../src/actions/slurm/stop.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
 import {leased, lostJobs} from '../support/slurm-lease.ts';
 import {bareSnapshot, codesOf, configOf, planOf} from './support/cluster.ts';

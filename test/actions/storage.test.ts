@@ -1,8 +1,9 @@
 // Choosing a database history, restarting Galera node by node, and Gluster's operations: what they do, and what they refuse.
 
 import {describe, expect, it} from 'vitest';
-import {planHeal, planSettleEntry} from '../../src/actions/glusterfs/heal-gluster.ts';
+import {planHeal} from '../../src/actions/glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from '../../src/actions/glusterfs/replace-brick.ts';
+import {planSettleEntry} from '../../src/actions/glusterfs/settle-entry.ts';
 import {planResolve} from '../../src/actions/mariadb/resolve-split-brain.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import type {GaleraFacts, GlusterBrickFacts} from '../../src/core/facts/services.ts';

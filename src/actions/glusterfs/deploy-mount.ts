@@ -1,17 +1,14 @@
-// Steps that mount the volume, keep it mounted, and check that it takes writes.
+// Steps that mount the volume on a controller. At boot, the mount waits until the storage pool has quorum.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 
-const readyUnit = 'hpcha-gluster-ready.service';
+export const readyUnit = 'hpcha-gluster-ready.service';
 const readyScript = '/usr/local/lib/hpcha/gluster-ready';
 
 export function mountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
@@ -112,148 +109,6 @@ function readySteps(stage: string, on: HostName, config: ClusterConfig): readonl
         mode: '0644',
         ...owned,
       },
-    }),
-  ];
-}
-
-// Steps that mount the volume on a compute node: jobs find their folders and leave their output at the same path as on the controllers.
-
-const keeper = 'hpcha-gluster-keep-mounted';
-const keeperUnit = `${keeper}.service`;
-const script = `/usr/local/lib/hpcha/${keeper.replace('hpcha-', '')}`;
-const keeperMark = keeper;
-
-/** The node runs no glusterd: any controller gives it the volume's description, and it talks to all bricks itself. */
-export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const {mount_point} = config.storage.gluster;
-  const [first, ...others] = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  if (first === undefined) return [];
-  return [
-    mountPointStep(stage, on, mount_point),
-    mountStep(stage, on, config, {server: first, options: nodeMountOptions(others)}),
-    ...keeperSteps(stage, on, {mount: mount_point, alsoFailed: '', partOf: null}),
-  ];
-}
-
-/** Not `nofail`: services that start after the remote file systems would no longer wait for this one. */
-function nodeMountOptions(others: readonly HostName[]): string {
-  return [
-    'defaults',
-    '_netdev',
-    ...(others.length === 0 ? [] : [`backup-volfile-servers=${others.join(':')}`]),
-    'x-systemd.mount-timeout=90',
-  ].join(',');
-}
-
-/** On a controller the mount also fails to start when its wait for quorum gives up. */
-export function controllerKeeperSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const mount = config.storage.gluster.mount_point;
-  return keeperSteps(stage, on, {mount, alsoFailed: ` ${readyUnit}`, partOf: writeCheckUnit});
-}
-
-type Keeper = {
-  readonly mount: string;
-  /** Further units, each after a blank, whose failure means that the volume must be mounted again. */
-  readonly alsoFailed: string;
-  /** The unit with which it starts and stops; null if it always runs. */
-  readonly partOf: string | null;
-};
-
-/** After a power failure of everything the node may be up before any controller, and systemd tries a mount once. */
-function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, partOf}: Keeper): readonly Step[] {
-  const owned = {owner: 'root', group: 'root', marks: [keeperMark]};
-  const file = (title: Text, path: string, template: string, data: object, mode: string): Step =>
-    step({stage, on, title, operation: {kind: 'file', path, content: render(template, data), mode, ...owned}});
-  return [
-    file(t('write the remount script'), script, 'glusterfs/keep-mounted.sh', {mount, alsoFailed, seconds: 5}, '0755'),
-    file(
-      t('write the unit of the remount service'),
-      `/etc/systemd/system/${keeperUnit}`,
-      'glusterfs/keep-mounted.service',
-      {script, partOf},
-      '0644',
-    ),
-    step({
-      stage,
-      on,
-      title: t('start the remount service'),
-      operation: {kind: 'unit', unit: keeperUnit, state: 'started', enabled: true, clears: [keeperMark]},
-      after: [check('unit-active', {unit: keeperUnit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the remount service if it changed'),
-      operation: {kind: 'restart', unit: keeperUnit, mark: keeperMark, how: 'restart'},
-    }),
-  ];
-}
-
-// Steps for the write check: a small service that writes to the mount every few seconds and says when it last could.
-
-export const writeCheckUnit = 'hpcha-gluster-write-check.service';
-const writeCheckScript = '/usr/local/lib/hpcha/gluster-write-check';
-const mark = 'hpcha-gluster-write-check';
-
-/** Its age is read by the Gluster probe and by keepalived's check, which never touch the mount themselves. */
-const writeCheckMark = '/run/hpcha/checks/gluster-write';
-
-/**
- * A look may not write, and whoever touches a hung mount hangs with it: so one process of its own does, and
- * everybody else reads the age of its last success.
- */
-export function writeCheckSteps(
-  stage: string,
-  on: HostName,
-  snapshot: Snapshot,
-  config: ClusterConfig,
-): readonly Step[] {
-  const data = {
-    mount: config.storage.gluster.mount_point,
-    mark: writeCheckMark,
-    script: writeCheckScript,
-    seconds: 10,
-    volume: config.storage.gluster.volume_name,
-    wrongPort: !allCan(snapshot, [on], 'brickPortRecord'),
-  };
-  const owned = {owner: 'root', group: 'root', marks: [mark]};
-  return [
-    step({
-      stage,
-      on,
-      title: t('install the write-check script'),
-      operation: {
-        kind: 'file',
-        path: writeCheckScript,
-        content: render('glusterfs/write-check.sh', data),
-        mode: '0755',
-        ...owned,
-      },
-    }),
-    step({
-      stage,
-      on,
-      title: t('install the write-check unit'),
-      operation: {
-        kind: 'file',
-        path: `/etc/systemd/system/${writeCheckUnit}`,
-        content: render('glusterfs/write-check.service', data),
-        mode: '0644',
-        ...owned,
-      },
-    }),
-    step({
-      stage,
-      on,
-      title: t('start the write check'),
-      operation: {kind: 'unit', unit: writeCheckUnit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('file-fresh', {path: writeCheckMark, seconds: 60})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the write check if it changed'),
-      operation: {kind: 'restart', unit: writeCheckUnit, mark, how: 'restart'},
     }),
   ];
 }

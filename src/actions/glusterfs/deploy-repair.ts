@@ -7,9 +7,9 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
 import {check, converge, step, writeStep} from '../step.ts';
-import {writeCheckUnit} from './deploy-mount.ts';
-import {brickOwners} from './deploy-volume.ts';
+import {writeCheckUnit} from './deploy-write-check.ts';
 import {repairArguments, repairProgramText, repairStateDirectory} from './repair-program.ts';
+import {brickOwners} from './volume-shape.ts';
 
 const mark = 'hpcha-gluster-repair';
 const unit = 'hpcha-gluster-repair.service';

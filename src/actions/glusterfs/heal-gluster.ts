@@ -1,4 +1,4 @@
-// heal-gluster: starts bricks, repairs GFID mismatches and waits for the heal; settle-gluster-entry: decides what the heal cannot.
+// The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
 import {entryOf} from '../../cluster/glusterfs.ts';
 import type {Check} from '../../core/operation.ts';
@@ -10,7 +10,10 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
-import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
+import {blocker, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+
+export {planSettleEntry} from './settle-entry.ts'; // FORWARD
 
 /** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
@@ -96,26 +99,6 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
   ];
 }
 
-function hostsWithUnreadableEntries({
-  snapshot,
-  config,
-}: Pick<ActionContext<object>, 'snapshot' | 'config'>): readonly HostName[] {
-  return config.nodes.controllers.flatMap(({hostname}) => {
-    const report = seenValue(readingOf(snapshot, 'glusterfs', hostname))?.repair;
-    return report?.result === 'checked' && report.unreadable > 0 ? [hostname] : [];
-  });
-}
-
-/** Gluster counts a GFID mismatch as an entry to heal, or not at all, but not as a split brain. */
-function isUndisputed(context: ActionContext<object>, {bricks}: Volume): boolean {
-  const isHealed = bricks.every(({splitBrain, healPending}) => splitBrain === 0 && healPending === 0);
-  return isHealed && hostsWithUnreadableEntries(context).length === 0;
-}
-
-function keptPath({config}: ActionContext<object>): string {
-  return `${config.storage.gluster.mount_point}/.hpcha/kept`;
-}
-
 /**
  * A forced start takes an empty directory for a full copy. Only a controller that is neither in touch with that glusterd nor seen
  * by us is not asked: nothing is started there, and waiting for its word would leave no way to start the others.
@@ -132,54 +115,4 @@ function knownBricks(
     return peer?.connected === false && readingOf(snapshot, 'reach', host).kind !== 'seen';
   };
   return offline.filter(({host}) => !away(host)).map(({host, path}) => checkOn(host, 'gluster-brick-known', {path}));
-}
-
-// settle-gluster-entry: one entry in split brain keeps the copy of one controller, by the word of a person (docs/services.md#gluster-quorum).
-
-/** One entry, for the copy on one controller. `path` as the mount shows it, beginning at the volume's root. */
-export type SettleInput = {readonly path: string; readonly keep: HostName};
-
-/** Never by time or size; a person names the copy that lives, the others are kept and then overwritten. */
-export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult {
-  const {input, config} = context;
-  const seen = seenVolume(context);
-  if ('code' in seen) return refused(seen);
-  const {volume, askedOf} = seen;
-  const brick = volume.bricks.find(({host}) => host === input.keep);
-  const findings = [
-    ...(brick === undefined
-      ? [blocker('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
-      : []),
-    ...volume.bricks.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
-    ...(isUndisputed(context, volume) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
-  ];
-  if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: tableOf(volume)};
-  const source = brickName(brick);
-  return {
-    kind: 'plan',
-    plan: {
-      action: 'settle-gluster-entry',
-      title: t('keep the version of {path} on {host}', {path: input.path, host: input.keep}),
-      danger: 'destructive',
-      target: config.cluster.name,
-      stages: [{id: 'settle', title: t('resolve the split-brain entry'), mode: 'parallel'}],
-      steps: [
-        step({
-          stage: 'settle',
-          on: askedOf,
-          title: t('heal {path} from {source}', {source, path: input.path}),
-          operation: {kind: 'verify', act: {via: 'exec', argv: repairCommand('settle', config, input.path, source)}},
-          // The other versions are copied first, and may be large.
-          timeoutMs: healTimeoutMs,
-        }),
-      ],
-      mayLose: t('The other versions of {path} are replaced. They are kept in {kept}.', {
-        path: input.path,
-        kept: keptPath(context),
-      }),
-      notes: [],
-      evidence: tableOf(volume),
-      decidedBy: {source, path: input.path},
-    },
-  };
 }

@@ -1,119 +1,21 @@
-// Leaving Gluster: all of it, when nobody uses it any more, or one controller for a while, with its way back.
+// Takes one controller out of GlusterFS for maintenance, and lets it rejoin.
 
 import {programText} from '../../assets.ts';
-import {volumeWithout} from '../../cluster/glusterfs.ts';
-import {brickControllers, controllersOf} from '../../config/order.ts';
+import {brickControllers} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Stage, Step} from '../../core/plan.ts';
+import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
+import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {ActionContext, Drain, Make} from '../action.ts';
+import type {Drain} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
-import {back, down, others, type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
-import {writeCheckUnit} from './deploy-mount.ts';
-import type {Volume} from './volume.ts';
+import {back, down, others} from '../unit-steps.ts';
+import {writeCheckUnit} from './deploy-write-check.ts';
+import {volumeEffects} from './effects.ts';
 
-const unmount: Stage = {id: 'stop-gluster-mounts', title: t('unmount the volume'), mode: 'parallel'};
-const volume: Stage = {id: 'stop-gluster-volume', title: t('stop the bricks'), mode: 'parallel'};
-const daemon: Stage = {id: 'stop-glusterd', title: t('stop glusterd'), mode: 'parallel'};
-
-export function stopGluster({snapshot, config, input}: ActionContext<StopInput>): StopPart {
-  const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const runs = hosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'glusterfs', host))?.unit));
-  return {
-    stages: [unmount, volume, daemon],
-    steps: [
-      ...unitStops({stage: unmount, unit: writeCheckUnit, hosts}),
-      ...hosts.map((host) => unmountStep(host, config)),
-      ...(runs === undefined ? [] : [volumeStep(runs, config)]),
-      ...unitStops({stage: daemon, unit: 'glusterd.service', hosts}),
-    ],
-    blockers: input.service === undefined ? [] : stillUsed(snapshot, config),
-    decidedBy: {glusterd: runs ?? 'none'},
-  };
-}
-
-/** Alone, it would take the state from under a controller that still writes it. */
-function stillUsed(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'slurm').flatMap(({hostname}): readonly Finding[] => {
-    const slurm = seenValue(readingOf(snapshot, 'slurm', hostname));
-    // Under the lease the state is not on the volume.
-    if (!isRunning(slurm?.slurmctld) || slurm?.lease !== undefined) return [];
-    const params = {by: 'slurmctld', first: 'slurm'};
-    return [
-      {code: 'GlusterStillUsed', level: 'critical', where: hostname, service: 'glusterfs', params, remedy: 'stop'},
-    ];
-  });
-}
-
-export function unmountStep(on: HostName, config: ClusterConfig): Step {
-  const path = config.storage.gluster.mount_point;
-  return step({
-    stage: unmount.id,
-    on,
-    title: t('unmount the volume'),
-    operation: {
-      kind: 'exec',
-      argv: ['umount', path],
-      unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
-    },
-    after: [check('not-mounted', {path})],
-  });
-}
-
-/** glusterd alone would leave the bricks of the other controllers without a manager; the volume's own stop ends them in order. */
-function volumeStep(on: HostName, config: ClusterConfig): Step {
-  const name = config.storage.gluster.volume_name;
-  return step({
-    stage: volume.id,
-    on,
-    title: t('stop the volume'),
-    operation: {
-      kind: 'exec',
-      argv: ['gluster', '--mode=script', 'volume', 'stop', name],
-      unless: {
-        argv: ['gluster', 'volume', 'info', name],
-        expect: {kind: 'stdout-matches', pattern: '^Status: (Stopped|Created)\\s*$'},
-      },
-    },
-  });
-}
-
-function volumeEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
-  const reading = snapshot.shared.glusterVolume;
-  const holds = brickControllers(config).some(({hostname}) => hostname === host);
-  const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
-  if (holds && reading.kind === 'lost') return [unknown];
-  const volume = seenValue(reading)?.volume;
-  if (volume == null || !holds) return [];
-  const after = volumeWithout(volume.bricks, volume, host);
-  if (after === undefined) return [unknown];
-  const {spare, ...set} = after;
-  return [
-    ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : []),
-    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
-    ...(spare === 0 ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
-  ];
-}
-
-/** A count that nobody told is not 0: a long backlog is what takes too long to count. */
-function healEffects(volume: Volume, unknown: readonly Finding[], make: Make): readonly Finding[] {
-  const pending = volume.bricks.reduce((sum, brick) => sum + (brick.healPending ?? 0) + (brick.splitBrain ?? 0), 0);
-  if (pending > 0) return [make('glusterfs', 'PartHealing', 'critical', {count: pending})];
-  return volume.bricks.some(({healPending}) => healPending === null) ? unknown : [];
-}
-
-/** Its brick serves nobody any more: nothing goes away with it, and what the others keep for it cannot be healed before it is repaired. */
-function hasEnded({bricks}: Volume, snapshot: Snapshot, host: HostName): boolean {
-  const brick = bricks.find((each) => each.host === host);
-  if (brick === undefined || (brick.online && brick.untold !== true)) return false;
-  const facts = seenValue(readingOf(snapshot, 'glusterfs', host));
-  return facts === undefined ? brick.untold !== true : !facts.brickProcesses.includes(brick.path);
-}
+export {stopGluster, unmountStep} from './stop.ts'; // FORWARD
 
 /** glusterd alone would leave its brick and its self-heal daemon running: they go too, so that the disk may be touched. */
 function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {

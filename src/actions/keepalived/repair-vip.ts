@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
-import {clearFlag, setFlag} from './leave.ts';
+import {clearFlag, setFlag} from './maintenance-flag.ts';
 
 export const repairVipNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 

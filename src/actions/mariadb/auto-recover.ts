@@ -11,7 +11,8 @@ import type {ActionContext} from '../action.ts';
 import {act, inOrder, type Part, part} from '../compose.ts';
 import {pastObjections} from '../past-runs.ts';
 import {shellProgram} from '../step.ts';
-import {type Decided, evidenceTable, planDecision} from './bootstrap-galera.ts';
+import {type Decided, planDecision} from './bootstrap-galera.ts';
+import {evidenceTable} from './bootstrap-table.ts';
 
 /** `bootstrap-galera` takes several runs, and releases the lock while the operator reads the next plan. */
 const operatorPauseMs = 60_000;

@@ -1,82 +1,21 @@
-// bootstrap-galera: brings a database cluster back that has no Primary component, without ever choosing the wrong node
-// (docs/services.md#galera-bootstrap).
+// The plan of `bootstrap-galera`: recovers a Galera cluster that has no Primary component. The decision is made in
+// src/cluster/galera-bootstrap; this file turns it into a plan (docs/services.md#galera-bootstrap).
 
 import {type BootstrapDecision, decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
-import {
-  type BootstrapCase,
-  bootstrapCase,
-  claimsLastOut,
-  historyOf,
-  isUp,
-  type SeenNode,
-  shortUuid,
-} from '../../cluster/galera-bootstrap/evidence.ts';
+import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/evidence.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import type {Danger, EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
-import {
-  awaitStartSteps,
-  endWaitingSteps,
-  idleStage,
-  idleSteps,
-  pcBootstrapSteps,
-  pcRecoveryStages,
-  pcRecoverySteps,
-  pcStages,
-  recoverStage,
-  recoverSteps,
-  waitStage,
-  waitSteps,
-} from './recover-steps.ts';
-
-// The evidence of a Galera recovery as a table: one row a database node, so that the choice can be checked by eye.
-
-/** node, what runs, history, seqno, last-out flag, recovered position, and how it was reached. */
-export function evidenceTable(given: BootstrapCase, chosen?: HostName): EvidenceTable {
-  return {
-    head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe flag'), t('recovered'), t('probe')],
-    rows: given.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, given)]),
-  };
-}
-
-function cells(host: HostName, given: BootstrapCase): readonly Text[] {
-  const node = given.seen.find((each) => each.host === host);
-  if (node !== undefined) return seenCells(node, given);
-  const unseen = given.unseen.find((each) => each.host === host);
-  if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('read')];
-  const {why, answersTo} = unseen;
-  const reach =
-    answersTo.length === 0
-      ? t('NOT READ: {why}', {why})
-      : t('NOT READ: {why}; its MariaDB responds to {hosts}', {why, hosts: answersTo.join(', ')});
-  return ['?', '?', '?', '?', '?', reach];
-}
-
-function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly Text[] {
-  const {facts} = node;
-  const {grastate} = facts;
-  const readable = grastate === null || grastate === 'malformed' ? undefined : grastate;
-  const recovered = recovery[node.host]?.recovered;
-  const status = facts.status?.['wsrep_cluster_status'];
-  return [
-    isUp(facts) ? (status ?? t('no SQL')) : facts.unit.active,
-    grastate === 'malformed' ? t('unreadable') : shortUuid(historyOf(facts)),
-    status === undefined ? String(readable?.seqno ?? '-') : (facts.status?.['wsrep_last_committed'] ?? '?'),
-    readable === undefined ? '-' : claimsLastOut(node) ? t('yes') : t('no'),
-    recovered == null
-      ? '-'
-      : recovered.kind === 'error'
-        ? t('failed: {why}', {why: recovered.why})
-        : `${shortUuid(recovered.uuid)}:${recovered.seqno}`,
-    t('read'),
-  ];
-}
+import {evidenceTable} from './bootstrap-table.ts';
+import {pcBootstrapSteps, pcRecoveryStages, pcRecoverySteps, pcStages} from './component-steps.ts';
+import {awaitStartSteps, recoverStage, recoverSteps, waitStage, waitSteps} from './recover-steps.ts';
+import {endWaitingSteps, idleStage, idleSteps} from './stop-idle-steps.ts';
 
 export const bootstrapNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
 

@@ -1,86 +1,19 @@
-// Steps of a bootstrap after a total stop, in the order of docs/services.md#galera-bootstrap-steps: the others are held down before the
-// candidate is touched.
+// Steps that bootstrap Galera after all nodes have stopped, and that join the other nodes. The other nodes are stopped
+// and masked before anything changes on the bootstrap node (docs/services.md#galera-bootstrap-steps).
 
-import {programText} from '../../assets.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
-import {type BootstrapCase, historyOf, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {addressMembers, zeroUuid} from '../../cluster/mariadb.ts';
+import {type BootstrapCase, historyOf} from '../../cluster/galera-bootstrap/evidence.ts';
+import {addressMembers} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
-import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
-import {isPrimaryAlready, mariadbUnit, serversTogether} from './deploy-server.ts';
+import {asideStep, flagStep, forgetHistoryStep, keepStep, stateFile} from './data-directory-steps.ts';
+import {isPrimaryAlready, mariadbUnit, serversTogether} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
-
-// Steps on grastate.dat before a bootstrap: its copy, the flag of the candidate, and the end of a history that somebody left out knows.
-
-/** Evidence and a way back; the ten newest are kept. */
-export function keepStep(stage: string, on: HostName): Step {
-  const script = programText('mariadb/save-state-files.sh');
-  return step({
-    stage,
-    on,
-    title: t('back up grastate.dat and gvwstate.dat'),
-    operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-galera-keep']}},
-  });
-}
-
-/** Only that line, never uuid or seqno: the start recovers its position itself (docs/services.md#galera-facts). */
-export function flagStep(stage: string, on: HostName): Step {
-  return step({
-    stage,
-    on,
-    title: t('set safe_to_bootstrap in grastate.dat'),
-    operation: {
-      kind: 'line',
-      path: '/var/lib/mysql/grastate.dat',
-      match: '^safe_to_bootstrap:',
-      line: 'safe_to_bootstrap: 1',
-      append: false,
-    },
-    before: [check('galera-at-rest')],
-    after: [check('galera-safe-flag')],
-    undo: {
-      kind: 'line',
-      path: '/var/lib/mysql/grastate.dat',
-      match: '^safe_to_bootstrap:',
-      line: 'safe_to_bootstrap: 0',
-      append: false,
-    },
-  });
-}
-
-/**
- * Galera gives a first node without a uuid a new one and lets it keep its data (seen with 26.4.23: "Starting new group from scratch").
- * The others, which take a full copy, forget theirs too: should the run end between, they may still join. Nothing is lost if no node
- * ever starts: the data themselves remember the old history, and a recovery tells it.
- */
-export function forgetHistoryStep(stage: string, on: HostName, leads: boolean): Step {
-  return step({
-    stage,
-    on,
-    title: t('reset the state UUID in grastate.dat'),
-    operation: stateFile(zeroUuid, leads),
-    before: [check('galera-at-rest')],
-  });
-}
-
-/** As Galera writes it. With seqno -1 the start takes the position that it recovers. */
-function stateFile(uuid: string, leads: boolean): Operation {
-  const content = `# GALERA saved state\nversion: 2.1\nuuid:    ${uuid}\nseqno:   -1\nsafe_to_bootstrap: ${leads ? 1 : 0}\n`;
-  return {
-    kind: 'file',
-    path: '/var/lib/mysql/grastate.dat',
-    content: [content],
-    mode: '0660',
-    owner: 'mysql',
-    group: 'mysql',
-  };
-}
 
 /** The one line where the file has it; else the whole file, with the history that was recovered. */
 function markStep({on, uuid}: Bootstrap, {seen}: BootstrapCase): Step {
@@ -98,25 +31,6 @@ function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'st
   return state === 'stopped'
     ? [step({stage: stages.hold.id, on, title: t('stop {unit}', {unit: 'garb'}), operation})]
     : [step({stage: stages.join.id, on, title: t('start the arbitrator'), operation})];
-}
-
-// The step that puts a data directory aside, so that its server receives a full copy and nothing is deleted.
-
-/** Moved, not deleted: whoever wants a row of it back can start a server on it by hand. An empty directory makes the join a full copy. */
-export function asideStep(stage: string, on: HostName, uuid: string | undefined): Step {
-  const script = programText('mariadb/data-aside.sh');
-  return step({
-    stage,
-    on,
-    title: t('move the data to /var/lib/hpcha-aside'),
-    operation: {
-      kind: 'exec',
-      argv: ['sh', '-c', script, 'hpcha-aside', shortUuid(uuid)],
-      unless: {argv: ['sh', '-c', '[ -z "$(ls -A /var/lib/mysql)" ]'], expect: {kind: 'exit', codes: [0]}},
-    },
-    before: [check('galera-at-rest')],
-    timeoutMs: 900_000,
-  });
 }
 
 type Bootstrap = Extract<BootstrapDecision, {kind: 'bootstrap'}>;

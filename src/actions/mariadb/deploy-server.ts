@@ -1,11 +1,9 @@
-// Steps on every database controller before any server starts, and the arbitrator: a vote without data for an even number of servers.
+// Steps that install and configure MariaDB on a database controller, before any server starts.
 
 import {type GaleraEvidence, galeraName, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import type {Check, ExecOperation} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -13,108 +11,11 @@ import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {allCan, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
-import {check, checkOn, packageStep, shellProgram, step} from '../step.ts';
+import {check, packageStep, shellProgram, step} from '../step.ts';
+import {evsOptions} from './evs-options.ts';
+import {mariadbMark, mariadbUnit} from './server.ts';
 
-// The arbitrator: a vote without data, on a controller without a server, when the number of servers is even.
-
-const mark = 'garb';
-
-/** So many servers in one Primary component. An arbitrator that runs finds it by itself, sooner or later, and counts as well. */
-export function serversTogether(size: number, config: ClusterConfig): Check {
-  return check('galera-size', arbitratorOf(config) === undefined ? {size} : {size, arbitrators: 1});
-}
-
-export function arbitratorSteps(
-  stage: string,
-  first: HostName,
-  snapshot: Snapshot,
-  config: ClusterConfig,
-): readonly Step[] {
-  const controller = arbitratorOf(config);
-  const distribution = controller === undefined ? undefined : distributionOn(snapshot, controller.hostname);
-  if (controller === undefined || distribution === undefined) return [];
-  const on = controller.hostname;
-  const unit = distribution.units.arbitrator;
-  const nodes = controllersOf(config, 'mariadb').map(({ip_address}) => `${ip_address}:4567`);
-  const content = render('mariadb/garb', {
-    nodes: nodes.join(' '),
-    cluster: galeraName(config),
-    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions(config).join('; ')}`,
-  });
-  const settled = [check('unit-active', {unit}), checkOn(first, 'galera-size', {size: galeraSize(config)})];
-  return [
-    packageStep(stage, on, distribution.packages.arbitrator),
-    step({
-      stage,
-      on,
-      title: t('write the arbitrator settings'),
-      operation: {
-        kind: 'file',
-        path: '/etc/default/garb',
-        content,
-        mode: '0644',
-        owner: 'root',
-        group: 'root',
-        marks: [mark],
-      },
-    }),
-    step({
-      stage,
-      on,
-      title: t("make the arbitrator's identity persistent"),
-      operation: {
-        kind: 'file',
-        path: `/etc/systemd/system/${unit}.d/hpcha.conf`,
-        content: render('mariadb/garb-unit.conf', {}),
-        ...{mode: '0644', owner: 'root', group: 'root', marks: [mark]},
-      },
-    }),
-    step({
-      stage,
-      on,
-      title: t('start the arbitrator'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      before: [checkOn(first, 'galera-synced')],
-      after: settled,
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the arbitrator if its settings changed'),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-      before: [checkOn(first, 'galera-synced')],
-      after: settled,
-    }),
-  ];
-}
-
-/**
- * How soon a silent member is given up: 2.5 s of stalled writes after an abrupt loss instead of 6.
- * The same on servers and arbitrator, because each judges the others by its own.
- */
-function evsOptions(config: ClusterConfig): readonly string[] {
-  const agreeing = agreementOptions(config) ?? ['evs.inactive_timeout=PT3S'];
-  return [
-    'evs.keepalive_period=PT0.5S',
-    'evs.suspect_timeout=PT1.5S',
-    ...agreeing,
-    'evs.inactive_check_period=PT0.25S',
-  ];
-}
-
-/**
- * More than three need several rounds to agree on a new view, and Galera gives them half of inactive_timeout: with 1.5 s, four survivors
- * of five fell apart for good. These can be set on a running server, in this order.
- */
-export function agreementOptions(config: ClusterConfig): readonly string[] | undefined {
-  return galeraSize(config) > 3
-    ? ['evs.inactive_timeout=PT15S', 'evs.install_timeout=PT7.5S', 'evs.join_retrans_period=PT0.25S']
-    : undefined;
-}
-
-export const mariadbUnit = 'mariadb.service';
-/** Left where a running server's settings changed; a server at rest reads its settings when it is started. */
-export const mariadbMark = 'mariadb';
+export {agreementOptions} from './evs-options.ts'; // FORWARD
 
 const gibibyte = 1024 ** 3;
 
@@ -267,9 +168,3 @@ function leftoverStep(stage: string, on: HostName, leftover: string): readonly S
     }),
   ];
 }
-
-/** The `unless` of whatever makes a Primary component. */
-export const isPrimaryAlready: ExecOperation['unless'] = {
-  argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
-  expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
-};

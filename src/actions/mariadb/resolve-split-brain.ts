@@ -23,8 +23,9 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
-import {asideStep, joinStep} from './bootstrap-steps.ts';
-import {mariadbUnit} from './deploy-server.ts';
+import {joinStep} from './bootstrap-steps.ts';
+import {asideStep} from './data-directory-steps.ts';
+import {mariadbUnit} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 /** A controller of the side that lives, or the beginning of its uuid; without it the sides are only shown. */

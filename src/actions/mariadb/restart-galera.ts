@@ -13,7 +13,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';
-import {mariadbUnit} from './deploy-server.ts';
+import {mariadbUnit} from './server.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];

@@ -1,8 +1,7 @@
-// Starting and restarting Slurm's daemons in their order: accounting, the controller in front, its standbys, the nodes.
+// Steps that start and restart Slurm's daemons in order: slurmdbd, the primary slurmctld, the standbys, then slurmd.
 
 import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
@@ -12,8 +11,11 @@ import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
+import type {FirstController} from './first-controller.ts';
 import {supervisorIsReady} from './lease/command.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
+
+export {firstController} from './first-controller.ts'; // FORWARD
 
 /** Creating the accounting tables on a slow disk takes a while the first time. */
 const accountingTimeoutMs = 180_000;
@@ -191,33 +193,4 @@ function restartStep(stage: string, on: HostName, daemon: Daemon, after: readonl
     operation: {kind: 'restart', unit: `${daemon}.service`, mark: daemon, how: 'restart'},
     after,
   });
-}
-
-// Whether phase 4 may start the first of SlurmctldHost, which a takeover masks until it is called back (docs/decisions/0017).
-
-/**
- * `free`: nothing keeps it. `away`: another has control, which it would take back by being started. `needed`: it is masked and
- * nobody else has control, as after a full stop or a takeover that failed: the mask has lost its reason.
- */
-export type FirstController = 'free' | 'away' | 'needed';
-
-export function firstController(snapshot: Snapshot, config: ClusterConfig): FirstController {
-  const [first] = controllersOf(config, 'slurm');
-  if (first === undefined) return 'free';
-  const unit = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.slurmctld;
-  // A takeover masks until the next boot; a lasting mask is somebody's own decision.
-  if (unit?.enabled !== 'masked-runtime') return 'free';
-  const {inControl, isLeased} = slurmControl(snapshot, config);
-  // Under the lease no takeover masks anything, and the mask of one from before the lease has lost its reason.
-  if (isLeased) return 'free';
-  if (hasSlurmLease(config)) return 'needed';
-  return inControl === undefined || inControl === first.hostname ? 'needed' : 'away';
-}
-
-/** Said in the plan, because it names the way back. */
-export function staysAway(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  const [first] = controllersOf(config, 'slurm');
-  if (first === undefined || firstController(snapshot, config) !== 'away') return [];
-  const to = slurmControl(snapshot, config).inControl ?? '?';
-  return [{code: 'SlurmFirstStaysAway', level: 'warning', where: first.hostname, service: 'slurm', params: {to}}];
 }

@@ -1,84 +1,20 @@
-// The files of Slurm on one machine: slurm.conf, units, logs, and what keeps two slurmctld from being in control at once.
+// Steps that write Slurm's files on one host: slurm.conf, slurmdbd.conf, directories and systemd units.
 
-import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
+import {hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {pingConfPath} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {allCan} from '../platform.ts';
 import {render, slurmDatabasePassword} from '../render.ts';
-import {step, succeeds, writeStep} from '../step.ts';
+import {step, writeStep} from '../step.ts';
 import {withOptions} from './conf.ts';
+import {gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
 import {fenceRules, leaseUnitData} from './lease/deploy-lease.ts';
 import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
-
-// Two controllers cannot have a lease. There, a gate before the first slurmctld and a watch beside each keep one in control.
-
-const scripts = '/usr/local/lib/hpcha';
-const watchUnit = 'hpcha-slurmctld-watch.service';
-const retryUnit = 'hpcha-slurmctld-retry.service';
-
-/** Without standbys nobody takes over, and neither is needed. */
-export function isGuarded(config: ClusterConfig): boolean {
-  return controllersOf(config, 'slurm').length > 1 && !hasSlurmLease(config);
-}
-
-/**
- * The command that lets slurmctld start there; empty where none is needed. Only the first of SlurmctldHost takes control by being
- * started (docs/services.md#slurm-takeover). A standby that is taking over is deaf for some seconds: a first one that starts then asks it in
- * vain to hand over and takes control beside it (seen in the lab, 22.05.8: docs/decisions/0023).
- */
-export function gateCommand(on: HostName, config: ClusterConfig): readonly (string | number)[] {
-  const [first, ...others] = controllersOf(config, 'slurm');
-  if (first?.hostname !== on || others.length === 0) return [];
-  const named = others.map(({ip_address}, index) => `${index + 1}:${ip_address}`);
-  const {state} = slurmPaths(config);
-  return ['/bin/sh', `${scripts}/slurmctld-gate`, state, config.slurm.controller_timeout, ...named];
-}
-
-/** Before the drop-in that calls for them. */
-export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
-  if (!isGuarded(config)) return [];
-  const controllers = controllersOf(config, 'slurm');
-  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
-  const askedAlone = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
-  const index = controllers.findIndex(({hostname}) => hostname === on);
-  const {state} = slurmPaths(config);
-  const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
-    step({
-      stage,
-      on,
-      title: t('write {path}', {path}),
-      operation: {
-        ...{kind: 'file', path, content: render(template, data), mode},
-        ...{owner: 'root', group: 'root', marks},
-      },
-    });
-  // The gate is read anew at each start; the watch is restarted together with slurmctld.
-  return [
-    ...askedAlone.map(({hostname: name, ip_address: address}) =>
-      write(pingConfPath(address), 'slurm/ping.conf', '0644', [], {
-        name,
-        address,
-        clusterName: slurmClusterName(config),
-      }),
-    ),
-    ...(gateCommand(on, config).length === 0
-      ? []
-      : [write(`${scripts}/slurmctld-gate`, 'slurm/slurmctld-gate', '0755', [], {scontrol, conf: pingConfPath('$1')})]),
-    write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {
-      scontrol,
-      conf: pingConfPath(controllers[index]?.ip_address ?? ''),
-      timeout: config.slurm.controller_timeout,
-      others: controllers.toSpliced(index, 1).map(({ip_address}) => ip_address),
-    }),
-    write(`/etc/systemd/system/${watchUnit}`, 'slurm/slurmctld-watch.service', '0644', ['slurmctld'], {state, index}),
-  ];
-}
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 
@@ -176,24 +112,6 @@ export function unitSteps(
   if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...own, dropIn];
   const retry = writeStep(stage, on, `${system}/${retryUnit}`, render('slurm/slurmctld-retry.service', {}), []);
   return [...own, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
-}
-
-/** After the move to the lease. They stopped together with the slurmctld that they guarded. */
-export function removeGuardsStep(stage: string, on: HostName): Step {
-  const files = [
-    ...[watchUnit, retryUnit].map((unit) => `/etc/systemd/system/${unit}`),
-    ...['slurmctld-gate', 'slurmctld-watch'].map((name) => `${scripts}/${name}`),
-  ];
-  return step({
-    stage,
-    on,
-    title: t('delete the scripts that guarded the backup controllers'),
-    operation: {
-      kind: 'exec',
-      argv: ['sh', '-c', 'rm -f "$@" && systemctl daemon-reload', 'hpcha-guards', ...files],
-      unless: succeeds(['sh', '-c', '[ -z "$(ls -d "$@" 2>/dev/null)" ]', 'hpcha-guards', ...files]),
-    },
-  });
 }
 
 /**

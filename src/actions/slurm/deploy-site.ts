@@ -1,23 +1,23 @@
-// What is a site's own in phase 4: its files beside slurm.conf, its settings tried before they are written, its accounts and QOS.
+// The site's own Slurm settings and files in phase 4. The settings are validated before any file is written.
 
-import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
 import {goneSlurmKeys, shownVersion} from '../../core/capabilities.ts';
-import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import {type Content, maskContent} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {expandHosts, foldHosts, type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
+import {type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {distributionOn, siteText, surveyOf, unreadableFiles} from '../platform.ts';
-import {converge, packageStep, shellProgram, step, writeStep} from '../step.ts';
-import type {Tracking} from './conf.ts';
+import {distributionOn, siteText, unreadableFiles} from '../platform.ts';
+import {packageStep, shellProgram, step, writeStep} from '../step.ts';
 import {accountStep, chosenAccounts} from './deploy-accounts.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
+
+export {lacksGpus} from './deploy-gpus.ts'; // FORWARD
 
 function ownLines(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
   return slurmGlobals([...lines, ...include.map((path) => siteText(snapshot, path))].join('\n'));
@@ -113,127 +113,5 @@ export function siteFileSteps(
     ...write(job_submit, `${etc}/job_submit.lua`, []),
     ...write(prolog, `${etc}/prolog`, [], '0755'),
     ...write(epilog, `${etc}/epilog`, [], '0755'),
-  ];
-}
-
-/** Before slurmctld starts: it ends on a partition whose QOS does not exist. */
-export function associationSteps(stage: string, config: ClusterConfig): readonly Step[] {
-  const on = accountingHosts(config)[0]?.hostname;
-  if (on === undefined) return [];
-  const {slurm, users = []} = config;
-  const entity = (
-    title: Text,
-    which: readonly [kind: string, name: string, account: string],
-    settings: object = {},
-  ): Step => {
-    const words = Object.entries(settings).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
-    return step({
-      stage,
-      on,
-      title,
-      operation: converge('slurm/converge-entity', 'set', `${slurmPaths(config).bin}sacctmgr`, ...which, ...words),
-    });
-  };
-  const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
-  const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
-  return [
-    ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
-    ...accounts.flatMap((name) => {
-      const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
-      const own = users.filter(({account}) => account === name).map((user) => user.name);
-      return [
-        entity(t('configure the Slurm account {name}', {name}), ['account', name, ''], {
-          parent,
-          fairshare,
-          'qos+': allowed?.join(),
-          ...limits,
-        }),
-        ...[...new Set([...own, ...members])].map((user) =>
-          entity(
-            t('add {user} to the Slurm account {name}', {user, name}),
-            ['user', user, name],
-            own.includes(user) ? {DefaultAccount: name} : {},
-          ),
-        ),
-      ];
-    }),
-  ];
-}
-
-// GPUs in phase 4: gres.conf on each node that has some, without which slurmd drops them all.
-
-function ownFile(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
-  return surveyOf(snapshot, hostname)?.edited?.some(({path}) => path.endsWith('/gres.conf')) === true;
-}
-
-/** Undefined where the node has too few device files: slurmd would end on one that is missing. */
-function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string[] | undefined {
-  const named = node.gpu_devices;
-  if (named !== undefined && !named.startsWith('/')) return [`AutoDetect=${named}`];
-  const devices = [
-    ...(named === undefined ? (surveyOf(snapshot, node.hostname)?.gpuDevices ?? []) : expandHosts(named)),
-  ];
-  const gpus = gpusOf(node);
-  if (devices.length < gpus.reduce((sum, {count}) => sum + count, 0)) return undefined;
-  return gpus.flatMap(({type, count}) =>
-    devices.splice(0, count).map((file) => `Name=gpu${type === undefined ? '' : ` Type=${type}`} File=${file}`),
-  );
-}
-
-/** It stays INVAL, and nobody waits for it. */
-export function lacksGpus(snapshot: Snapshot, node: ComputeNodeConfig): boolean {
-  return hasGpus(node) && !ownFile(snapshot, node) && gresLines(snapshot, node) === undefined;
-}
-
-/** A gres.conf that somebody wrote or changed stays as it is. */
-export function gpuSteps(
-  snapshot: Snapshot,
-  config: ClusterConfig,
-  nodes: readonly ComputeNodeConfig[],
-): readonly Step[] {
-  const {etc, bin} = slurmPaths(config);
-  const able = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
-  const on = controllersOf(config, 'slurm')[0]?.hostname;
-  if (able.length === 0 || on === undefined) return [];
-  return [
-    ...able
-      .filter((node) => !ownFile(snapshot, node))
-      .map((node) =>
-        writeStep(
-          'slurm-ground',
-          node.hostname,
-          `${etc}/gres.conf`,
-          [`# Written by hpcha-tui (phase 4).\n${gresLines(snapshot, node)?.join('\n')}\n`],
-          ['slurmd'],
-        ),
-      ),
-    step({
-      stage: 'slurm-nodes-ready',
-      on,
-      title: t('resume nodes drained for missing GPUs'),
-      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
-    }),
-  ];
-}
-
-export function gpuNotes(
-  snapshot: Snapshot,
-  nodes: readonly ComputeNodeConfig[],
-  tracking: Tracking,
-): readonly Finding[] {
-  const about = (
-    code: CodeWith<'nodes'>,
-    level: Finding['level'],
-    is: (node: ComputeNodeConfig) => boolean,
-  ): readonly Finding[] => {
-    const names = nodes.filter((node) => hasGpus(node) && is(node)).map(({hostname}) => hostname);
-    return names.length === 0
-      ? []
-      : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}})];
-  };
-  return [
-    ...about('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),
-    ...about('GpuFileKept', 'info', (node) => ownFile(snapshot, node)),
-    ...about('GpusNotConfined', 'warning', () => tracking !== 'cgroup'),
   ];
 }

@@ -1,165 +1,40 @@
-// Phase 4: Slurm with several controllers on shared state, accounting on Galera, compute nodes over ssh.
+// Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
-import {controllersOf, hasSlurmLease, isSameMachine, slurmClusterName} from '../../config/order.ts';
+import {controllersOf, hasSlurmLease, isSameMachine} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
 import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {isUnusableInSlurm} from '../../core/quoting.ts';
-import {seenValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {hostnames, inOrder, insertBefore, type Part} from '../compose.ts';
-import {allCan, distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
-import {render} from '../render.ts';
-import {packageStep, step} from '../step.ts';
+import {distributionOn, plannedComputeNodes} from '../platform.ts';
+import {packageStep} from '../step.ts';
 import {cannotConfine, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
-import {
-  accountRefusals,
-  accountStep,
-  chosenAccounts,
-  mungeHosts,
-  mungeSituation,
-  mungeSteps,
-  usualSlurmAccount,
-} from './deploy-accounts.ts';
+import {accountingWatchSteps} from './deploy-accounting-watch.ts';
+import {accountStep, chosenAccounts, usualSlurmAccount} from './deploy-accounts.ts';
+import {associationSteps} from './deploy-associations.ts';
 import {
   accountingSteps,
   controllerSteps,
-  firstController,
   idleSupervisorRestarts,
   nodeSteps,
   restartSteps,
   stateSteps,
-  staysAway,
 } from './deploy-daemons.ts';
-import {
-  accountingFile,
-  configurationSteps,
-  type Daemon,
-  groundSteps,
-  isGuarded,
-  removeGuardsStep,
-  unitSteps,
-  unmaskSteps,
-} from './deploy-files.ts';
-import {associationSteps, gpuNotes, gpuSteps, lacksGpus, siteFileSteps, siteRefusals, trySteps} from './deploy-site.ts';
+import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
+import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
+import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
+import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
+import {slurmRefusals} from './deploy-refusals.ts';
+import {siteFileSteps, trySteps} from './deploy-site.ts';
+import {firstController, staysAway} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {forgetTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
-
-// What forbids touching Slurm: another cluster's state, state elsewhere, keys that contradict each other.
-
-/** Every reason on every controller; empty when there is none. */
-export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  const munge = mungeSituation(snapshot, config);
-  return [
-    ...controllersOf(config, 'slurm').flatMap(({hostname}) => onController(snapshot, config, hostname)),
-    ...(munge.kind === 'contradiction' ? munge.findings : []),
-    ...withoutNodes(config),
-    ...withoutGluster(config),
-    ...unquotablePassword(config),
-    ...accountRefusals(snapshot, config),
-    ...siteRefusals(snapshot, config),
-  ];
-}
-
-function onController(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
-  const base = {level: 'critical', where: host, service: 'slurm'} as const;
-  const findings: Finding[] = [];
-  const conf = seenValue(readingOf(snapshot, 'slurm', host))?.conf;
-  const savedAt = conf?.stateSaveLocation ?? null;
-  const isLeased = savedAt === leasePaths.liveState;
-  const name = surveyOf(snapshot, host)?.slurmClusterName ?? (isLeased ? conf?.clusterName : null) ?? null;
-  const wanted = slurmClusterName(config);
-  if (name !== null && name.toLowerCase() !== wanted) {
-    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/services.md#slurm-control).
-    findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
-  }
-  const {state, prefix} = slurmPaths(config);
-  if (savedAt !== null && savedAt !== state && !isLeased) {
-    // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
-    findings.push({...base, code: 'SlurmStateElsewhere', params: {found: savedAt, wanted: state}});
-  }
-  if (prefix !== null && (surveyOf(snapshot, host)?.slurmPrefixVersion ?? null) === null) {
-    findings.push({...base, code: 'SlurmPrefixEmpty', params: {prefix}});
-  }
-  return findings;
-}
-
-/** slurmctld ends at once where its configuration names no node (seen in the lab, 22.05). */
-function withoutNodes(config: ClusterConfig): readonly Finding[] {
-  if (config.nodes.compute_nodes.length > 0 || controllersOf(config, 'slurm').length === 0) return [];
-  return [{code: 'SlurmWithoutNodes', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
-}
-
-/** The state must lie on the shared mount: a controller without it could only keep a private, diverging copy (L06). */
-function withoutGluster(config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'slurm')
-    .filter(({services}) => !services.glusterfs)
-    .map(({hostname}) => ({
-      code: 'SlurmWithoutGluster',
-      level: 'critical',
-      where: hostname,
-      service: 'slurm',
-      params: {mount: config.storage.gluster.mount_point},
-    }));
-}
-
-/** Without slurmdbd nobody reads it. */
-function unquotablePassword(config: ClusterConfig): readonly Finding[] {
-  if (accountingHosts(config).length === 0) return [];
-  if (!isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) return [];
-  return [{code: 'SlurmPasswordUnquotable', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
-}
-
-// What lets the second slurmdbd take over after a power loss where its own version would not notice one.
-
-const script = '/usr/local/lib/hpcha/slurmdbd-watch';
-const unit = 'hpcha-slurmdbd-watch.service';
-
-/** Only beside the standby. The unit is wanted by slurmdbd's own, so it runs whenever that one does. */
-export function accountingWatchSteps(
-  stage: string,
-  snapshot: Snapshot,
-  on: HostName,
-  config: ClusterConfig,
-): readonly Step[] {
-  const [active, standby] = accountingHosts(config);
-  if (active === undefined || standby?.hostname !== on) return [];
-  if (allCan(snapshot, [on], 'accountingNoticesPowerLoss')) return [];
-  const write = (path: string, template: string, mode: string): Step =>
-    step({
-      stage,
-      on,
-      title: t('write {path}', {path}),
-      operation: {
-        kind: 'file',
-        path,
-        content: render(template, {script, other: active.ip_address}),
-        ...{mode, owner: 'root', group: 'root', marks: ['slurmdbd']},
-      },
-    });
-  return [
-    write(script, 'slurm/slurmdbd-watch', '0755'),
-    write(`/etc/systemd/system/${unit}`, 'slurm/slurmdbd-watch.service', '0644'),
-    step({
-      stage,
-      on,
-      title: t('enable the slurmdbd watchdog'),
-      operation: {
-        kind: 'exec',
-        argv: ['systemctl', 'enable', unit],
-        unless: {argv: ['systemctl', 'is-enabled', '--quiet', unit], expect: {kind: 'exit', codes: [0]}},
-      },
-    }),
-  ];
-}
 
 const stages: readonly Stage[] = [
   {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'},

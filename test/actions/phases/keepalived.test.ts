@@ -1,7 +1,8 @@
 // What phase 5 promises: nobody is rendered as master, peers know each other, the configured owner is first.
 
 import {expect, test} from 'vitest';
-import {interfaceOf, keepalivedPhase} from '../../../src/actions/keepalived/deploy.ts';
+import {keepalivedPhase} from '../../../src/actions/keepalived/deploy.ts';
+import {interfaceOf} from '../../../src/actions/keepalived/settings.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {fileOn, partOf, refusedCodes} from '../support/parts.ts';
 

@@ -1,8 +1,8 @@
 // What phase 3 promises: one master at first, whoever is master later, and never a step that empties anything.
 
 import {expect, test} from 'vitest';
+import {slotRange} from '../../../src/actions/redis/cluster-create.ts';
 import {redisPhase} from '../../../src/actions/redis/deploy.ts';
-import {slotRange} from '../../../src/actions/redis/deploy-cluster.ts';
 import type {RedisClusterNodeFacts} from '../../../src/core/facts/services.ts';
 import {bareSnapshot, configOf, seen, survey, unit, withReadings} from '../support/cluster.ts';
 import {fileOn, instance, partOf, redis, refusedCodes} from '../support/parts.ts';

@@ -1,0 +1,77 @@
+// Steps that form the trusted storage pool. The first controller probes the others; existing peers are left unchanged.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Step} from '../../core/plan.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {surveyOf} from '../platform.ts';
+import {check, checkOn, step} from '../step.ts';
+
+/** `pool list` shows only the first name of a member, which in a pool that others formed is an address or a full name. */
+export function namesCommand(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
+  const names = surveyOf(snapshot, controllers[0]?.hostname ?? '')?.glusterPeers ?? [];
+  const short = names.every((name) => controllers.some(({hostname}) => hostname === name));
+  return short ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
+}
+
+export function peerSteps(stage: string, namesStage: string, config: ClusterConfig, peerNames: Argv): readonly Step[] {
+  const controllers = controllersOf(config, 'glusterfs');
+  const [first, ...others] = controllers;
+  if (first === undefined || others.length === 0) return [];
+  const connected = {count: others.length};
+  return [
+    ...others.map((other, index) =>
+      step({
+        stage,
+        on: first.hostname,
+        title: t('add {host} as a peer', {host: other.hostname}),
+        operation: {
+          kind: 'exec',
+          argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
+          unless: {argv: peerNames, expect: {kind: 'stdout-matches', pattern: inPool(other)}},
+        },
+        before: [checkOn(other.hostname, 'port-open', {port: 24007})],
+        // The pool is complete only when every member sees every other (asymmetry is an outage in waiting).
+        after:
+          index === others.length - 1
+            ? controllers.map(({hostname}) => checkOn(hostname, 'gluster-peers-connected', connected))
+            : [],
+      }),
+    ),
+    ...others.slice(0, 1).map((second) => nameFirstStep(namesStage, second, first, others.length, peerNames)),
+  ];
+}
+
+/** A pool's first member is known to the others by its address until somebody probes it by name. */
+function nameFirstStep(
+  stage: string,
+  second: ControllerConfig,
+  first: ControllerConfig,
+  count: number,
+  peerNames: Argv,
+): Step {
+  return step({
+    stage,
+    on: second.hostname,
+    title: t('register {host} by host name', {host: first.hostname}),
+    operation: {
+      kind: 'exec',
+      argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
+      unless: {
+        argv: peerNames,
+        expect: {kind: 'stdout-matches', pattern: `\\s${escaped(first.hostname)}\\s`},
+      },
+    },
+    before: [check('gluster-peers-connected', {count})],
+  });
+}
+
+function inPool({hostname, ip_address}: ControllerConfig): string {
+  return `\\s(${escaped(hostname)}|${escaped(ip_address)})\\s`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll('.', '\\.');
+}

@@ -1,0 +1,77 @@
+// Installs the write check: a service that writes to the mount every few seconds and records its last success.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {allCan} from '../platform.ts';
+import {render} from '../render.ts';
+import {check, step} from '../step.ts';
+
+export const writeCheckUnit = 'hpcha-gluster-write-check.service';
+const writeCheckScript = '/usr/local/lib/hpcha/gluster-write-check';
+const mark = 'hpcha-gluster-write-check';
+
+/** Its age is read by the Gluster probe and by keepalived's check, which never touch the mount themselves. */
+const writeCheckMark = '/run/hpcha/checks/gluster-write';
+
+/**
+ * A look may not write, and whoever touches a hung mount hangs with it: so one process of its own does, and
+ * everybody else reads the age of its last success.
+ */
+export function writeCheckSteps(
+  stage: string,
+  on: HostName,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+): readonly Step[] {
+  const data = {
+    mount: config.storage.gluster.mount_point,
+    mark: writeCheckMark,
+    script: writeCheckScript,
+    seconds: 10,
+    volume: config.storage.gluster.volume_name,
+    wrongPort: !allCan(snapshot, [on], 'brickPortRecord'),
+  };
+  const owned = {owner: 'root', group: 'root', marks: [mark]};
+  return [
+    step({
+      stage,
+      on,
+      title: t('install the write-check script'),
+      operation: {
+        kind: 'file',
+        path: writeCheckScript,
+        content: render('glusterfs/write-check.sh', data),
+        mode: '0755',
+        ...owned,
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t('install the write-check unit'),
+      operation: {
+        kind: 'file',
+        path: `/etc/systemd/system/${writeCheckUnit}`,
+        content: render('glusterfs/write-check.service', data),
+        mode: '0644',
+        ...owned,
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t('start the write check'),
+      operation: {kind: 'unit', unit: writeCheckUnit, state: 'started', enabled: true, clears: [mark]},
+      after: [check('file-fresh', {path: writeCheckMark, seconds: 60})],
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart the write check if it changed'),
+      operation: {kind: 'restart', unit: writeCheckUnit, mark, how: 'restart'},
+    }),
+  ];
+}

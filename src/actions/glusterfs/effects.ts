@@ -1,0 +1,48 @@
+// Predicts what losing one controller would do to the volume.
+
+import {volumeWithout} from '../../cluster/glusterfs.ts';
+import {brickControllers} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Make} from '../action.ts';
+import type {Volume} from './volume.ts';
+
+export function volumeEffects(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  host: HostName,
+  make: Make,
+): readonly Finding[] {
+  const reading = snapshot.shared.glusterVolume;
+  const holds = brickControllers(config).some(({hostname}) => hostname === host);
+  const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
+  if (holds && reading.kind === 'lost') return [unknown];
+  const volume = seenValue(reading)?.volume;
+  if (volume == null || !holds) return [];
+  const after = volumeWithout(volume.bricks, volume, host);
+  if (after === undefined) return [unknown];
+  const {spare, ...set} = after;
+  return [
+    ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : []),
+    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
+    ...(spare === 0 ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
+  ];
+}
+
+/** A count that nobody told is not 0: a long backlog is what takes too long to count. */
+function healEffects(volume: Volume, unknown: readonly Finding[], make: Make): readonly Finding[] {
+  const pending = volume.bricks.reduce((sum, brick) => sum + (brick.healPending ?? 0) + (brick.splitBrain ?? 0), 0);
+  if (pending > 0) return [make('glusterfs', 'PartHealing', 'critical', {count: pending})];
+  return volume.bricks.some(({healPending}) => healPending === null) ? unknown : [];
+}
+
+/** Its brick serves nobody any more: nothing goes away with it, and what the others keep for it cannot be healed before it is repaired. */
+function hasEnded({bricks}: Volume, snapshot: Snapshot, host: HostName): boolean {
+  const brick = bricks.find((each) => each.host === host);
+  if (brick === undefined || (brick.online && brick.untold !== true)) return false;
+  const facts = seenValue(readingOf(snapshot, 'glusterfs', host));
+  return facts === undefined ? brick.untold !== true : !facts.brickProcesses.includes(brick.path);
+}

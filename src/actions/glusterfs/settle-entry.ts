@@ -1,0 +1,65 @@
+// The plan of `settle-gluster-entry`: resolves one split-brain entry in favor of the brick that the operator names
+// (docs/services.md#gluster-quorum).
+
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {step} from '../step.ts';
+import {repairCommand} from './repair-program.ts';
+import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
+import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+
+/** Gluster counts a GFID mismatch as an entry to heal, or not at all, but not as a split brain. */
+function isUndisputed(context: ActionContext<object>, {bricks}: Volume): boolean {
+  const isHealed = bricks.every(({splitBrain, healPending}) => splitBrain === 0 && healPending === 0);
+  return isHealed && hostsWithUnreadableEntries(context).length === 0;
+}
+
+/** One entry, for the copy on one controller. `path` as the mount shows it, beginning at the volume's root. */
+export type SettleInput = {readonly path: string; readonly keep: HostName};
+
+/** Never by time or size; a person names the copy that lives, the others are kept and then overwritten. */
+export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult {
+  const {input, config} = context;
+  const seen = seenVolume(context);
+  if ('code' in seen) return refused(seen);
+  const {volume, askedOf} = seen;
+  const brick = volume.bricks.find(({host}) => host === input.keep);
+  const findings = [
+    ...(brick === undefined
+      ? [blocker('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
+      : []),
+    ...volume.bricks.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
+    ...(isUndisputed(context, volume) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
+  ];
+  if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: tableOf(volume)};
+  const source = brickName(brick);
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'settle-gluster-entry',
+      title: t('keep the version of {path} on {host}', {path: input.path, host: input.keep}),
+      danger: 'destructive',
+      target: config.cluster.name,
+      stages: [{id: 'settle', title: t('resolve the split-brain entry'), mode: 'parallel'}],
+      steps: [
+        step({
+          stage: 'settle',
+          on: askedOf,
+          title: t('heal {path} from {source}', {source, path: input.path}),
+          operation: {kind: 'verify', act: {via: 'exec', argv: repairCommand('settle', config, input.path, source)}},
+          // The other versions are copied first, and may be large.
+          timeoutMs: healTimeoutMs,
+        }),
+      ],
+      mayLose: t('The other versions of {path} are replaced. They are kept in {kept}.', {
+        path: input.path,
+        kept: keptPath(context),
+      }),
+      notes: [],
+      evidence: tableOf(volume),
+      decidedBy: {source, path: input.path},
+    },
+  };
+}

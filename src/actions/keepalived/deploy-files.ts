@@ -1,0 +1,81 @@
+// Steps that write keepalived's files on one controller: the configuration, the scripts, and the witness that peers
+// query.
+
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {Content} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {surveyOf} from '../platform.ts';
+import {render} from '../render.ts';
+import {step} from '../step.ts';
+import {inService} from '../web/paths.ts';
+import {checksOf, instanceData, scriptsOn} from './settings.ts';
+
+/** Where controllers ask each other whether they could serve; not a port of any service that runs here. */
+export const witnessPort = 7979;
+
+/** Renewed by the write check that phase 1 runs on every controller with the mount. */
+const writeMark = '/run/hpcha/checks/gluster-write';
+
+export const witnessSocket = 'hpcha-witness.socket';
+
+export function keepalivedFiles(
+  stage: string,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  controller: ControllerConfig,
+  device: string,
+): readonly Step[] {
+  const on = controller.hostname;
+  const file = (path: string, mode: string, content: Content, marks: readonly string[] = []): Step =>
+    step({
+      stage,
+      on,
+      title: t('write {path}', {path}),
+      operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
+    });
+  const checks = checksOf(controller);
+  const scripts = scriptsOn(snapshot, on);
+  const mountPoint = config.storage.gluster.mount_point;
+  const witness = {address: controller.ip_address, port: witnessPort, scripts, checks};
+  const system = '/etc/systemd/system';
+  return [
+    ...keptAddress(snapshot, on, device).map(({path, keep}) =>
+      file(path, '0644', render('keepalived/network.conf', {keep})),
+    ),
+    file('/etc/tmpfiles.d/hpcha-vrrp.conf', '0644', render('keepalived/tmpfiles.conf', {})),
+    file(`${scripts}/vrrp-notify`, '0755', render('keepalived/vrrp-notify.sh', {})),
+    file(
+      `${scripts}/vrrp-check`,
+      '0755',
+      render('keepalived/vrrp-check.sh', {mountPoint, writeMark, port: witnessPort, webMark: inService}),
+    ),
+    file(`${scripts}/witness`, '0755', render('keepalived/witness.sh', witness)),
+    file(`${system}/hpcha-witness@.service`, '0644', render('keepalived/witness.service', witness)),
+    file(`${system}/${witnessSocket}`, '0644', render('keepalived/witness.socket', witness), ['hpcha-witness']),
+    file(`${system}/keepalived.service.d/hpcha.conf`, '0644', render('keepalived/unit.conf', {})),
+    file(
+      '/etc/keepalived/keepalived.conf',
+      '0644',
+      render('keepalived/keepalived.conf', instanceData(snapshot, config, controller, device)),
+      ['keepalived'],
+    ),
+  ];
+}
+
+/**
+ * systemd-networkd takes away addresses that it did not set, also when a package upgrade restarts it: the address would leave a healthy
+ * owner. It reads the drop-in at that very restart, so nothing has to be reloaded now (systemd.network(5), KeepConfiguration=).
+ */
+function keptAddress(
+  snapshot: Snapshot,
+  on: HostName,
+  device: string,
+): readonly {readonly path: string; readonly keep: 'static' | 'yes'}[] {
+  const link = surveyOf(snapshot, on)?.interfaces.find(({name}) => name === device);
+  const name = link?.networkFile?.split('/').at(-1);
+  if (name === undefined) return [];
+  return [{path: `/etc/systemd/network/${name}.d/hpcha.conf`, keep: link?.leased === true ? 'yes' : 'static'}];
+}

@@ -1,0 +1,128 @@
+// Steps that move the VIP to one controller by setting maintenance flags. They measure the downtime, verify the new
+// owner, and clear the flags even after a failure.
+
+import {programText} from '../../assets.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {check, step} from '../step.ts';
+import {predictedWinner, type VipCandidate, type VipView} from './candidates.ts';
+import {clearFlag, setFlag} from './maintenance-flag.ts';
+
+export const moveStages: readonly Stage[] = [
+  {id: 'vip-watch', title: t('monitor the VIP from the other controllers'), mode: 'parallel'},
+  {id: 'vip-hold', title: t('exclude higher-priority controllers from the election'), mode: 'parallel'},
+  {id: 'vip-move', title: t('move the VIP'), mode: 'parallel'},
+  {id: 'vip-clear', title: t('clear the maintenance flags'), mode: 'parallel', when: 'always'},
+  {id: 'vip-prove', title: t('verify the VIP from every controller'), mode: 'parallel'},
+  {id: 'vip-measure', title: t('measure the downtime'), mode: 'parallel', when: 'always'},
+  {id: 'vip-rescue', title: t('ensure that a controller holds the VIP'), mode: 'rolling', when: 'after-failure'},
+];
+
+export type Move = {
+  readonly view: VipView;
+  readonly from: VipCandidate;
+  readonly to: VipCandidate;
+  readonly config: ClusterConfig;
+  /** Maintenance sets the owner's flag itself and keeps it. */
+  readonly keepFlagOnOwner?: boolean;
+  /** For the owner's flag, where it stays. */
+  readonly seconds?: number;
+  readonly reason?: string;
+};
+
+/** Others that must be held back, because the election would choose them before the target. */
+export function heldBack({view, to}: Pick<Move, 'view' | 'to'>): readonly HostName[] {
+  const held: HostName[] = [];
+  let rest = view.candidates.filter(({host}) => host !== to.host);
+  for (;;) {
+    const winner = predictedWinner([...rest, to]);
+    if (winner === undefined || winner.host === to.host) return held;
+    held.push(winner.host);
+    rest = rest.filter(({host}) => host !== winner.host);
+  }
+}
+
+/** Deadline of a takeover: three adverts and two seconds, with room for a login on a busy machine. */
+function deadlineMs({network}: ClusterConfig): number {
+  return Math.round(3 * network.advert_interval * 1000) + 2000 + 8000;
+}
+
+export function moveSteps(move: Move): readonly Step[] {
+  const {view, from, to, config} = move;
+  const held = heldBack(move);
+  const vipArgs = {vip: view.vip, hosts: view.candidates.filter(({facts}) => facts !== null).map(({host}) => host)};
+  const owned = check('vip-owned-by', {...vipArgs, owner: to.host});
+  const reason = t('the VIP is moving to {host}', {host: to.host});
+  const watchers = view.candidates.filter(({host, facts}) => facts !== null && host !== from.host && host !== to.host);
+  return [
+    ...watchers.map(({host}) => watchStep(host, view.vip)),
+    ...held.map((on) => setFlag({stage: 'vip-hold', on, reason, seconds: 300})),
+    setFlag({
+      stage: 'vip-move',
+      on: from.host,
+      reason: move.reason ?? reason,
+      seconds: move.seconds ?? 300,
+      title: t('release the VIP'),
+      before: [
+        check('vip-owned-by', {...vipArgs, owner: from.host}),
+        {...check('vrrp-state', {state: 'BACKUP'}), on: to.host},
+      ],
+      after: [owned],
+      timeoutMs: deadlineMs(config),
+    }),
+    ...[...(move.keepFlagOnOwner === true ? [] : [from.host]), ...held].map((on) => clearFlag('vip-clear', on)),
+    ...vipArgs.hosts.map((on) => proveStep(on, to.host, view.vip, vipArgs.hosts)),
+    ...watchers.map(({host}) => measureStep(host)),
+    ...vipArgs.hosts.map((on) =>
+      step({
+        stage: 'vip-rescue',
+        on,
+        title: t('start keepalived if it is stopped'),
+        operation: {kind: 'unit', unit: 'keepalived.service', state: 'started'},
+        after: [check('vip-owned-once', vipArgs)],
+        timeoutMs: 30_000,
+      }),
+    ),
+  ];
+}
+
+/** A transient unit that ends by itself, whatever becomes of this run. */
+function watchStep(on: HostName, vip: string): Step {
+  const script = programText('keepalived/watch-address.sh');
+  return step({
+    stage: 'vip-watch',
+    on,
+    title: t('ping the VIP 50 times a second'),
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-watch', vip]}},
+    after: [check('vip-answers', {vip})],
+  });
+}
+
+/** The longest silence between two answers. A watch that saw nothing says so: no measurement is not a gap of 0. */
+function measureStep(on: HostName): Step {
+  const script = programText('keepalived/longest-gap.sh');
+  return step({
+    stage: 'vip-measure',
+    on,
+    title: t('report the measured downtime'),
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', script, 'hpcha-vip-measure']}},
+  });
+}
+
+/** Three samples of ownership everywhere, and the address answered by the new owner's own MAC from here. */
+function proveStep(on: HostName, owner: HostName, vip: string, hosts: readonly HostName[]): Step {
+  return step({
+    stage: 'vip-prove',
+    on,
+    title: t('verify three times that only {host} holds the VIP', {host: owner}),
+    operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+    after: [
+      check('vip-stays', {vip, hosts, owner, samples: 3}),
+      check('vip-answers', {vip}),
+      ...(on === owner ? [] : [check('vip-neighbour', {vip, owner})]),
+    ],
+    timeoutMs: 30_000,
+  });
+}

@@ -1,0 +1,47 @@
+// What `backup` and `restore` share: the step that takes a backup, and the controllers on which it may run.
+
+import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {check, never, step} from '../step.ts';
+import {backupIndex, backupProgram} from './backup-files.ts';
+
+/** Milliseconds: a large accounting database on slow disks. */
+export const copyTimeoutMs = 4 * 3_600_000;
+
+/** Controllers whose database is up to date, in column order: what another one has may be old. */
+export function upToDate(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+  return galeraEvidence(snapshot, config).flatMap((each) =>
+    each.kind === 'seen' && isSynced(each.facts) ? [each.host] : [],
+  );
+}
+
+/** `spared`: a copy that stays, though it may be the oldest of those that are kept. */
+export function takeStep(stage: string, on: HostName, title: Text, spared?: string): Step {
+  return step({
+    stage,
+    on,
+    title,
+    operation: {
+      kind: 'exec',
+      argv: [backupProgram, 'take', ...(spared === undefined ? [] : [spared])],
+      unless: never,
+      tells: true,
+    },
+    before: [check('galera-synced')],
+    after: [check('file-fresh', {path: backupIndex, seconds: 120})],
+    timeoutMs: copyTimeoutMs,
+  });
+}
+
+export function about<Code extends FindingCode>(
+  code: Code,
+  level: Finding['level'],
+  params: FindingParams<Code>,
+): Finding {
+  return asFinding({code, level, where: 'cluster', service: 'mariadb', params});
+}

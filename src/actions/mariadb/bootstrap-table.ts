@@ -1,0 +1,55 @@
+// The evidence table of a Galera recovery. It has one row per database node, so that the operator can check the choice.
+
+import {
+  type BootstrapCase,
+  claimsLastOut,
+  historyOf,
+  isUp,
+  type SeenNode,
+  shortUuid,
+} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {Text} from '../../core/message.ts';
+import type {EvidenceTable} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+
+/** node, what runs, history, seqno, last-out flag, recovered position, and how it was reached. */
+export function evidenceTable(given: BootstrapCase, chosen?: HostName): EvidenceTable {
+  return {
+    head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe flag'), t('recovered'), t('probe')],
+    rows: given.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, given)]),
+  };
+}
+
+function cells(host: HostName, given: BootstrapCase): readonly Text[] {
+  const node = given.seen.find((each) => each.host === host);
+  if (node !== undefined) return seenCells(node, given);
+  const unseen = given.unseen.find((each) => each.host === host);
+  if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('read')];
+  const {why, answersTo} = unseen;
+  const reach =
+    answersTo.length === 0
+      ? t('NOT READ: {why}', {why})
+      : t('NOT READ: {why}; its MariaDB responds to {hosts}', {why, hosts: answersTo.join(', ')});
+  return ['?', '?', '?', '?', '?', reach];
+}
+
+function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly Text[] {
+  const {facts} = node;
+  const {grastate} = facts;
+  const readable = grastate === null || grastate === 'malformed' ? undefined : grastate;
+  const recovered = recovery[node.host]?.recovered;
+  const status = facts.status?.['wsrep_cluster_status'];
+  return [
+    isUp(facts) ? (status ?? t('no SQL')) : facts.unit.active,
+    grastate === 'malformed' ? t('unreadable') : shortUuid(historyOf(facts)),
+    status === undefined ? String(readable?.seqno ?? '-') : (facts.status?.['wsrep_last_committed'] ?? '?'),
+    readable === undefined ? '-' : claimsLastOut(node) ? t('yes') : t('no'),
+    recovered == null
+      ? '-'
+      : recovered.kind === 'error'
+        ? t('failed: {why}', {why: recovered.why})
+        : `${shortUuid(recovered.uuid)}:${recovered.seqno}`,
+    t('read'),
+  ];
+}

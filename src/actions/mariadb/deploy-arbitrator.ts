@@ -1,0 +1,81 @@
+// Installs the Galera arbitrator (garbd), which votes but holds no data. It runs on a controller without a database
+// when the number of database nodes is even.
+
+import {galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {distributionOn} from '../platform.ts';
+import {render} from '../render.ts';
+import {check, checkOn, packageStep, step} from '../step.ts';
+import {evsOptions} from './evs-options.ts';
+
+const mark = 'garb';
+
+export function arbitratorSteps(
+  stage: string,
+  first: HostName,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+): readonly Step[] {
+  const controller = arbitratorOf(config);
+  const distribution = controller === undefined ? undefined : distributionOn(snapshot, controller.hostname);
+  if (controller === undefined || distribution === undefined) return [];
+  const on = controller.hostname;
+  const unit = distribution.units.arbitrator;
+  const nodes = controllersOf(config, 'mariadb').map(({ip_address}) => `${ip_address}:4567`);
+  const content = render('mariadb/garb', {
+    nodes: nodes.join(' '),
+    cluster: galeraName(config),
+    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions(config).join('; ')}`,
+  });
+  const settled = [check('unit-active', {unit}), checkOn(first, 'galera-size', {size: galeraSize(config)})];
+  return [
+    packageStep(stage, on, distribution.packages.arbitrator),
+    step({
+      stage,
+      on,
+      title: t('write the arbitrator settings'),
+      operation: {
+        kind: 'file',
+        path: '/etc/default/garb',
+        content,
+        mode: '0644',
+        owner: 'root',
+        group: 'root',
+        marks: [mark],
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t("make the arbitrator's identity persistent"),
+      operation: {
+        kind: 'file',
+        path: `/etc/systemd/system/${unit}.d/hpcha.conf`,
+        content: render('mariadb/garb-unit.conf', {}),
+        ...{mode: '0644', owner: 'root', group: 'root', marks: [mark]},
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t('start the arbitrator'),
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+      before: [checkOn(first, 'galera-synced')],
+      after: settled,
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart the arbitrator if its settings changed'),
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+      before: [checkOn(first, 'galera-synced')],
+      after: settled,
+    }),
+  ];
+}

@@ -1,0 +1,72 @@
+// Installs the backup script and the timer that runs it every night.
+
+import {hasSlurmLease} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {render} from '../render.ts';
+import {leaseCommand} from '../slurm/lease/command.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {step} from '../step.ts';
+import {backupIndex, backupProgram, backupProof, backupService, backupTimer} from './backup-files.ts';
+
+/** A plain script and a timer of the controller's own: the nightly copy needs neither a console nor this program. */
+export function backupProgramSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const {path, keep, at} = config.backup;
+  const data = {
+    // Where the path is one mount for all, none may take another's copies for its own.
+    path: `${path}/${on}`,
+    keep,
+    index: backupIndex,
+    proof: backupProof,
+    script: backupProgram,
+    at: at === false ? '02:30' : at,
+    settings: settingsOf(config),
+    state: relative(slurmPaths(config).state),
+    exportState: hasSlurmLease(config) ? leaseCommand('export').join(' ') : '',
+  };
+  const file = (location: string, template: string, mode: string) => ({
+    path: location,
+    content: render(`backup/${template}`, data),
+    mode,
+    owner: 'root',
+    group: 'root',
+    marks: [],
+  });
+  const files = [
+    file(backupProgram, 'backup.sh', '0755'),
+    file(`/etc/systemd/system/${backupService}`, 'backup.service', '0644'),
+    file(`/etc/systemd/system/${backupTimer}`, 'backup.timer', '0644'),
+  ];
+  const nightly =
+    at === false ? ({state: 'stopped', enabled: false} as const) : ({state: 'started', enabled: true} as const);
+  return [
+    step({stage, on, title: t('install the backup script and timer'), operation: {kind: 'files', files}}),
+    step({
+      stage,
+      on,
+      title: at === false ? t('disable nightly backups') : t('enable nightly backups'),
+      operation: {kind: 'unit', unit: backupTimer, ...nightly},
+    }),
+  ];
+}
+
+/** What `setup` cannot make again as it was: keys and passwords that were made once, and what was changed by hand. */
+function settingsOf(config: ClusterConfig): readonly string[] {
+  const folders = [
+    '/etc/hpcha',
+    '/etc/munge',
+    slurmPaths(config).etc,
+    '/etc/mysql',
+    '/etc/redis',
+    '/etc/keepalived',
+    '/etc/nginx',
+  ];
+  return folders.map(relative);
+}
+
+/** As tar wants them, which then packs no leading slash. */
+function relative(path: string): string {
+  return path.slice(1);
+}

@@ -1,0 +1,52 @@
+// Steps that stop servers which run without a Primary component, so that the next decision can rely on their disks.
+
+import {programText} from '../../assets.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {check, step} from '../step.ts';
+import {noteViewStep} from './component-steps.ts';
+import {mariadbUnit} from './server.ts';
+import {serverStopTimeoutMs} from './timeouts.ts';
+
+export const idleStage: Stage = {id: 'galera-idle', title: t('stop the non-Primary nodes'), mode: 'parallel'};
+
+/** Servers that answer SQL without a Primary: a clean stop writes their positions down. */
+export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
+  return hosts.map((on) =>
+    step({
+      stage: idleStage.id,
+      on,
+      title: t('stop mariadb'),
+      operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
+      after: [check('galera-at-rest')],
+      timeoutMs: serverStopTimeoutMs,
+    }),
+  );
+}
+
+const endScript = programText('mariadb/end.sh');
+
+/**
+ * A server that waits for its last component does not hear SIGTERM, and its unit never sends SIGKILL (seen with MariaDB 10.11.19: a
+ * stop hangs as long as the wait). Killing it costs nothing: it opens its data only when it has found a component.
+ */
+export function endWaitingSteps(hosts: readonly HostName[], viewTried?: string): readonly Step[] {
+  return hosts.flatMap((on) => [
+    ...(viewTried === undefined ? [] : [noteViewStep(idleStage.id, on, viewTried)]),
+    step({
+      stage: idleStage.id,
+      on,
+      title: t('kill mariadb, which is stuck starting'),
+      operation: {
+        kind: 'exec',
+        argv: ['sh', '-c', endScript, 'hpcha-galera-end'],
+        unless: {
+          argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
+          expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},
+        },
+      },
+      after: [check('galera-at-rest')],
+    }),
+  ]);
+}

@@ -1,0 +1,86 @@
+// Chooses between Redis and Valkey, and installs it. Valkey runs under the units, account and paths of Redis
+// (docs/decisions/0029).
+
+import {programText} from '../../assets.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
+import type {SurveyFacts} from '../../core/facts/host.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {distributionOn, surveyOf} from '../platform.ts';
+import {render} from '../render.ts';
+import {packageStep, step, succeeds, writeStep} from '../step.ts';
+import {firstInstance, sentinelFile, sentinelUnit} from './instances.ts';
+
+type RedisProgram = NonNullable<ClusterConfig['redis']['program']>;
+
+function among(packages: SurveyFacts['offered']): RedisProgram | undefined {
+  return (['redis', 'valkey'] as const).find((name) => packages?.[`${name}-server`] !== undefined);
+}
+
+/** One for all: Valkey cannot read what Redis 7.4 and later write, neither from a file nor as a replica. */
+function redisProgram(snapshot: Snapshot, config: ClusterConfig): RedisProgram {
+  const surveys = controllersOf(config, 'redis').flatMap(({hostname}) => surveyOf(snapshot, hostname) ?? []);
+  const found = [...surveys.map(({packages}) => among(packages)), ...surveys.map(({offered}) => among(offered))];
+  return config.redis.program ?? found.find(Boolean) ?? 'redis';
+}
+
+export function programRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const wanted = redisProgram(snapshot, config);
+  return controllersOf(config, 'redis').flatMap(({hostname}): readonly Finding[] => {
+    const survey = surveyOf(snapshot, hostname);
+    const found =
+      among(survey?.packages) ?? (survey?.offered?.[`${wanted}-server`] ? wanted : among(survey?.offered)) ?? wanted;
+    return found === wanted
+      ? []
+      : [{code: 'RedisOtherProgram', level: 'critical', where: hostname, service: 'redis', params: {found, wanted}}];
+  });
+}
+
+/** The packages and, for Valkey, what those of Redis would have brought. */
+export function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const program = redisProgram(snapshot, config);
+  const install = packageStep(stage, on, distributionOn(snapshot, on)?.packages[program] ?? []);
+  if (program === 'redis') return [install];
+  const unit = (name: string, data: object): Step =>
+    writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, render('redis/valkey.service', data));
+  return [
+    install,
+    step({
+      stage,
+      on,
+      title: t('create the account {account}', {account: 'redis'}),
+      operation: {
+        kind: 'user',
+        name: 'redis',
+        group: 'redis',
+        home: firstInstance.dataDir,
+        shell: '/usr/sbin/nologin',
+        system: true,
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t('create the directory {path}', {path: '/etc/redis'}),
+      operation: {kind: 'directory', path: '/etc/redis', mode: '0770', owner: 'redis', group: 'redis'},
+    }),
+    unit(firstInstance.unit, {role: 'server', file: firstInstance.file, runtime: 'redis'}),
+    unit('redis-server@.service', {role: 'server', file: '/etc/redis/redis-%i.conf', runtime: 'redis-%i'}),
+    unit(sentinelUnit, {role: 'sentinel', file: sentinelFile, runtime: 'sentinel'}),
+    step({
+      stage,
+      on,
+      title: t('link the Redis commands to Valkey'),
+      operation: {
+        kind: 'exec',
+        argv: script('hpcha-valkey', programText('redis/link-valkey.sh')),
+        unless: succeeds(['ls', '-L', '/usr/bin/redis-server', '/usr/bin/redis-sentinel', '/usr/bin/redis-cli']),
+      },
+    }),
+  ];
+}

@@ -1,0 +1,40 @@
+// Ports, units and paths of the Redis instances and the sentinel on a controller.
+
+/** One redis-server on a controller. The unit's base name is also its restart mark. */
+export type Instance = {
+  readonly port: number;
+  readonly unit: string;
+  readonly mark: string;
+  readonly file: string;
+  readonly dataDir: string;
+  readonly pidFile: string;
+  readonly logFile: string;
+  /** Replaces the unit's command; '' where the unit names this file already (the package's template). */
+  readonly command: string;
+};
+
+export const firstInstance: Instance = {
+  port: 6379,
+  unit: 'redis-server.service',
+  mark: 'redis-server',
+  file: '/etc/redis/redis-6379.conf',
+  dataDir: '/var/lib/redis',
+  pidFile: '/run/redis/redis-server.pid',
+  logFile: '/var/log/redis/redis-server.log',
+  command: '/usr/bin/redis-server /etc/redis/redis-6379.conf --supervised systemd --daemonize no',
+};
+
+export const secondInstance: Instance = {
+  port: 6380,
+  unit: 'redis-server@6380.service',
+  mark: 'redis-server@6380',
+  file: '/etc/redis/redis-6380.conf',
+  dataDir: '/var/lib/redis/6380',
+  pidFile: '/run/redis-6380/redis-server.pid',
+  logFile: '/var/log/redis/redis-server-6380.log',
+  command: '',
+};
+
+export const sentinelUnit = 'redis-sentinel.service';
+export const sentinelMark = 'redis-sentinel';
+export const sentinelFile = '/etc/redis/sentinel-26379.conf';

@@ -1,0 +1,156 @@
+// Steps of a lossless switchover in Sentinel mode: pause writes, wait until the replica has caught up, then let the
+// sentinels promote it.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import {t} from '../../text/phrases.ts';
+import {check, checkOn, step} from '../step.ts';
+import {infoOf, type RedisNode} from './masters.ts';
+import {replicaPriority} from './settings.ts';
+
+export const sentinelSwitchStages: readonly Stage[] = [
+  {id: 'redis-prefer', title: t('make the sentinels prefer the target'), mode: 'parallel'},
+  {id: 'redis-pause', title: t('pause writes until the target has caught up'), mode: 'parallel'},
+  {id: 'redis-move', title: t('promote the target through the sentinels'), mode: 'parallel'},
+  {id: 'redis-follow', title: t('make the old master a replica'), mode: 'parallel'},
+  {id: 'redis-unpause', title: t('resume writes'), mode: 'parallel', when: 'always'},
+  {id: 'redis-level', title: t('reset the priority of the target'), mode: 'parallel', when: 'always'},
+  {id: 'redis-prove', title: t('verify that all sentinels and replicas agree'), mode: 'parallel'},
+];
+
+/** Longer than the whole switch; ended by the steps themselves, and by itself if they cannot. */
+const pauseMs = 30_000;
+
+const preferred = '1';
+
+/**
+ * SENTINEL FAILOVER alone is like a crash: what the replica has not received is lost, and the old master would take writes for
+ * eight seconds more (Redis sentinel.c, the wait before a stray master is turned). So writes wait on the old master
+ * until it is a replica itself; then they are answered with READONLY, which clients take to the new one.
+ */
+export function sentinelSwitchSteps(
+  from: RedisNode,
+  to: RedisNode,
+  others: readonly RedisNode[],
+  config: ClusterConfig,
+): readonly Step[] {
+  const name = config.redis.sentinel.master_name;
+  // Who is stopped, as in maintenance, is set right by the sentinels when it comes back: nobody waits for it here.
+  const sentinels = [from, to, ...others].filter(({facts}) => facts?.sentinel?.master != null);
+  const replicas = [from, ...others].filter((node) => infoOf(node) !== null).length;
+  return [
+    // Sentinels read it with their INFO, every ten seconds.
+    priorityStep({
+      stage: 'redis-prefer',
+      on: to.host,
+      title: t('set replica-priority to prefer this replica'),
+      value: preferred,
+      after: sentinels.map(({host}) =>
+        checkOn(host, 'sentinel-sees-priority', {name, address: to.address, priority: Number(preferred)}),
+      ),
+    }),
+    step({
+      stage: 'redis-pause',
+      on: from.host,
+      title: t('pause writes'),
+      operation: {
+        kind: 'redis',
+        port: 6379,
+        look: {command: ['INFO', 'replication'], matches: '^role:slave'},
+        commands: [['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']],
+      },
+      before: [check('redis-role', {role: 'master'}), checkOn(to.host, 'redis-role', {role: 'slave'})],
+      after: [check('redis-replica-level', {replica: to.address})],
+      timeoutMs: 10_000,
+    }),
+    step({
+      stage: 'redis-move',
+      on: to.host,
+      title: t('run SENTINEL FAILOVER'),
+      operation: {
+        kind: 'redis',
+        port: 26_379,
+        look: {
+          command: ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
+          matches: `^${to.address.replaceAll('.', '\\.')}$`,
+        },
+        commands: [['SENTINEL', 'FAILOVER', name]],
+      },
+      after: [
+        check('redis-role', {role: 'master'}),
+        ...sentinels.map(({host}) => checkOn(host, 'sentinel-names', {name, address: to.address})),
+      ],
+      timeoutMs: 25_000,
+    }),
+    step({
+      stage: 'redis-follow',
+      on: from.host,
+      title: t('replicate from the new master'),
+      operation: {
+        kind: 'redis',
+        port: 6379,
+        look: {command: ['INFO', 'replication'], matches: `^master_host:${to.address.replaceAll('.', '\\.')}`},
+        commands: [['REPLICAOF', to.address, '6379']],
+      },
+      before: [checkOn(to.host, 'redis-role', {role: 'master'})],
+      after: [check('redis-role', {role: 'slave'})],
+      timeoutMs: 15_000,
+    }),
+    step({
+      stage: 'redis-unpause',
+      on: from.host,
+      title: t('resume writes'),
+      operation: {kind: 'verify', act: {via: 'redis', port: 6379, commands: [['CLIENT', 'UNPAUSE']], tolerates: '^$'}},
+    }),
+    priorityStep({
+      stage: 'redis-level',
+      on: to.host,
+      title: t('reset replica-priority'),
+      value: priorityBefore(to),
+      after: [],
+    }),
+    step({
+      stage: 'redis-prove',
+      on: to.host,
+      title: t('verify all replicas and sentinels'),
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+      after: [
+        check('redis-settled', {port: 6379, replicas}),
+        ...sentinels.map(({host}) => checkOn(host, 'sentinel-agrees', {name, others: sentinels.length - 1})),
+      ],
+      timeoutMs: 60_000,
+    }),
+  ];
+}
+
+type PriorityStep = Pick<Step, 'stage' | 'on' | 'title' | 'after'> & {readonly value: string};
+
+/** Whom the sentinels promote: the lowest first, and 0 never. */
+export function priorityStep({stage, on, title, value, after}: PriorityStep): Step {
+  return step({
+    stage,
+    on,
+    title,
+    operation: {
+      kind: 'redis',
+      port: 6379,
+      look: {command: ['CONFIG', 'GET', 'replica-priority'], matches: `^${value}$`},
+      // The sentinels have the promoted one write its file down, with the preference in it.
+      commands: [
+        ['CONFIG', 'SET', 'replica-priority', value],
+        ['CONFIG', 'REWRITE'],
+      ],
+    },
+    after,
+    timeoutMs: 60_000,
+  });
+}
+
+/** What it was before; a switch that was cut short may have left the preference behind, and then what phase 3 sets. */
+function priorityBefore(to: RedisNode): string {
+  const priority = to.facts?.instances[0]?.info?.['slave_priority'];
+  return priority !== undefined && priority !== preferred ? priority : usualPriority;
+}
+
+/** As phase 3 sets it. */
+export const usualPriority = String(replicaPriority);

@@ -1,0 +1,74 @@
+// Builds the one-step plan that runs a Slurm command on the active controller. Nodes, jobs and reservations use it.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
+import type {Check, Operation} from '../../core/operation.ts';
+import type {Danger, PlanResult} from '../../core/plan.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
+import type {ActionContext} from '../action.ts';
+import {check, never, step} from '../step.ts';
+import {slurmControl} from './control.ts';
+import {slurmPaths} from './paths.ts';
+
+export const slurmWorkNeeds: readonly ProbeId[] = ['reach', 'slurm'];
+
+type Work = {
+  readonly action: string;
+  readonly title: Text;
+  readonly danger: Danger;
+  readonly target: string;
+  readonly operation: Operation;
+  readonly undo?: Operation;
+  readonly after?: readonly Check[];
+  readonly mayLose: Text;
+};
+
+/** An order that slurmctld carries out before it answers, and whose answer is shown. */
+export function reported(argv: Argv, config: ClusterConfig): Pick<Work, 'operation' | 'after'> {
+  return {
+    operation: {kind: 'exec', argv, unless: never, tells: true},
+    after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
+  };
+}
+
+/** Asked of the controller in control; every state is read back, because Slurm's own "done" only says that it was received. */
+export function work({snapshot, config}: ActionContext<object>, wanted: Work): PlanResult {
+  const {inControl} = slurmControl(snapshot, config);
+  if (inControl === undefined) {
+    const finding: Finding = {
+      code: 'SlurmNobodySeenInControl',
+      level: 'critical',
+      where: 'cluster',
+      service: 'slurm',
+      params: {},
+    };
+    return {kind: 'refusal', findings: [finding]};
+  }
+  const {action, title, danger, target, operation, undo, mayLose} = wanted;
+  return {
+    kind: 'plan',
+    plan: {
+      action,
+      title,
+      danger,
+      target,
+      stages: [{id: 'slurm-work', title, mode: 'parallel'}],
+      steps: [
+        step({
+          stage: 'slurm-work',
+          on: inControl,
+          title,
+          operation,
+          ...(undo === undefined ? {} : {undo}),
+          after: wanted.after ?? [],
+          timeoutMs: 30_000,
+        }),
+      ],
+      mayLose,
+      notes: [],
+      decidedBy: {inControl},
+    },
+  };
+}

@@ -1,0 +1,89 @@
+// Writes gres.conf on every node that has GPUs. Without that file, slurmd drops all of the node's GPUs.
+
+import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {surveyOf} from '../platform.ts';
+import {converge, step, writeStep} from '../step.ts';
+import type {Tracking} from './conf.ts';
+import {slurmPaths} from './paths.ts';
+
+function ownFile(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
+  return surveyOf(snapshot, hostname)?.edited?.some(({path}) => path.endsWith('/gres.conf')) === true;
+}
+
+/** Undefined where the node has too few device files: slurmd would end on one that is missing. */
+function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string[] | undefined {
+  const named = node.gpu_devices;
+  if (named !== undefined && !named.startsWith('/')) return [`AutoDetect=${named}`];
+  const devices = [
+    ...(named === undefined ? (surveyOf(snapshot, node.hostname)?.gpuDevices ?? []) : expandHosts(named)),
+  ];
+  const gpus = gpusOf(node);
+  if (devices.length < gpus.reduce((sum, {count}) => sum + count, 0)) return undefined;
+  return gpus.flatMap(({type, count}) =>
+    devices.splice(0, count).map((file) => `Name=gpu${type === undefined ? '' : ` Type=${type}`} File=${file}`),
+  );
+}
+
+/** It stays INVAL, and nobody waits for it. */
+export function lacksGpus(snapshot: Snapshot, node: ComputeNodeConfig): boolean {
+  return hasGpus(node) && !ownFile(snapshot, node) && gresLines(snapshot, node) === undefined;
+}
+
+/** A gres.conf that somebody wrote or changed stays as it is. */
+export function gpuSteps(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  nodes: readonly ComputeNodeConfig[],
+): readonly Step[] {
+  const {etc, bin} = slurmPaths(config);
+  const able = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
+  const on = controllersOf(config, 'slurm')[0]?.hostname;
+  if (able.length === 0 || on === undefined) return [];
+  return [
+    ...able
+      .filter((node) => !ownFile(snapshot, node))
+      .map((node) =>
+        writeStep(
+          'slurm-ground',
+          node.hostname,
+          `${etc}/gres.conf`,
+          [`# Written by hpcha-tui (phase 4).\n${gresLines(snapshot, node)?.join('\n')}\n`],
+          ['slurmd'],
+        ),
+      ),
+    step({
+      stage: 'slurm-nodes-ready',
+      on,
+      title: t('resume nodes drained for missing GPUs'),
+      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
+    }),
+  ];
+}
+
+export function gpuNotes(
+  snapshot: Snapshot,
+  nodes: readonly ComputeNodeConfig[],
+  tracking: Tracking,
+): readonly Finding[] {
+  const about = (
+    code: CodeWith<'nodes'>,
+    level: Finding['level'],
+    is: (node: ComputeNodeConfig) => boolean,
+  ): readonly Finding[] => {
+    const names = nodes.filter((node) => hasGpus(node) && is(node)).map(({hostname}) => hostname);
+    return names.length === 0
+      ? []
+      : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}})];
+  };
+  return [
+    ...about('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),
+    ...about('GpuFileKept', 'info', (node) => ownFile(snapshot, node)),
+    ...about('GpusNotConfined', 'warning', () => tracking !== 'cgroup'),
+  ];
+}

@@ -1,0 +1,94 @@
+// Guards for a cluster with two controllers, which is too small for the lease. A gate delays the start of the primary
+// slurmctld, and a watchdog runs beside each slurmctld, so that only one is active.
+
+import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {allCan} from '../platform.ts';
+import {render} from '../render.ts';
+import {step, succeeds} from '../step.ts';
+import {slurmPaths} from './paths.ts';
+
+const scripts = '/usr/local/lib/hpcha';
+const watchUnit = 'hpcha-slurmctld-watch.service';
+export const retryUnit = 'hpcha-slurmctld-retry.service';
+
+/** Without standbys nobody takes over, and neither is needed. */
+export function isGuarded(config: ClusterConfig): boolean {
+  return controllersOf(config, 'slurm').length > 1 && !hasSlurmLease(config);
+}
+
+/**
+ * The command that lets slurmctld start there; empty where none is needed. Only the first of SlurmctldHost takes control by being
+ * started (docs/services.md#slurm-takeover). A standby that is taking over is deaf for some seconds: a first one that starts then asks it in
+ * vain to hand over and takes control beside it (seen in the lab, 22.05.8: docs/decisions/0023).
+ */
+export function gateCommand(on: HostName, config: ClusterConfig): readonly (string | number)[] {
+  const [first, ...others] = controllersOf(config, 'slurm');
+  if (first?.hostname !== on || others.length === 0) return [];
+  const named = others.map(({ip_address}, index) => `${index + 1}:${ip_address}`);
+  const {state} = slurmPaths(config);
+  return ['/bin/sh', `${scripts}/slurmctld-gate`, state, config.slurm.controller_timeout, ...named];
+}
+
+/** Before the drop-in that calls for them. */
+export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  if (!isGuarded(config)) return [];
+  const controllers = controllersOf(config, 'slurm');
+  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
+  const askedAlone = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
+  const index = controllers.findIndex(({hostname}) => hostname === on);
+  const {state} = slurmPaths(config);
+  const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
+    step({
+      stage,
+      on,
+      title: t('write {path}', {path}),
+      operation: {
+        ...{kind: 'file', path, content: render(template, data), mode},
+        ...{owner: 'root', group: 'root', marks},
+      },
+    });
+  // The gate is read anew at each start; the watch is restarted together with slurmctld.
+  return [
+    ...askedAlone.map(({hostname: name, ip_address: address}) =>
+      write(pingConfPath(address), 'slurm/ping.conf', '0644', [], {
+        name,
+        address,
+        clusterName: slurmClusterName(config),
+      }),
+    ),
+    ...(gateCommand(on, config).length === 0
+      ? []
+      : [write(`${scripts}/slurmctld-gate`, 'slurm/slurmctld-gate', '0755', [], {scontrol, conf: pingConfPath('$1')})]),
+    write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {
+      scontrol,
+      conf: pingConfPath(controllers[index]?.ip_address ?? ''),
+      timeout: config.slurm.controller_timeout,
+      others: controllers.toSpliced(index, 1).map(({ip_address}) => ip_address),
+    }),
+    write(`/etc/systemd/system/${watchUnit}`, 'slurm/slurmctld-watch.service', '0644', ['slurmctld'], {state, index}),
+  ];
+}
+
+/** After the move to the lease. They stopped together with the slurmctld that they guarded. */
+export function removeGuardsStep(stage: string, on: HostName): Step {
+  const files = [
+    ...[watchUnit, retryUnit].map((unit) => `/etc/systemd/system/${unit}`),
+    ...['slurmctld-gate', 'slurmctld-watch'].map((name) => `${scripts}/${name}`),
+  ];
+  return step({
+    stage,
+    on,
+    title: t('delete the scripts that guarded the backup controllers'),
+    operation: {
+      kind: 'exec',
+      argv: ['sh', '-c', 'rm -f "$@" && systemctl daemon-reload', 'hpcha-guards', ...files],
+      unless: succeeds(['sh', '-c', '[ -z "$(ls -d "$@" 2>/dev/null)" ]', 'hpcha-guards', ...files]),
+    },
+  });
+}

@@ -1,0 +1,78 @@
+// The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
+// keys.
+
+import {controllersOf, slurmClusterName} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import {isUnusableInSlurm} from '../../core/quoting.ts';
+import {seenValue} from '../../core/reading.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {surveyOf} from '../platform.ts';
+import {accountRefusals} from './deploy-accounts.ts';
+import {mungeSituation} from './deploy-munge.ts';
+import {siteRefusals} from './deploy-site.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
+
+/** Every reason on every controller; empty when there is none. */
+export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const munge = mungeSituation(snapshot, config);
+  return [
+    ...controllersOf(config, 'slurm').flatMap(({hostname}) => onController(snapshot, config, hostname)),
+    ...(munge.kind === 'contradiction' ? munge.findings : []),
+    ...withoutNodes(config),
+    ...withoutGluster(config),
+    ...unquotablePassword(config),
+    ...accountRefusals(snapshot, config),
+    ...siteRefusals(snapshot, config),
+  ];
+}
+
+function onController(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
+  const base = {level: 'critical', where: host, service: 'slurm'} as const;
+  const findings: Finding[] = [];
+  const conf = seenValue(readingOf(snapshot, 'slurm', host))?.conf;
+  const savedAt = conf?.stateSaveLocation ?? null;
+  const isLeased = savedAt === leasePaths.liveState;
+  const name = surveyOf(snapshot, host)?.slurmClusterName ?? (isLeased ? conf?.clusterName : null) ?? null;
+  const wanted = slurmClusterName(config);
+  if (name !== null && name.toLowerCase() !== wanted) {
+    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/services.md#slurm-control).
+    findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
+  }
+  const {state, prefix} = slurmPaths(config);
+  if (savedAt !== null && savedAt !== state && !isLeased) {
+    // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
+    findings.push({...base, code: 'SlurmStateElsewhere', params: {found: savedAt, wanted: state}});
+  }
+  if (prefix !== null && (surveyOf(snapshot, host)?.slurmPrefixVersion ?? null) === null) {
+    findings.push({...base, code: 'SlurmPrefixEmpty', params: {prefix}});
+  }
+  return findings;
+}
+
+/** slurmctld ends at once where its configuration names no node (seen in the lab, 22.05). */
+function withoutNodes(config: ClusterConfig): readonly Finding[] {
+  if (config.nodes.compute_nodes.length > 0 || controllersOf(config, 'slurm').length === 0) return [];
+  return [{code: 'SlurmWithoutNodes', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
+}
+
+/** The state must lie on the shared mount: a controller without it could only keep a private, diverging copy (L06). */
+function withoutGluster(config: ClusterConfig): readonly Finding[] {
+  return controllersOf(config, 'slurm')
+    .filter(({services}) => !services.glusterfs)
+    .map(({hostname}) => ({
+      code: 'SlurmWithoutGluster',
+      level: 'critical',
+      where: hostname,
+      service: 'slurm',
+      params: {mount: config.storage.gluster.mount_point},
+    }));
+}
+
+/** Without slurmdbd nobody reads it. */
+function unquotablePassword(config: ClusterConfig): readonly Finding[] {
+  if (accountingHosts(config).length === 0) return [];
+  if (!isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) return [];
+  return [{code: 'SlurmPasswordUnquotable', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
+}

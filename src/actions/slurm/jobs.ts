@@ -1,0 +1,104 @@
+// The `slurm-job` action: holds, releases, cancels or requeues a job, or changes its limits.
+
+import type {ActionInput} from '../../core/action-form.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import {jobToOrder, memoryWord, parseJobId, tasksToQuery, timeWord} from '../../core/slurm-job.ts';
+import {t} from '../../text/phrases.ts';
+import {type ActionContext, textOf, wrongInput} from '../action.ts';
+import {shellProgram} from '../step.ts';
+import {names, settingsOf, time} from './command-input.ts';
+import {reported, work} from './command-plan.ts';
+import {type JobOrder, jobOperation} from './job-operation.ts';
+import {slurmPaths} from './paths.ts';
+
+export type JobInput = {
+  readonly job: string;
+  readonly mode: JobOrder | 'requeue' | 'limit';
+  readonly limits?: readonly string[];
+};
+
+export function planJob(context: ActionContext<JobInput>): PlanResult {
+  const {job, mode} = context.input;
+  if (mode === 'requeue' || mode === 'limit') return planJobChange(context);
+  const cancel = mode === 'cancel';
+  const back = {hold: 'release', release: 'hold', cancel: null} as const;
+  const way = back[mode];
+  const {bin} = slurmPaths(context.config);
+  return work(context, {
+    action: 'slurm-job',
+    title: t(`${mode} job {job}`, {job}),
+    danger: cancel ? 'disruptive' : 'safe',
+    target: job,
+    operation: jobOperation(bin, job, mode),
+    ...(way === null ? {} : {undo: jobOperation(bin, job, way)}),
+    mayLose: {
+      hold: t('Nothing. A running job keeps running, and is held if it is requeued.'),
+      release: t('Nothing.'),
+      cancel: t('Results that job {job} has not saved yet.', {job}),
+    }[mode],
+  });
+}
+
+function planJobChange(context: ActionContext<JobInput>): PlanResult {
+  const {job, mode, limits = []} = context.input;
+  const id = parseJobId(job);
+  if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
+  const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
+  return work(context, {
+    action: 'slurm-job',
+    title:
+      mode === 'requeue'
+        ? t('requeue job {job}', {job})
+        : t('change the limits of job {job}: {limits}', {job, limits: limits.join(' ')}),
+    danger: 'disruptive',
+    target: job,
+    ...reported(
+      shellProgram('slurm/change-job', slurmPaths(context.config).bin, tasksToQuery(id), ...args),
+      context.config,
+    ),
+    mayLose:
+      mode === 'requeue'
+        ? t('Results that job {job} has not saved yet.', {job})
+        : t('The job is killed if it has already run longer than its new time limit.'),
+  });
+}
+
+export function readJob({job, mode, ...rest}: ActionInput): JobInput {
+  const id = textOf('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
+  const parsed = parseJobId(id);
+  if (parsed === null)
+    throw wrongInput(
+      'slurm-job',
+      t('--job {given}: expected a job ID as squeue prints it, such as 123, 123_4, 123_[5-9] or 123+1', {given: id}),
+    );
+  if (parsed.step !== null && mode !== 'cancel')
+    throw wrongInput('slurm-job', t('--job {given}: a job step can only be cancelled', {given: id}));
+  if (mode === 'limit') return {job: id, mode, limits: readLimits(rest)};
+  if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
+  throw wrongInput(
+    'slurm-job',
+    t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'hold, release, cancel, requeue, limit'}),
+  );
+}
+
+/** scontrol takes megabytes. */
+function megabytes(text: string): string {
+  const [, amount, unit] = /^(\d+)([KMGT])$/.exec(memoryWord(text)) ?? [];
+  return unit === undefined ? text : String(Math.ceil(Number(amount) * 1024 ** ('KMGT'.indexOf(unit) - 1)));
+}
+
+function readLimits(input: ActionInput): readonly string[] {
+  const limits = settingsOf('slurm-job', input, [
+    ['time', 'TimeLimit', time, '2h', timeWord],
+    ['cpus', 'NumCPUs', /^[1-9]\d*$/, '4'],
+    ['memory', 'MinMemoryNode', /^\d+$/, '8G', megabytes],
+    ['partition', 'Partition', names, 'normal'],
+    ['qos', 'QOS', names, 'normal'],
+  ]);
+  if (limits.length > 0) return limits;
+  throw wrongInput(
+    'slurm-job',
+    t('--mode limit requires at least one limit to change'),
+    '--time, --cpus, --memory, --partition, --qos',
+  );
+}

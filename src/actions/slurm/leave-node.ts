@@ -1,0 +1,69 @@
+// Drains and resumes a controller that is also a compute node. Its jobs finish before any of its services stops, and
+// new jobs start only after all of them run again.
+
+import {programText} from '../../assets.ts';
+import {isComputeNode} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {withConstants} from '../../core/argv.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {check, step} from '../step.ts';
+import {back, down} from '../unit-steps.ts';
+import {nodeOperation} from './nodes.ts';
+import {slurmPaths} from './paths.ts';
+
+export const leaveNodeStage: Stage = {
+  id: 'leave-node',
+  title: t('drain the node and wait for its jobs'),
+  mode: 'rolling',
+};
+
+/** Seconds; who has longer jobs drains the node beforehand. */
+const jobWaitSeconds = 600;
+
+/** The command that prints the ids of the jobs there. One that fails has not said that there are none. */
+const untilNone = withConstants(programText('slurm/await-no-jobs.sh'), {jobWaitSeconds});
+
+/** Empty for a controller that is no compute node. Jobs would lose the volume and their daemon with the rest. */
+export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
+  return isComputeNode(config, on)
+    ? [...drainSteps(on, on, 'maintenance of the controller', config), down(leaveNodeStage.id, on, 'slurmd.service')]
+    : [];
+}
+
+/** Asked of the controller `on`. */
+export function drainSteps(on: HostName, nodes: string, reason: string, config: ClusterConfig): readonly Step[] {
+  const stage = leaveNodeStage.id;
+  const states = '--states=running,suspended,completing';
+  const jobs = [`${slurmPaths(config).bin}squeue`, '--noheader', `--nodelist=${nodes}`, states, '--format=%i'] as const;
+  return [
+    step({
+      ...{stage, on, title: t('drain the node')},
+      operation: nodeOperation(config, nodes, 'drain', reason),
+      undo: nodeOperation(config, nodes, 'resume', ''),
+    }),
+    step({
+      ...{stage, on, title: t('wait for running jobs to finish')},
+      operation: {
+        kind: 'exec',
+        argv: ['sh', '-c', untilNone, 'hpcha-jobs', ...jobs],
+        unless: {argv: jobs, expect: {kind: 'stdout-is', text: ''}},
+      },
+      timeoutMs: (jobWaitSeconds + 60) * 1000,
+    }),
+  ];
+}
+
+export function returnNode(on: HostName, config: ClusterConfig): readonly Step[] {
+  if (!isComputeNode(config, on)) return [];
+  const {bin} = slurmPaths(config);
+  return [
+    back('return-slurm', on, 'slurmd.service', []),
+    step({
+      ...{stage: 'return-slurm', on, title: t('resume the node')},
+      operation: nodeOperation(config, on, 'resume', ''),
+      before: [check('slurm-in-control', {bin})],
+    }),
+  ];
+}

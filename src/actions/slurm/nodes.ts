@@ -1,0 +1,93 @@
+// The `slurm-node` action: drains, resumes or reboots compute nodes.
+
+import {slurmView} from '../../cluster/slurm.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {ActionInput} from '../../core/action-form.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Operation} from '../../core/operation.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import {expandHosts} from '../../core/slurm-conf.ts';
+import {t} from '../../text/phrases.ts';
+import {type ActionContext, textOf, wrongInput} from '../action.ts';
+import {shellProgram, succeeds} from '../step.ts';
+import {reported, work} from './command-plan.ts';
+import {slurmPaths} from './paths.ts';
+
+/** `nodes` as Slurm writes them: node001, or a list node[001-064]. `job`: any id that squeue prints. */
+export type NodeInput = {readonly nodes: string; readonly mode: 'drain' | 'resume' | 'reboot'; readonly why: string};
+
+export function planNodes(context: ActionContext<NodeInput>): PlanResult {
+  const {nodes, mode, why} = context.input;
+  if (mode === 'reboot') return planReboot(context);
+  const drain = mode === 'drain';
+  return work(context, {
+    action: 'slurm-node',
+    title: drain ? t('drain {nodes}: {why}', {nodes, why}) : t('resume {nodes}', {nodes}),
+    danger: 'safe',
+    target: nodes,
+    operation: nodeOperation(context.config, nodes, mode, why),
+    undo: drain
+      ? nodeOperation(context.config, nodes, 'resume', '')
+      : nodeOperation(context.config, nodes, 'drain', 'resume undone'),
+    mayLose: drain ? t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.') : t('Nothing.'),
+  });
+}
+
+/** Drains nodes or lets them take jobs again; nothing to do where all of them are there already. */
+export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeInput['mode'], why: string): Operation {
+  const {bin} = slurmPaths(config);
+  const drain = mode === 'drain';
+  const state = `State=${drain ? 'DRAIN' : 'RESUME'}`;
+  return {
+    kind: 'exec',
+    argv: [`${bin}scontrol`, 'update', `NodeName=${nodes}`, state, ...(drain ? [`Reason=${why}`] : [])],
+    unless: succeeds(shellProgram('slurm/nodes-are', `${bin}scontrol`, nodes, mode)),
+  };
+}
+
+/** Each node when its jobs have ended; it takes no new ones until then, and again afterwards. */
+function planReboot(context: ActionContext<NodeInput>): PlanResult {
+  const {
+    config,
+    snapshot,
+    input: {nodes, why},
+  } = context;
+  const named = /^all$/i.test(nodes) ? config.nodes.compute_nodes.map(({hostname}) => hostname) : expandHosts(nodes);
+  const base = {level: 'critical', service: 'slurm', params: {}} as const;
+  const findings: readonly Finding[] = [
+    ...config.nodes.controllers
+      .filter(({hostname}) => named.includes(hostname))
+      .map(({hostname}) => ({...base, code: 'SlurmRebootOfController', where: hostname}) as const),
+    ...(slurmView({snapshot, config}).hosts.some(({facts}) => facts?.conf?.reboots)
+      ? []
+      : [{...base, code: 'SlurmNoRebootProgram', where: 'cluster'} as const]),
+  ];
+  if (findings.length > 0) return {kind: 'refusal', findings};
+  return work(context, {
+    action: 'slurm-node',
+    title: t('reboot {nodes} after running jobs finish', {nodes}),
+    danger: 'disruptive',
+    target: nodes,
+    ...reported(
+      [`${slurmPaths(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
+      config,
+    ),
+    mayLose: t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.'),
+  });
+}
+
+/** Slurm's own form of node names and lists; nothing else reaches its command line. */
+export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
+  const names = textOf('slurm-node', 'nodes', nodes);
+  if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
+    throw wrongInput(
+      'slurm-node',
+      t('--nodes {given}: expected a node name or list, such as node001 or node[001-064]', {given: names}),
+    );
+  if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
+    throw wrongInput(
+      'slurm-node',
+      t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'drain, resume, reboot'}),
+    );
+  return {nodes: names, mode, why: mode !== 'resume' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
+}

@@ -1,0 +1,59 @@
+// The `slurm-reservation` action: creates or deletes a reservation.
+
+import type {ActionInput} from '../../core/action-form.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import {timeWord} from '../../core/slurm-job.ts';
+import {t} from '../../text/phrases.ts';
+import {type ActionContext, textOf, wrongInput} from '../action.ts';
+import {names, settingsOf, time} from './command-input.ts';
+import {reported, work} from './command-plan.ts';
+import {slurmPaths} from './paths.ts';
+
+/** Without settings it is deleted. */
+export type ReservationInput = {readonly name: string; readonly settings: readonly string[]};
+
+export function planReservation(context: ActionContext<ReservationInput>): PlanResult {
+  const {name, settings} = context.input;
+  const scontrol = `${slurmPaths(context.config).bin}scontrol`;
+  const creates = settings.length > 0;
+  return work(context, {
+    action: 'slurm-reservation',
+    title: creates
+      ? t('create reservation {name}: {settings}', {name, settings: settings.join(' ')})
+      : t('delete reservation {name}', {name}),
+    danger: 'safe',
+    target: name,
+    ...reported([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
+    mayLose: t('Nothing.'),
+  });
+}
+
+export function readReservation(input: ActionInput): ReservationInput {
+  const action = 'slurm-reservation';
+  const name = textOf(action, 'name', input['name']);
+  if (!/^\w[\w.-]{0,63}$/.test(name))
+    throw wrongInput(
+      action,
+      t('--{flag} {value} is not valid. Example: {example}', {flag: 'name', value: name, example: 'course'}),
+    );
+  if (input['mode'] === 'delete') return {name, settings: []};
+  const whole = {
+    nodes: textOf(action, 'nodes', input['nodes']),
+    time: textOf(action, 'time', input['time']),
+    start: input['start'] || 'now',
+    users: input['users'] || 'root',
+  };
+  const settings = settingsOf(action, whole, [
+    ['nodes', 'Nodes', names, 'node[001-004]'],
+    [
+      'start',
+      'StartTime',
+      /^(now(\+\d+[a-z]*)?|\d{4}-\d\d-\d\d(T\d\d:\d\d)?)$/,
+      '2027-01-09T08:00',
+      (text) => text.replace(' ', 'T'),
+    ],
+    ['time', 'Duration', time, '2h', timeWord],
+    ['users', 'Users', names, 'kim,lee'],
+  ]);
+  return {name, settings: input['users'] ? settings : [...settings, 'Flags=MAINT,IGNORE_JOBS']};
+}
