@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {planAlign} from '../../src/actions/align-primary.ts';
-import {planFailover, predictedGapMs} from '../../src/actions/keepalived/failover-vip.ts';
+import {planFailover, predictedDowntimeMs} from '../../src/actions/keepalived/failover-vip.ts';
 import {planRepairVip} from '../../src/actions/keepalived/repair-vip.ts';
 import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
@@ -115,7 +115,7 @@ describe('failover-vip', () => {
   });
 
   it('predicts the gap of a planned move from priority and advert interval', () => {
-    expect(predictedGapMs({priority: 90}, 0.2)).toBe(130);
+    expect(predictedDowntimeMs({priority: 90}, 0.2)).toBe(130);
   });
 });
 

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
-import {afterSwaps, apart, type Located} from '../../src/actions/redis/cluster-swaps.ts';
+import {afterSwaps, apart, type ControllerNode} from '../../src/actions/redis/cluster-swaps.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {lossOf, mastersOf, servingNodes} from '../../src/cluster/redis-cluster.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
@@ -22,7 +22,12 @@ function effects({snapshot, config}: RecordedCluster, host: string) {
 }
 
 /** A node of a made-up cluster: `master` says whom it follows. */
-function node(id: string, host: string, master: string | null = null, over: Partial<Located> = {}): Located {
+function node(
+  id: string,
+  host: string,
+  master: string | null = null,
+  over: Partial<ControllerNode> = {},
+): ControllerNode {
   const slots = master === null ? 5461 : 0;
   return {
     id,
@@ -205,7 +210,7 @@ function withNodes(
   return {...cluster, snapshot: {...cluster.snapshot, hosts: {...cluster.snapshot.hosts, redis}}};
 }
 
-function withReplicas(cluster: RecordedCluster, over: Partial<Located> | null): RecordedCluster {
+function withReplicas(cluster: RecordedCluster, over: Partial<ControllerNode> | null): RecordedCluster {
   return withNodes(cluster, (each) => {
     if (!each.flags.includes('slave')) return [each];
     return over === null

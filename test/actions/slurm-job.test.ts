@@ -5,7 +5,7 @@ import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterAll, beforeAll, beforeEach, expect, it} from 'vitest';
-import {type JobOrder, jobOperation} from '../../src/actions/slurm/job-operation.ts';
+import {type JobCommand, jobOperation} from '../../src/actions/slurm/job-operation.ts';
 
 let bin: string;
 
@@ -40,14 +40,14 @@ function run([program, ...words]: readonly [string, ...string[]]): string {
   return execFileSync(program, words, {encoding: 'utf8'});
 }
 
-function ordered(job: string, order: JobOrder): string {
+function ordered(job: string, order: JobCommand): string {
   const operation = jobOperation(bin, job, order);
   if (operation.kind !== 'exec') throw new Error(operation.kind);
   run(operation.argv);
   return readFileSync(`${bin}ordered`, 'utf8').trim();
 }
 
-function isDone(job: string, order: JobOrder): boolean {
+function isDone(job: string, order: JobCommand): boolean {
   const operation = jobOperation(bin, job, order);
   if (operation.kind !== 'exec' || operation.unless.expect.kind !== 'stdout-matches') throw new Error(operation.kind);
   return new RegExp(operation.unless.expect.pattern, 'm').test(run(operation.unless.argv));

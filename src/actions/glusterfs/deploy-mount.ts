@@ -14,7 +14,7 @@ const readyScript = '/usr/local/lib/hpcha/gluster-ready';
 export function mountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {mount_point, volume_name} = config.storage.gluster;
   return [
-    ...readySteps(stage, on, config),
+    ...quorumWaitSteps(stage, on, config),
     mountPointStep(stage, on, mount_point),
     {
       ...mountStep(stage, on, config, {server: 'localhost', options: mountOptions(on, config)}),
@@ -23,7 +23,7 @@ export function mountSteps(stage: string, on: HostName, config: ClusterConfig): 
   ];
 }
 
-/** `server` gives the volume's description; from then on the client talks to all bricks itself. */
+/** `server` only provides the volfile. After that, the client connects to all bricks directly. */
 export function mountStep(
   stage: string,
   on: HostName,
@@ -41,7 +41,9 @@ export function mountStep(
   });
 }
 
-/** Immutable while nothing is mounted: what is written there then would lie on this machine alone. */
+/**
+ * The directory is immutable while nothing is mounted on it, because files written then would exist only on this host.
+ */
 export function mountPointStep(stage: string, on: HostName, path: string): Step {
   return step({
     stage,
@@ -59,8 +61,9 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
 }
 
 /**
- * The other controllers can serve the volume's description too. At boot the mount waits for a pool that has quorum; services
- * that keep state there say RequiresMountsFor (docs/services.md#gluster-mount). No automount: it hides failures.
+ * The other controllers can also provide the volfile. At boot, the mount waits until the pool has quorum, and services
+ * that keep state on it use RequiresMountsFor (docs/services.md#gluster-mount). Automount is not used, because it hides
+ * failures.
  */
 function mountOptions(on: HostName, config: ClusterConfig): string {
   const others = controllersOf(config, 'glusterfs')
@@ -70,17 +73,18 @@ function mountOptions(on: HostName, config: ClusterConfig): string {
     'defaults',
     '_netdev',
     ...(others.length === 0 ? [] : [`backup-volfile-servers=${others.join(':')}`]),
-    // Else pam_nologin keeps everybody but root out for as long as the mount waits for quorum.
+    // Without nofail, pam_nologin blocks all logins except root's while the mount waits for quorum.
     'nofail',
-    // Only after glusterd, not requiring it: a mount is served by bricks, and one that requires glusterd is unmounted when glusterd
-    // stops, with everything that keeps its state there (seen by drill D11). The wait for quorum requires glusterd at boot.
+    // The mount is ordered after glusterd but does not require it. Bricks serve the mount, and a mount that required
+    // glusterd would be unmounted when glusterd stops, along with every service that uses it (observed in drill D11).
+    // The unit that waits for quorum requires glusterd at boot.
     'x-systemd.after=glusterd.service',
     `x-systemd.requires=${readyUnit}`,
     'x-systemd.mount-timeout=90',
   ].join(',');
 }
 
-function readySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+function quorumWaitSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const volume = config.storage.gluster.volume_name;
   const members = controllersOf(config, 'glusterfs').length;
   const data = {volume, quorum: majorityOf(members), script: readyScript};

@@ -5,9 +5,9 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {mountPointStep, mountStep} from './deploy-mount.ts';
-import {keeperSteps} from './deploy-remount.ts';
+import {remountSteps} from './deploy-remount.ts';
 
-/** The node runs no glusterd: any controller gives it the volume's description, and it talks to all bricks itself. */
+/** A compute node runs no glusterd. It gets the volfile from any controller, and connects to all bricks directly. */
 export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {mount_point} = config.storage.gluster;
   const [first, ...others] = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
@@ -15,11 +15,11 @@ export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfi
   return [
     mountPointStep(stage, on, mount_point),
     mountStep(stage, on, config, {server: first, options: nodeMountOptions(others)}),
-    ...keeperSteps(stage, on, {mount: mount_point, alsoFailed: '', partOf: null}),
+    ...remountSteps(stage, on, {mount: mount_point, alsoFailed: '', partOf: null}),
   ];
 }
 
-/** Not `nofail`: services that start after the remote file systems would no longer wait for this one. */
+/** `nofail` is omitted, because services that start after remote-fs.target would no longer wait for this mount. */
 function nodeMountOptions(others: readonly HostName[]): string {
   return [
     'defaults',

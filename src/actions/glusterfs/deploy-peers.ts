@@ -9,11 +9,14 @@ import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 import {check, checkOn, step} from '../step.ts';
 
-/** `pool list` shows only the first name of a member, which in a pool that others formed is an address or a full name. */
-export function namesCommand(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
+/**
+ * `pool list` shows only a peer's first registered name. In a pool formed by other tools, that may be an IP address or
+ * an FQDN.
+ */
+export function peerNamesCommand(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
   const names = surveyOf(snapshot, controllers[0]?.hostname ?? '')?.glusterPeers ?? [];
-  const short = names.every((name) => controllers.some(({hostname}) => hostname === name));
-  return short ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
+  const allUseHostNames = names.every((name) => controllers.some(({hostname}) => hostname === name));
+  return allUseHostNames ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
 }
 
 export function peerSteps(stage: string, namesStage: string, config: ClusterConfig, peerNames: Argv): readonly Step[] {
@@ -30,22 +33,23 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
         operation: {
           kind: 'exec',
           argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
-          unless: {argv: peerNames, expect: {kind: 'stdout-matches', pattern: inPool(other)}},
+          unless: {argv: peerNames, expect: {kind: 'stdout-matches', pattern: peerPattern(other)}},
         },
         before: [checkOn(other.hostname, 'port-open', {port: 24007})],
-        // The pool is complete only when every member sees every other (asymmetry is an outage in waiting).
+        // The pool is complete only when every member is connected to every other. A one-sided view causes an outage
+        // later.
         after:
           index === others.length - 1
             ? controllers.map(({hostname}) => checkOn(hostname, 'gluster-peers-connected', connected))
             : [],
       }),
     ),
-    ...others.slice(0, 1).map((second) => nameFirstStep(namesStage, second, first, others.length, peerNames)),
+    ...others.slice(0, 1).map((second) => registerFirstPeerStep(namesStage, second, first, others.length, peerNames)),
   ];
 }
 
-/** A pool's first member is known to the others by its address until somebody probes it by name. */
-function nameFirstStep(
+/** The other peers know the first member only by its IP address until one of them probes it by name. */
+function registerFirstPeerStep(
   stage: string,
   second: ControllerConfig,
   first: ControllerConfig,
@@ -61,17 +65,17 @@ function nameFirstStep(
       argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
       unless: {
         argv: peerNames,
-        expect: {kind: 'stdout-matches', pattern: `\\s${escaped(first.hostname)}\\s`},
+        expect: {kind: 'stdout-matches', pattern: `\\s${escapeDots(first.hostname)}\\s`},
       },
     },
     before: [check('gluster-peers-connected', {count})],
   });
 }
 
-function inPool({hostname, ip_address}: ControllerConfig): string {
-  return `\\s(${escaped(hostname)}|${escaped(ip_address)})\\s`;
+function peerPattern({hostname, ip_address}: ControllerConfig): string {
+  return `\\s(${escapeDots(hostname)}|${escapeDots(ip_address)})\\s`;
 }
 
-function escaped(text: string): string {
+function escapeDots(text: string): string {
   return text.replaceAll('.', '\\.');
 }

@@ -12,9 +12,9 @@ import {brickOwners, knownVolume, sameShape, shapeText, wantedShape} from './vol
 export function glusterRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const known = knownVolume(snapshot, config);
   return [
-    ...unobserved(snapshot, config),
+    ...unreadControllers(snapshot, config),
     ...replicaRefusals(config),
-    ...(known === undefined ? usedBricks(snapshot, config) : otherShape(snapshot, config)),
+    ...(known === undefined ? usedBricks(snapshot, config) : shapeRefusals(snapshot, config)),
     ...(known === undefined ? [] : rebuiltControllers(snapshot, config)),
   ];
 }
@@ -27,7 +27,7 @@ export function glusterNotes(config: ClusterConfig): readonly Finding[] {
   return [];
 }
 
-/** A brick of a volume that exists, and nothing of it lies there: its disk is new, or is not mounted. */
+/** Finds bricks of an existing volume whose directory is empty or missing: the disk is new, or is not mounted. */
 export function blankBricks(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const {brick_path: path, volume_name: volume} = config.storage.gluster;
   if (knownVolume(snapshot, config) === undefined) return [];
@@ -38,26 +38,28 @@ export function blankBricks(snapshot: Snapshot, config: ClusterConfig): readonly
   });
 }
 
-/** A glusterd that could not be asked may hold a volume; building beside it would be building on a guess. */
-function unobserved(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+/** A glusterd that could not be queried may hold a volume, so nothing is created without reading it. */
+function unreadControllers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return controllersOf(config, 'glusterfs').flatMap(({hostname}) => {
     const reading = readingOf(snapshot, 'glusterfs', hostname);
     return reading.kind === 'lost' ? [finding('GlusterUnobserved', hostname, {why: reading.error.what})] : [];
   });
 }
 
-/** Replica 2 has either safety or availability, an arbiter gives both for little disk. */
+/** Replica 2 gives either consistency or availability. An arbiter gives both, and needs little disk space. */
 function replicaRefusals(config: ClusterConfig): readonly Finding[] {
   const {replica_count, arbiter, accept_replica_2} = config.storage.gluster;
   const controllers = controllersOf(config, 'glusterfs').length;
   const wanted = replica_count === 2 && arbiter ? 3 : replica_count;
-  const few = controllers < wanted ? [finding('GlusterTooFewControllers', 'cluster', {wanted, controllers})] : [];
-  const two = replica_count === 2 && !arbiter && !accept_replica_2 ? [finding('GlusterReplica2', 'cluster', {})] : [];
-  return [...few, ...two];
+  const tooFewControllers =
+    controllers < wanted ? [finding('GlusterTooFewControllers', 'cluster', {wanted, controllers})] : [];
+  const isPlainReplica2 = replica_count === 2 && !arbiter;
+  const unacceptedReplica2 = isPlainReplica2 && !accept_replica_2 ? [finding('GlusterReplica2', 'cluster', {})] : [];
+  return [...tooFewControllers, ...unacceptedReplica2];
 }
 
-/** Only what differs in shape is refused; options, peers and mounts converge. */
-function otherShape(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+/** Only a different shape is refused. Options, peers and mounts are changed to match the configuration. */
+function shapeRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const known = knownVolume(snapshot, config);
   const wanted = wantedShape(config);
   if (known === undefined || sameShape(known, wanted)) return [];
@@ -65,7 +67,9 @@ function otherShape(snapshot: Snapshot, config: ClusterConfig): readonly Finding
   return [finding('GlusterVolumeShape', 'cluster', params)];
 }
 
-/** A brick path with content: the volume would hide those files, or belongs to a volume that the pool forgot. */
+/**
+ * Finds brick directories that have content. A new volume would hide those files, or they belong to a forgotten volume.
+ */
 function usedBricks(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return brickOwners(config).flatMap(({hostname}) => {
     const brick = surveyOf(snapshot, hostname)?.brick;
@@ -75,17 +79,18 @@ function usedBricks(snapshot: Snapshot, config: ClusterConfig): readonly Finding
 }
 
 /**
- * Others know the volume with a brick on this controller, and its own glusterd knows nothing: its system disk was replaced.
- * Probing it now would make a stranger of it ("Peer Rejected"); it needs its identity back first (docs/services.md#replaced-controller).
+ * Finds controllers that have a brick according to their peers, but whose own glusterd does not know the volume. Their
+ * system disk was replaced. Probing one now would end in "Peer Rejected"; it needs its old identity first
+ * (docs/services.md#replaced-controller).
  */
 function rebuiltControllers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const {volume_name} = config.storage.gluster;
-  const knows = (host: HostName) =>
+  const knowsVolume = (host: HostName) =>
     surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume_name) ?? false;
   const hosts = brickOwners(config).map(({hostname}) => hostname);
-  if (!hosts.some(knows)) return [];
+  if (!hosts.some(knowsVolume)) return [];
   return hosts
-    .filter((host) => !knows(host))
+    .filter((host) => !knowsVolume(host))
     .map((host) => finding('GlusterControllerRebuilt', host, {volume: volume_name}));
 }
 

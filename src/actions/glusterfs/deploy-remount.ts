@@ -10,35 +10,39 @@ import {check, step} from '../step.ts';
 import {readyUnit} from './deploy-mount.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 
-const keeper = 'hpcha-gluster-keep-mounted';
-const keeperUnit = `${keeper}.service`;
-const script = `/usr/local/lib/hpcha/${keeper.replace('hpcha-', '')}`;
-const keeperMark = keeper;
+const remountName = 'hpcha-gluster-keep-mounted';
+const remountUnit = `${remountName}.service`;
+const script = `/usr/local/lib/hpcha/${remountName.replace('hpcha-', '')}`;
+const remountMark = remountName;
 
-/** On a controller the mount also fails to start when its wait for quorum gives up. */
-export function controllerKeeperSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+/** On a controller, the mount also fails when the wait for quorum times out. */
+export function controllerRemountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const mount = config.storage.gluster.mount_point;
-  return keeperSteps(stage, on, {mount, alsoFailed: ` ${readyUnit}`, partOf: writeCheckUnit});
+  return remountSteps(stage, on, {mount, alsoFailed: ` ${readyUnit}`, partOf: writeCheckUnit});
 }
 
-type Keeper = {
+type RemountOptions = {
   readonly mount: string;
-  /** Further units, each after a blank, whose failure means that the volume must be mounted again. */
+  /** Other units whose failure also requires a remount. Each name is preceded by a space. */
   readonly alsoFailed: string;
   /** The unit with which it starts and stops; null if it always runs. */
   readonly partOf: string | null;
 };
 
-/** After a power failure of everything the node may be up before any controller, and systemd tries a mount once. */
-export function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, partOf}: Keeper): readonly Step[] {
-  const owned = {owner: 'root', group: 'root', marks: [keeperMark]};
+/** After a total power failure, a node may boot before any controller, and systemd tries a mount only once. */
+export function remountSteps(
+  stage: string,
+  on: HostName,
+  {mount, alsoFailed, partOf}: RemountOptions,
+): readonly Step[] {
+  const owned = {owner: 'root', group: 'root', marks: [remountMark]};
   const file = (title: Text, path: string, template: string, data: object, mode: string): Step =>
     step({stage, on, title, operation: {kind: 'file', path, content: render(template, data), mode, ...owned}});
   return [
     file(t('write the remount script'), script, 'glusterfs/keep-mounted.sh', {mount, alsoFailed, seconds: 5}, '0755'),
     file(
       t('write the unit of the remount service'),
-      `/etc/systemd/system/${keeperUnit}`,
+      `/etc/systemd/system/${remountUnit}`,
       'glusterfs/keep-mounted.service',
       {script, partOf},
       '0644',
@@ -47,14 +51,14 @@ export function keeperSteps(stage: string, on: HostName, {mount, alsoFailed, par
       stage,
       on,
       title: t('start the remount service'),
-      operation: {kind: 'unit', unit: keeperUnit, state: 'started', enabled: true, clears: [keeperMark]},
-      after: [check('unit-active', {unit: keeperUnit})],
+      operation: {kind: 'unit', unit: remountUnit, state: 'started', enabled: true, clears: [remountMark]},
+      after: [check('unit-active', {unit: remountUnit})],
     }),
     step({
       stage,
       on,
       title: t('restart the remount service if it changed'),
-      operation: {kind: 'restart', unit: keeperUnit, mark: keeperMark, how: 'restart'},
+      operation: {kind: 'restart', unit: remountUnit, mark: remountMark, how: 'restart'},
     }),
   ];
 }

@@ -15,16 +15,16 @@ const mark = 'hpcha-gluster-repair';
 const unit = 'hpcha-gluster-repair.service';
 const repairScript = '/usr/local/lib/hpcha/gluster-repair';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
-const guard = '/usr/local/lib/hpcha/gluster-guard-store';
+const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
 const store = '/var/lib/glusterd';
-const copy = '/var/lib/hpcha/glusterd-store.tar';
+const storeBackup = '/var/lib/hpcha/glusterd-store.tar';
 
 /** Written before glusterd is started, so that `start` also repairs a store that has empty files. */
 export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
   const guardText = `#!/bin/sh\n# Written by hpcha-tui.\n${programText('glusterfs/guard-store.sh')}\n`;
-  const dropIn = render('glusterfs/glusterd-power.conf', {guard, store, copy});
+  const dropIn = render('glusterfs/glusterd-power.conf', {guard: guardScript, store, copy: storeBackup});
   return [
-    writeStep(stage, on, guard, [guardText], [], '0755'),
+    writeStep(stage, on, guardScript, [guardText], [], '0755'),
     writeStep(stage, on, '/etc/systemd/system/glusterd.service.d/hpcha-power.conf', dropIn),
   ];
 }
@@ -32,7 +32,7 @@ export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
 export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const isReplicated = config.storage.gluster.replica_count > 1;
   const loop = render('glusterfs/repair-loop.sh', {
-    saveStore: [guard, 'save', store, copy],
+    saveStore: [guardScript, 'save', store, storeBackup],
     check: isReplicated ? [repairScript, ...repairArguments('check', config)] : [],
     seconds: 20,
   });

@@ -27,14 +27,15 @@ export function brickSteps(stage: string, config: ClusterConfig): readonly Step[
   );
 }
 
-/** Whether the volume is there already, whether one of its bricks has lost its content (`GlusterBrickBlank`), and how directories heal. */
 export type VolumeStatus = {
   readonly exists: boolean;
+  /** A brick has lost its content (`GlusterBrickBlank`). */
   readonly blank: boolean;
+  /** The value that granular-entry-heal will show once it is enabled, or null if no step is needed. */
   readonly granular: 'on' | 'enable' | null;
 };
 
-/** All on one controller: these commands take locks of the whole pool. */
+/** All of these run on one controller, because the commands lock the whole pool. */
 export function volumeSteps(
   stage: string,
   on: HostName,
@@ -43,18 +44,18 @@ export function volumeSteps(
 ): readonly Step[] {
   return [
     ...(exists ? [] : [createStep(stage, on, config)]),
-    ...(controllersOf(config, 'glusterfs').length >= 3 ? [ratioStep(stage, on)] : []),
+    ...(controllersOf(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
     optionStep(stage, on, config),
     startStep(stage, on, config, blank),
-    // A blank brick stays away until it is replaced; the others serve without it.
-    ...(blank ? [] : [lackingStep(stage, on, config)]),
+    // A blank brick stays offline until it is replaced. The other bricks serve without it.
+    ...(blank ? [] : [startOfflineBricksStep(stage, on, config)]),
     ...(config.storage.gluster.replica_count === 1 || granular === null
       ? []
-      : [granularStep(stage, on, config, granular)]),
+      : [granularHealStep(stage, on, config, granular)]),
   ];
 }
 
-/** Without force glusterd starts nothing while one brick's directory is missing. */
+/** Without `force`, glusterd starts no brick if the directory of any brick is missing. */
 function startStep(stage: string, on: HostName, config: ClusterConfig, blank: boolean): Step {
   const volume = config.storage.gluster.volume_name;
   return step({
@@ -64,14 +65,14 @@ function startStep(stage: string, on: HostName, config: ClusterConfig, blank: bo
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'start', volume, ...(blank ? ['force'] : [])),
-      unless: {argv: info(volume), expect: pattern(['Status: Started'])},
+      unless: {argv: volumeInfo(volume), expect: containsLines(['Status: Started'])},
     },
-    before: blank ? bricksKnown(config) : [],
+    before: blank ? noBrickIsBlank(config) : [],
     timeoutMs: 180_000,
   });
 }
 
-function lackingStep(stage: string, on: HostName, config: ClusterConfig): Step {
+function startOfflineBricksStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const volume = config.storage.gluster.volume_name;
   const bricks = wantedShape(config).bricks.length;
   return step({
@@ -83,14 +84,14 @@ function lackingStep(stage: string, on: HostName, config: ClusterConfig): Step {
       argv: gluster('volume', 'start', volume, 'force'),
       unless: {argv: ['gluster', '--xml', 'volume', 'status', volume], expect: allOnline(bricks)},
     },
-    before: bricksKnown(config),
+    before: noBrickIsBlank(config),
     after: [check('gluster-bricks-online', {volume, bricks})],
     timeoutMs: 180_000,
   });
 }
 
-/** A forced start marks an empty directory as a brick and never fills it (glusterd_op_stage_start_volume). */
-function bricksKnown(config: ClusterConfig): readonly Check[] {
+/** A forced start marks an empty directory as a brick and never heals it (glusterd_op_stage_start_volume). */
+function noBrickIsBlank(config: ClusterConfig): readonly Check[] {
   const path = config.storage.gluster.brick_path;
   return brickOwners(config).map(({hostname}) => checkOn(hostname, 'gluster-brick-known', {path}));
 }
@@ -98,16 +99,17 @@ function bricksKnown(config: ClusterConfig): readonly Check[] {
 function createStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const {volume_name, brick_path, arbiter} = config.storage.gluster;
   const {replica, bricks} = wantedShape(config);
-  // `force` only waives the advice that a brick should not lie on the system's disk; the checks below are ours.
-  const kind = replica === 1 ? [] : ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
+  // `force` only overrides Gluster's advice against bricks on the root file system. The checks below do the real
+  // validation.
+  const replicaArguments = replica === 1 ? [] : ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
   return step({
     stage,
     on,
     title: t('create the volume'),
     operation: {
       kind: 'exec',
-      argv: gluster('volume', 'create', volume_name, ...kind, ...bricks, 'force'),
-      unless: {argv: info(volume_name), expect: {kind: 'exit', codes: [0]}},
+      argv: gluster('volume', 'create', volume_name, ...replicaArguments, ...bricks, 'force'),
+      unless: {argv: volumeInfo(volume_name), expect: {kind: 'exit', codes: [0]}},
     },
     before: [
       check('gluster-peers-connected', {count: controllersOf(config, 'glusterfs').length - 1}),
@@ -131,15 +133,18 @@ export function optionStep(stage: string, on: HostName, config: ClusterConfig): 
       kind: 'exec',
       argv: gluster('volume', 'set', volume, ...options.flat()),
       unless: {
-        argv: info(volume),
-        expect: pattern(options.map(([name, value]) => `${name}: ${value}`)),
+        argv: volumeInfo(volume),
+        expect: containsLines(options.map(([name, value]) => `${name}: ${value}`)),
       },
     },
   });
 }
 
-/** Not among the options: on a volume that serves, `volume set` refuses it, and everything that is set with it (GlusterFS 10.3). */
-function granularStep(stage: string, on: HostName, config: ClusterConfig, text: string): Step {
+/**
+ * This cannot be set with the other options: on a started volume, `volume set` refuses it and every option in the same
+ * command (GlusterFS 10.3).
+ */
+function granularHealStep(stage: string, on: HostName, config: ClusterConfig, enabledValue: string): Step {
   const volume = config.storage.gluster.volume_name;
   return step({
     stage,
@@ -148,13 +153,15 @@ function granularStep(stage: string, on: HostName, config: ClusterConfig, text: 
     operation: {
       kind: 'exec',
       argv: gluster('volume', 'heal', volume, 'granular-entry-heal', 'enable'),
-      unless: {argv: info(volume), expect: pattern([`cluster.granular-entry-heal: ${text}`])},
+      unless: {argv: volumeInfo(volume), expect: containsLines([`cluster.granular-entry-heal: ${enabledValue}`])},
     },
   });
 }
 
-/** More than half of the pool, also for two of four. It belongs to the pool, not to a volume. */
-function ratioStep(stage: string, on: HostName): Step {
+/**
+ * Server quorum needs more than half of the pool, so two of four are not enough. The option applies to the whole pool.
+ */
+function quorumRatioStep(stage: string, on: HostName): Step {
   const name = 'cluster.server-quorum-ratio';
   return step({
     stage,
@@ -175,17 +182,20 @@ function gluster(...args: readonly string[]): Argv {
   return ['gluster', '--mode=script', ...args];
 }
 
-function info(volume: string): Argv {
+function volumeInfo(volume: string): Argv {
   return ['gluster', 'volume', 'info', volume];
 }
 
-/** All these lines, in any order. Looked for from the very start of the output, because patterns match line by line. */
-function pattern(lines: readonly string[]): {readonly kind: 'stdout-matches'; readonly pattern: string} {
+/**
+ * Matches output that has all these lines, in any order. It is anchored at the start of the output, because `^` matches
+ * every line.
+ */
+function containsLines(lines: readonly string[]): {readonly kind: 'stdout-matches'; readonly pattern: string} {
   const each = lines.map((line) => `(?=[\\s\\S]*^${line.replaceAll(/[.*+?^$()|[\]{}\\]/g, '\\$&')}\\s*$)`);
   return {kind: 'stdout-matches', pattern: `(?<![\\s\\S])${each.join('')}`};
 }
 
-/** Bricks and self-heal daemons: as many status lines as expected at least, and none that is off. */
+/** Matches a status with at least this many online processes (bricks and self-heal daemons) and no offline one. */
 function allOnline(bricks: number): {readonly kind: 'stdout-matches'; readonly pattern: string} {
   return {
     kind: 'stdout-matches',

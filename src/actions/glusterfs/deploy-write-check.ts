@@ -13,12 +13,12 @@ export const writeCheckUnit = 'hpcha-gluster-write-check.service';
 const writeCheckScript = '/usr/local/lib/hpcha/gluster-write-check';
 const mark = 'hpcha-gluster-write-check';
 
-/** Its age is read by the Gluster probe and by keepalived's check, which never touch the mount themselves. */
-const writeCheckMark = '/run/hpcha/checks/gluster-write';
+/** The Gluster probe and keepalived's check read the age of this file, so they never access the mount themselves. */
+const lastWriteFile = '/run/hpcha/checks/gluster-write';
 
 /**
- * A look may not write, and whoever touches a hung mount hangs with it: so one process of its own does, and
- * everybody else reads the age of its last success.
+ * A probe must not write, and any process that accesses a hung mount hangs too. So one dedicated process writes, and
+ * all others read the time of its last success.
  */
 export function writeCheckSteps(
   stage: string,
@@ -28,7 +28,7 @@ export function writeCheckSteps(
 ): readonly Step[] {
   const data = {
     mount: config.storage.gluster.mount_point,
-    mark: writeCheckMark,
+    mark: lastWriteFile,
     script: writeCheckScript,
     seconds: 10,
     volume: config.storage.gluster.volume_name,
@@ -65,7 +65,7 @@ export function writeCheckSteps(
       on,
       title: t('start the write check'),
       operation: {kind: 'unit', unit: writeCheckUnit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('file-fresh', {path: writeCheckMark, seconds: 60})],
+      after: [check('file-fresh', {path: lastWriteFile, seconds: 60})],
     }),
     step({
       stage,

@@ -16,9 +16,9 @@ import {render} from '../render.ts';
 import {check, packageStep, step} from '../step.ts';
 import {mountSteps} from './deploy-mount.ts';
 import {nodeMountSteps} from './deploy-node-mount.ts';
-import {namesCommand, peerSteps} from './deploy-peers.ts';
+import {peerNamesCommand, peerSteps} from './deploy-peers.ts';
 import {blankBricks, glusterNotes, glusterRefusals} from './deploy-refusals.ts';
-import {controllerKeeperSteps} from './deploy-remount.ts';
+import {controllerRemountSteps} from './deploy-remount.ts';
 import {repairSteps, storeGuardSteps} from './deploy-repair.ts';
 import {slurmdGateSteps} from './deploy-slurmd-gate.ts';
 import {brickSteps, type VolumeStatus, volumeSteps} from './deploy-volume.ts';
@@ -60,16 +60,16 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...controllers.flatMap((controller) => daemonSteps(controller, snapshot)),
       ...(exists ? [] : brickSteps(stages.daemon.id, config)),
-      ...peerSteps(stages.peers.id, stages.names.id, config, namesCommand(snapshot, controllers)),
+      ...peerSteps(stages.peers.id, stages.names.id, config, peerNamesCommand(snapshot, controllers)),
       ...volumeSteps(stages.volume.id, first.hostname, config, {
         exists,
         blank: blank.length > 0,
-        granular: healsByEntries(snapshot),
+        granular: granularHealValue(snapshot),
       }),
       ...controllers.flatMap(({hostname}) => [
         ...mountSteps(stages.mount.id, hostname, config),
         ...writeCheckSteps(stages.mount.id, hostname, snapshot, config),
-        ...controllerKeeperSteps(stages.mount.id, hostname, config),
+        ...controllerRemountSteps(stages.mount.id, hostname, config),
         ...repairSteps(stages.mount.id, hostname, config),
       ]),
       ...controllers
@@ -77,7 +77,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         .flatMap(({hostname}) => slurmdGateSteps(stages.mount.id, hostname, config)),
       ...homeSteps(stages.mount.id, first.hostname, config),
       ...plannedComputeNodes(snapshot, config)
-        // A controller mounts it by its own glusterd already.
+        // A controller already mounts the volume through its own glusterd.
         .filter((node) => !controllers.some((each) => isSameMachine(each, node)))
         .flatMap(({hostname}) => nodeSteps(hostname, snapshot, config)),
     ],
@@ -86,8 +86,11 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   };
 }
 
-/** How the volume will say it: a new one `on`, one where the command is given `enable`. null: it was given already. */
-function healsByEntries(snapshot: Snapshot): VolumeStatus['granular'] {
+/**
+ * The value that granular-entry-heal will show: `on` for a new volume, and `enable` after the command has enabled it.
+ * Returns null if the command has already been run.
+ */
+function granularHealValue(snapshot: Snapshot): VolumeStatus['granular'] {
   const options = seenValue(snapshot.shared.glusterVolume)?.volume?.options;
   const granular = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
   if (granular === 'on') return granular;
@@ -109,7 +112,7 @@ function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snap
   const unit = distribution.units.glusterd;
   return [
     packageStep(stages.daemon.id, on, distribution.packages.glusterfs),
-    ...(startsTooSoon(snapshot, on, distribution) ? [awaitAddressStep(on, address)] : []),
+    ...(mayStartBeforeAddress(snapshot, on, distribution) ? [awaitAddressStep(on, address)] : []),
     ...storeGuardSteps(stages.daemon.id, on),
     step({
       stage: stages.daemon.id,
@@ -121,13 +124,13 @@ function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snap
   ];
 }
 
-/** ifupdown has set all addresses before anything else is started; systemd-networkd takes its time. */
-function startsTooSoon(snapshot: Snapshot, on: string, {versions}: Distribution): boolean {
-  const byNetworkd = surveyOf(snapshot, on)?.interfaces.some(({networkFile}) => networkFile !== undefined) === true;
-  return byNetworkd && !can(versions, 'glusterdAwaitsNetwork');
+/** ifupdown sets all addresses before other services start, but systemd-networkd may set them later. */
+function mayStartBeforeAddress(snapshot: Snapshot, on: string, {versions}: Distribution): boolean {
+  const usesNetworkd = surveyOf(snapshot, on)?.interfaces.some(({networkFile}) => networkFile !== undefined) === true;
+  return usesNetworkd && !can(versions, 'glusterdAwaitsNetwork');
 }
 
-/** Read at the next start: it only matters at boot. */
+/** The drop-in matters only at boot, so glusterd is not restarted. */
 function awaitAddressStep(on: string, address: string): Step {
   return step({
     stage: stages.daemon.id,

@@ -17,32 +17,37 @@ export function volumeEffects(
   make: Make,
 ): readonly Finding[] {
   const reading = snapshot.shared.glusterVolume;
-  const holds = brickControllers(config).some(({hostname}) => hostname === host);
+  const holdsBrick = brickControllers(config).some(({hostname}) => hostname === host);
   const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
-  if (holds && reading.kind === 'lost') return [unknown];
+  if (holdsBrick && reading.kind === 'lost') return [unknown];
   const volume = seenValue(reading)?.volume;
-  if (volume == null || !holds) return [];
+  if (volume == null || !holdsBrick) return [];
   const after = volumeWithout(volume.bricks, volume, host);
   if (after === undefined) return [unknown];
   const {spare, ...set} = after;
   return [
     ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : []),
-    ...(hasEnded(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
+    ...(isBrickDown(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
     ...(spare === 0 ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
   ];
 }
 
-/** A count that nobody told is not 0: a long backlog is what takes too long to count. */
+/** An unknown heal count is not zero: a long backlog is exactly what makes the count time out. */
 function healEffects(volume: Volume, unknown: readonly Finding[], make: Make): readonly Finding[] {
   const pending = volume.bricks.reduce((sum, brick) => sum + (brick.healPending ?? 0) + (brick.splitBrain ?? 0), 0);
   if (pending > 0) return [make('glusterfs', 'PartHealing', 'critical', {count: pending})];
   return volume.bricks.some(({healPending}) => healPending === null) ? unknown : [];
 }
 
-/** Its brick serves nobody any more: nothing goes away with it, and what the others keep for it cannot be healed before it is repaired. */
-function hasEnded({bricks}: Volume, snapshot: Snapshot, host: HostName): boolean {
+/**
+ * If the brick is already down, losing its controller changes nothing. The heals pending for it cannot finish until it
+ * is repaired.
+ */
+function isBrickDown({bricks}: Volume, snapshot: Snapshot, host: HostName): boolean {
   const brick = bricks.find((each) => each.host === host);
-  if (brick === undefined || (brick.online && brick.untold !== true)) return false;
+  if (brick === undefined) return false;
+  const isStateKnown = brick.untold !== true;
+  if (brick.online && isStateKnown) return false;
   const facts = seenValue(readingOf(snapshot, 'glusterfs', host));
-  return facts === undefined ? brick.untold !== true : !facts.brickProcesses.includes(brick.path);
+  return facts === undefined ? isStateKnown : !facts.brickProcesses.includes(brick.path);
 }

@@ -11,25 +11,25 @@ import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
-import {blocker, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {blocker, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
 
 export {planSettleEntry} from './settle-entry.ts'; // FORWARD
 
 /** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
 
-/** Refused while entries are in split brain: no heal decides those. */
+/** Refused while entries are in split brain, because self-heal cannot resolve those. */
 export function planHeal(context: ActionContext<object>): PlanResult {
   const seen = seenVolume(context);
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
-  const split = volume.bricks.filter(({splitBrain}) => (splitBrain ?? 0) > 0);
+  const splitBricks = volume.bricks.filter(({splitBrain}) => (splitBrain ?? 0) > 0);
   const offline = volume.bricks.filter(({online, untold}) => !online && untold !== true);
-  if (split.length > 0) {
-    const findings = split.map(({host, splitBrain}) =>
+  if (splitBricks.length > 0) {
+    const findings = splitBricks.map(({host, splitBrain}) =>
       blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name}),
     );
-    return {kind: 'refusal', findings, evidence: tableOf(volume)};
+    return {kind: 'refusal', findings, evidence: brickTable(volume)};
   }
   const stages: readonly Stage[] = [
     {id: 'heal-bricks', title: t('start offline bricks'), mode: 'parallel'},
@@ -49,7 +49,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
               kind: 'verify',
               act: {via: 'exec', argv: ['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']},
             },
-            before: knownBricks(context, offline, askedOf),
+            before: noBrickIsBlank(context, offline, askedOf),
             after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
             timeoutMs: 120_000,
           }),
@@ -67,15 +67,15 @@ export function planHeal(context: ActionContext<object>): PlanResult {
       steps,
       mayLose: t('Nothing. A version of a file that a repair replaces is kept in {path}.', {path: keptPath(context)}),
       notes: [],
-      evidence: tableOf(volume),
+      evidence: brickTable(volume),
       decidedBy: {offline: bricks},
     },
   };
 }
 
-/** The program fails when the heal stalls, so the last step only confirms its result with Gluster's own counts. */
+/** The repair script fails if the heal stalls, so the last step only confirms its result with Gluster's own counts. */
 function healSteps(context: ActionContext<object>, volume: Volume, askedOf: HostName): readonly Step[] {
-  // Each controller knows the entries that answered EIO on its own mount.
+  // Each controller knows only the entries that returned EIO on its own mount.
   const hosts = new Set([askedOf, ...hostsWithUnreadableEntries(context)]);
   const argv = repairCommand('heal', context.config, String(stallSeconds));
   return [
@@ -100,19 +100,24 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
 }
 
 /**
- * A forced start takes an empty directory for a full copy. Only a controller that is neither in touch with that glusterd nor seen
- * by us is not asked: nothing is started there, and waiting for its word would leave no way to start the others.
+ * A forced start would treat an empty directory as a complete brick, so every offline brick is checked first. The
+ * exception is a controller that is both disconnected from this glusterd and unreachable for us. Nothing starts there,
+ * and requiring its check would make it impossible to start the other bricks.
  */
-function knownBricks(
+function noBrickIsBlank(
   {snapshot, config}: ActionContext<object>,
   offline: Volume['bricks'],
   askedOf: HostName,
 ): readonly Check[] {
   const peers = seenValue(readingOf(snapshot, 'glusterfs', askedOf))?.peers ?? [];
-  const away = (host: HostName): boolean => {
+  const isCutOff = (host: HostName): boolean => {
     const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
     const peer = controller === undefined ? undefined : entryOf(peers, controller, null);
-    return peer?.connected === false && readingOf(snapshot, 'reach', host).kind !== 'seen';
+    const isDisconnected = peer?.connected === false;
+    const isUnreachable = readingOf(snapshot, 'reach', host).kind !== 'seen';
+    return isDisconnected && isUnreachable;
   };
-  return offline.filter(({host}) => !away(host)).map(({host, path}) => checkOn(host, 'gluster-brick-known', {path}));
+  return offline
+    .filter(({host}) => !isCutOff(host))
+    .map(({host, path}) => checkOn(host, 'gluster-brick-known', {path}));
 }

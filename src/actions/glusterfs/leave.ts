@@ -17,12 +17,15 @@ import {volumeEffects} from './effects.ts';
 
 export {stopGluster, unmountStep} from './stop.ts'; // FORWARD
 
-/** glusterd alone would leave its brick and its self-heal daemon running: they go too, so that the disk may be touched. */
+/**
+ * Stopping glusterd leaves its brick and self-heal daemon running. They are stopped too, so that the disk can be
+ * serviced.
+ */
 function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
   const path = config.storage.gluster.mount_point;
   const [other] = others(config, 'glusterfs', on);
   return [
-    ...(other === undefined ? [] : [spareStep(on, other, config)]),
+    ...(other === undefined ? [] : [awaitHealedStep(on, other, config)]),
     down('leave-gluster', on, writeCheckUnit),
     step({
       stage: 'leave-gluster',
@@ -42,15 +45,15 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       title: t('stop the brick and the self-heal daemon'),
       operation: {
         kind: 'exec',
-        argv: ['sh', '-c', endBricks, 'hpcha-end-bricks'],
+        argv: ['sh', '-c', stopBricksScript, 'hpcha-end-bricks'],
         unless: {argv: ['pgrep', '-x', 'glusterfsd|glusterfs'], expect: {kind: 'exit', codes: [1]}},
       },
     }),
   ];
 }
 
-/** A step of its own, because a second try asks it again, whatever the first one has done already. */
-function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
+/** This is a separate step so that a retry checks it again, whichever steps the first attempt completed. */
+function awaitHealedStep(on: HostName, other: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'leave-gluster',
     on,
@@ -61,14 +64,17 @@ function spareStep(on: HostName, other: HostName, config: ClusterConfig): Step {
   });
 }
 
-const endBricks = programText('glusterfs/end-bricks.sh');
+const stopBricksScript = programText('glusterfs/end-bricks.sh');
 
-/** With a brick away, whatever is written stays to be healed there: the count never comes to nothing, and nobody waits for it. */
-function healLast(steps: readonly Step[], whole: boolean): readonly Step[] {
+/**
+ * Moves the wait for self-heal to the last stage. While another brick is offline, every write stays pending for it and
+ * the count never reaches zero, so the wait is dropped.
+ */
+function withHealWaitLast(steps: readonly Step[], allBricksOnline: boolean): readonly Step[] {
   const {waits = [], acts = []} = Object.groupBy(steps, ({operation}) =>
     operation.kind === 'verify' ? 'waits' : 'acts',
   );
-  return [...acts, ...(whole ? waits.map((each) => step({...each, stage: 'return-heal'})) : [])];
+  return [...acts, ...(allBricksOnline ? waits.map((each) => step({...each, stage: 'return-heal'})) : [])];
 }
 
 function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
@@ -81,7 +87,8 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       title: t('mount the volume'),
       operation: {
         kind: 'exec',
-        // By its unit: a client that belongs to our login would end with it, before slurmctld has written its state.
+        // Mount through systemd. A client started in our SSH session would exit with it, before slurmctld has saved its
+        // state.
         argv: script('hpcha-mount', 'systemctl start "$(systemd-escape --path --suffix=mount "$1")"', path),
         unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [0]}},
       },
@@ -100,8 +107,11 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
   ];
 }
 
-/** Other controllers whose brick is not there; where nobody can tell (no quorum answers), those that we do not reach either. */
-export function awayBricks(snapshot: Snapshot, config: ClusterConfig, on: HostName): readonly HostName[] {
+/**
+ * The other controllers whose brick is offline or in an unknown state. If the volume cannot be read, for example
+ * without quorum, these are the unreachable controllers.
+ */
+export function offlineBrickHosts(snapshot: Snapshot, config: ClusterConfig, on: HostName): readonly HostName[] {
   const others = brickControllers(config).flatMap(({hostname}) => (hostname === on ? [] : [hostname]));
   const bricks = seenValue(snapshot.shared.glusterVolume)?.volume?.bricks;
   if (bricks === undefined) return others.filter((host) => readingOf(snapshot, 'reach', host).kind === 'lost');
@@ -116,12 +126,13 @@ export const glusterDrain: Drain = {
   },
   back: {
     stages: [{id: 'return-gluster', title: t('start GlusterFS on the controller'), mode: 'rolling', group: 'gluster'}],
-    steps: (on, config, snapshot) => healLast(returnGluster(on, config), awayBricks(snapshot, config, on).length === 0),
+    steps: (on, config, snapshot) =>
+      withHealWaitLast(returnGluster(on, config), offlineBrickHosts(snapshot, config, on).length === 0),
     notes(where, config, snapshot) {
-      const away = awayBricks(snapshot, config, where).join(', ');
-      return away === ''
+      const offlineHosts = offlineBrickHosts(snapshot, config, where).join(', ');
+      return offlineHosts === ''
         ? []
-        : [{code: 'ReturnHealUnseen', params: {away}, level: 'warning', where, service: 'glusterfs'}];
+        : [{code: 'ReturnHealUnseen', params: {away: offlineHosts}, level: 'warning', where, service: 'glusterfs'}];
     },
   },
 };

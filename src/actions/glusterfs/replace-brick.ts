@@ -1,4 +1,4 @@
-// replace-brick: takes an empty disk at the same place as a brick again and fills it from the other copies
+// The plan of `replace-brick`: makes an empty disk at the same path a brick again, and heals it from the other bricks
 // (docs/services.md#replaced-controller).
 
 import {brickControllers} from '../../config/order.ts';
@@ -9,12 +9,12 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, checkOn, step, succeeds} from '../step.ts';
-import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {blocker, brickName, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
 
 /** The controller whose disk was replaced. */
 export type ReplaceInput = {readonly host: HostName};
 
-/** The same host and path with an empty disk. Everything else must be whole while this one is filled. */
+/** The host and path stay the same. All other bricks must be online and free of split brain. */
 export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResult {
   const {input, config} = context;
   const seen = seenVolume(context);
@@ -32,15 +32,15 @@ export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResu
       .map(({host, splitBrain}) => blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name})),
     ...(brick?.online === true ? [blocker('GlusterBrickServes', input.host, {path: brick.path})] : []),
   ];
-  const [helper] = brickControllers(config)
+  const [commandHost] = brickControllers(config)
     .map(({hostname}) => hostname)
     .filter((host) => host !== input.host);
-  if (brick === undefined || helper === undefined || findings.length > 0)
-    return {kind: 'refusal', findings, evidence: tableOf(volume)};
-  return {kind: 'plan', plan: replacePlan(config, volume, brick, helper)};
+  if (brick === undefined || commandHost === undefined || findings.length > 0)
+    return {kind: 'refusal', findings, evidence: brickTable(volume)};
+  return {kind: 'plan', plan: replacePlan(config, volume, brick, commandHost)};
 }
 
-function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['bricks'][number], helper: HostName) {
+function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['bricks'][number], commandHost: HostName) {
   const name = brickName(brick);
   const others = volume.bricks.map(({host}) => host).filter((host) => host !== brick.host);
   const gluster = (...args: readonly string[]) => ['gluster', '--mode=script', 'volume', ...args] as const;
@@ -62,7 +62,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
     steps: [
       step({
         stage: 'brick-reset',
-        on: helper,
+        on: commandHost,
         title: t('start reset-brick for {brick}', {brick: name}),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('reset-brick', volume.name, name, 'start')}},
         before: [
@@ -79,7 +79,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       }),
       step({
         stage: 'brick-commit',
-        on: helper,
+        on: commandHost,
         title: t('commit reset-brick for {brick}', {brick: name}),
         operation: {
           kind: 'exec',
@@ -89,10 +89,10 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
         timeoutMs: 120_000,
       }),
-      ...keepAllowed('brick-commit', helper, volume),
+      ...restoreAuthAllowSteps('brick-commit', commandHost, volume),
       step({
         stage: 'brick-fill',
-        on: helper,
+        on: commandHost,
         title: t('run a full heal'),
         operation: {kind: 'verify', act: {via: 'exec', argv: gluster('heal', volume.name, 'full')}},
         after: [check('gluster-heal-zero', {volume: volume.name})],
@@ -104,13 +104,13 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
       host: brick.host,
     }),
     notes: [],
-    evidence: tableOf(volume),
+    evidence: brickTable(volume),
     decidedBy: {brick: name},
   };
 }
 
-/** GlusterFS 9.2 may garble the list when bricks change (issues 2524, 2625). */
-function keepAllowed(stage: string, on: HostName, {name, options}: Volume): readonly Step[] {
+/** GlusterFS 9.2 may corrupt auth.allow when bricks change (GlusterFS issues 2524 and 2625). */
+function restoreAuthAllowSteps(stage: string, on: HostName, {name, options}: Volume): readonly Step[] {
   const allowed = options['auth.allow'];
   if (allowed === undefined) return [];
   const unless = succeeds(

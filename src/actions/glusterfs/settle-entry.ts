@@ -8,18 +8,20 @@ import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
-import {blocker, brickName, healTimeoutMs, refused, seenVolume, tableOf, type Volume} from './volume.ts';
+import {blocker, brickName, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
 
-/** Gluster counts a GFID mismatch as an entry to heal, or not at all, but not as a split brain. */
-function isUndisputed(context: ActionContext<object>, {bricks}: Volume): boolean {
+/** Gluster counts a GFID mismatch as a pending heal or not at all, never as a split brain. */
+function hasNothingToSettle(context: ActionContext<object>, {bricks}: Volume): boolean {
   const isHealed = bricks.every(({splitBrain, healPending}) => splitBrain === 0 && healPending === 0);
   return isHealed && hostsWithUnreadableEntries(context).length === 0;
 }
 
-/** One entry, for the copy on one controller. `path` as the mount shows it, beginning at the volume's root. */
+/** `path` is relative to the root of the volume. `keep` is the controller whose version is kept. */
 export type SettleInput = {readonly path: string; readonly keep: HostName};
 
-/** Never by time or size; a person names the copy that lives, the others are kept and then overwritten. */
+/**
+ * The operator chooses the version; it is never chosen by time or size. The other versions are saved, then overwritten.
+ */
 export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult {
   const {input, config} = context;
   const seen = seenVolume(context);
@@ -31,9 +33,9 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
       ? [blocker('GlusterNoBrickThere', input.keep, {names: volume.bricks.map(({host}) => host).join(', ')})]
       : []),
     ...volume.bricks.filter(({online}) => !online).map(({host}) => blocker('GlusterBrickAway', host)),
-    ...(isUndisputed(context, volume) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
+    ...(hasNothingToSettle(context, volume) ? [blocker('GlusterNothingSplit', 'cluster')] : []),
   ];
-  if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: tableOf(volume)};
+  if (brick === undefined || findings.length > 0) return {kind: 'refusal', findings, evidence: brickTable(volume)};
   const source = brickName(brick);
   return {
     kind: 'plan',
@@ -58,7 +60,7 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
         kept: keptPath(context),
       }),
       notes: [],
-      evidence: tableOf(volume),
+      evidence: brickTable(volume),
       decidedBy: {source, path: input.path},
     },
   };

@@ -13,28 +13,28 @@ import {check, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 
-const unmount: Stage = {id: 'stop-gluster-mounts', title: t('unmount the volume'), mode: 'parallel'};
-const volume: Stage = {id: 'stop-gluster-volume', title: t('stop the bricks'), mode: 'parallel'};
-const daemon: Stage = {id: 'stop-glusterd', title: t('stop glusterd'), mode: 'parallel'};
+const unmountStage: Stage = {id: 'stop-gluster-mounts', title: t('unmount the volume'), mode: 'parallel'};
+const volumeStage: Stage = {id: 'stop-gluster-volume', title: t('stop the bricks'), mode: 'parallel'};
+const daemonStage: Stage = {id: 'stop-glusterd', title: t('stop glusterd'), mode: 'parallel'};
 
 export function stopGluster({snapshot, config, input}: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const runs = hosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'glusterfs', host))?.unit));
+  const runningHost = hosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'glusterfs', host))?.unit));
   return {
-    stages: [unmount, volume, daemon],
+    stages: [unmountStage, volumeStage, daemonStage],
     steps: [
-      ...unitStops({stage: unmount, unit: writeCheckUnit, hosts}),
+      ...unitStops({stage: unmountStage, unit: writeCheckUnit, hosts}),
       ...hosts.map((host) => unmountStep(host, config)),
-      ...(runs === undefined ? [] : [volumeStep(runs, config)]),
-      ...unitStops({stage: daemon, unit: 'glusterd.service', hosts}),
+      ...(runningHost === undefined ? [] : [stopVolumeStep(runningHost, config)]),
+      ...unitStops({stage: daemonStage, unit: 'glusterd.service', hosts}),
     ],
-    blockers: input.service === undefined ? [] : stillUsed(snapshot, config),
-    decidedBy: {glusterd: runs ?? 'none'},
+    blockers: input.service === undefined ? [] : inUseBlockers(snapshot, config),
+    decidedBy: {glusterd: runningHost ?? 'none'},
   };
 }
 
-/** Alone, it would take the state from under a controller that still writes it. */
-function stillUsed(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+/** Stopping only GlusterFS would take the state directory away from a slurmctld that still writes to it. */
+function inUseBlockers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return controllersOf(config, 'slurm').flatMap(({hostname}): readonly Finding[] => {
     const slurm = seenValue(readingOf(snapshot, 'slurm', hostname));
     // Under the lease the state is not on the volume.
@@ -49,7 +49,7 @@ function stillUsed(snapshot: Snapshot, config: ClusterConfig): readonly Finding[
 export function unmountStep(on: HostName, config: ClusterConfig): Step {
   const path = config.storage.gluster.mount_point;
   return step({
-    stage: unmount.id,
+    stage: unmountStage.id,
     on,
     title: t('unmount the volume'),
     operation: {
@@ -61,11 +61,11 @@ export function unmountStep(on: HostName, config: ClusterConfig): Step {
   });
 }
 
-/** glusterd alone would leave the bricks of the other controllers without a manager; the volume's own stop ends them in order. */
-function volumeStep(on: HostName, config: ClusterConfig): Step {
+/** Stopping only glusterd would leave the bricks running unmanaged. `volume stop` shuts them down cleanly. */
+function stopVolumeStep(on: HostName, config: ClusterConfig): Step {
   const name = config.storage.gluster.volume_name;
   return step({
-    stage: volume.id,
+    stage: volumeStage.id,
     on,
     title: t('stop the volume'),
     operation: {

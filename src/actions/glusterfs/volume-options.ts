@@ -5,20 +5,21 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {addressPatterns} from '../../core/many.ts';
 
 /**
- * Quorum on the clients (2 of 3 bricks to write) is what keeps replicas from diverging and slurmctld from running twice;
- * quorum among the servers protects the configuration. No policy ever picks a winner by itself (docs/services.md#gluster-quorum).
+ * Client quorum (a write needs 2 of 3 bricks) prevents replicas from diverging and slurmctld from running twice. Server
+ * quorum protects the configuration. No policy resolves a split brain automatically (docs/services.md#gluster-quorum).
  */
 export function volumeOptions(config: ClusterConfig): readonly (readonly [string, string])[] {
   const {replica_count, ping_timeout} = config.storage.gluster;
   const controllers = controllersOf(config, 'glusterfs');
-  // Jobs run in folders of the volume, so compute nodes mount it too.
+  // Jobs run in directories on the volume, so compute nodes mount it too.
   const allowed = [...new Set([...controllers, ...config.nodes.compute_nodes].map(({ip_address}) => ip_address))];
   const replicated: readonly (readonly [string, string])[] = [
     ['cluster.quorum-type', 'auto'],
-    // Of two members both would be needed: the loss of either one would stop the bricks of the other.
+    // With two members, server quorum needs both, so losing either one would stop the other's brick.
     ['cluster.server-quorum-type', controllers.length === 2 ? 'none' : 'server'],
     ['cluster.self-heal-daemon', 'on'],
-    // The daemon looks for itself when a brick comes back; after a full disk or a refused write nobody does, for ten minutes by default.
+    // The self-heal daemon starts a heal when a brick returns. After a full disk or a refused write, nothing triggers
+    // one until this timeout, which is ten minutes by default.
     ['cluster.heal-timeout', '60'],
     ['cluster.favorite-child-policy', 'none'],
   ];
@@ -29,20 +30,25 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ['performance.write-behind', 'off'],
     ['performance.flush-behind', 'off'],
     ['performance.open-behind', 'off'],
-    ...silentPeerOptions(ping_timeout),
-    // A value of 4081 bytes overruns a buffer of every glusterd (glusterd-store.c), and CIDR is compared wrongly (issue 4108).
+    ...deadPeerTimeouts(ping_timeout),
+    // A value of 4081 bytes overruns a buffer in every glusterd (glusterd-store.c), and CIDR ranges are compared
+    // incorrectly (GlusterFS issue 4108).
     ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100)].join(',')],
   ];
 }
 
 /**
- * How soon either side gives up a peer that lost its power. Clients wait for the ping-timeout only after their last write was
- * taken by the kernel, so that alone takes up to twice as long; the connection's own limit does not (5.1 to 5.5 s measured with
- * 5, the ping-timeout being 3). Bricks keep the locks of such a client for 42 s by default: a second slurmctld took over after
- * 10 s, hung on the first one's lock, lost its heartbeat, and a third took over as well (seen in the lab, two in control).
- * Connections keep the values that they were made with, so these are set before the bricks start.
+ * How soon clients and bricks drop a peer that has lost power. These are set before the bricks start, because a
+ * connection keeps the values that it was opened with.
+ *
+ * A client starts the ping-timeout only after the kernel has accepted its last write, so that timeout alone can take
+ * twice as long. The TCP user timeout has no such delay (5.1 to 5.5 s measured with a value of 5 and a ping-timeout of
+ * 3).
+ *
+ * By default, bricks keep the locks of a dead client for 42 s. In the lab, a second slurmctld took over after 10 s,
+ * blocked on the first one's lock and missed its heartbeat. A third then took over too, so two were active.
  */
-function silentPeerOptions(seconds: number): readonly (readonly [string, string])[] {
+function deadPeerTimeouts(seconds: number): readonly (readonly [string, string])[] {
   return [
     ['server.tcp-user-timeout', String(Math.min(5, seconds))],
     ['server.keepalive-time', '2'],

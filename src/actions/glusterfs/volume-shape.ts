@@ -7,34 +7,34 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {surveyOf} from '../platform.ts';
 
 export type VolumeShape = {
-  /** Data bricks and arbiters of one replica set; 1 for a volume without replicas. */
+  /** The number of data bricks and arbiters in the replica set. It is 1 for a volume without replicas. */
   readonly replica: number;
   /** `host:/path` in the order of creation. */
   readonly bricks: readonly string[];
 };
 
-/** What this configuration would create. */
+/** The volume that this configuration would create. */
 export function wantedShape(config: ClusterConfig): VolumeShape {
   const bricks = brickOwners(config).map(({hostname}) => `${hostname}:${config.storage.gluster.brick_path}`);
   return {replica: bricks.length, bricks};
 }
 
-/** The volume of that name as the pool or, while glusterd is stopped, its files know it. */
+/** The existing volume, as the pool reports it or, while glusterd is stopped, as its files describe it. */
 export function knownVolume(snapshot: Snapshot, config: ClusterConfig): VolumeShape | undefined {
   const running = seenValue(snapshot.shared.glusterVolume)?.volume;
   if (running !== undefined && running !== null) {
     const bricks = running.bricks.map(({host, path}) => `${host}:${path}`);
-    return {replica: running.replicaCount, bricks: named(bricks, config)};
+    return {replica: running.replicaCount, bricks: withHostNames(bricks, config)};
   }
   const {volume_name} = config.storage.gluster;
   const onDisk = controllersOf(config, 'glusterfs')
     .flatMap(({hostname}) => surveyOf(snapshot, hostname)?.glusterVolumes ?? [])
     .find(({name}) => name === volume_name);
-  return onDisk === undefined ? undefined : {replica: onDisk.replica, bricks: named(onDisk.bricks, config)};
+  return onDisk === undefined ? undefined : {replica: onDisk.replica, bricks: withHostNames(onDisk.bricks, config)};
 }
 
-/** Bricks may be registered by address; the configuration knows whose it is. */
-function named(bricks: readonly string[], config: ClusterConfig): readonly string[] {
+/** Bricks may be registered by IP address. This replaces each address with the controller's host name. */
+function withHostNames(bricks: readonly string[], config: ClusterConfig): readonly string[] {
   const names = new Map(config.nodes.controllers.map(({hostname, ip_address}) => [ip_address, hostname]));
   return bricks.map((brick) => {
     const colon = brick.indexOf(':');
@@ -43,13 +43,13 @@ function named(bricks: readonly string[], config: ClusterConfig): readonly strin
   });
 }
 
-/** Same replica count and the same set of bricks; their order says nothing about a single replica set. */
+/** Compares the replica count and the set of bricks. The order of bricks does not matter within one replica set. */
 export function sameShape(a: VolumeShape, b: VolumeShape): boolean {
   const bricks = (shape: VolumeShape) => shape.bricks.map(onDiskName).sort().join(' ');
   return a.replica === b.replica && bricks(a) === bricks(b);
 }
 
-/** glusterd's own files write a brick's path with dashes for slashes; only in that form can both be compared. */
+/** glusterd's files write a brick's path with dashes instead of slashes, so paths are compared in that form. */
 function onDiskName(brick: string): string {
   return brick.replaceAll('/', '-');
 }
@@ -58,7 +58,7 @@ export function shapeText({replica, bricks}: VolumeShape): string {
   return `${replica > 1 ? `replica ${replica}` : 'no replica'} on ${bricks.join(' ')}`;
 }
 
-/** Controllers that hold a brick. With an arbiter there are always two data bricks and it. */
+/** The controllers that hold a brick. With an arbiter, these are always two data bricks and the arbiter. */
 export function brickOwners(config: ClusterConfig): readonly ControllerConfig[] {
   const owners = brickControllers(config);
   return config.storage.gluster.arbiter ? owners.slice(0, 3) : owners;

@@ -1,4 +1,4 @@
-// The Gluster volume as its operations see it: its bricks as a table, or the reason why nothing can be done.
+// Reads the Gluster volume from a snapshot for the operations on it, and lists its bricks as an evidence table.
 
 import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
@@ -11,12 +11,12 @@ import type {ActionContext} from '../action.ts';
 export const glusterNeeds: readonly ProbeId[] = ['reach', 'glusterfs', 'glusterVolume'];
 
 export type Volume = NonNullable<GlusterVolumeFacts['volume']>;
-export type Seen = {readonly volume: Volume; readonly askedOf: HostName};
+export type ObservedVolume = {readonly volume: Volume; readonly askedOf: HostName};
 
-/** Generous: a brick that was away for a day has much to receive. */
+/** This is long, because a brick that was offline for a day has much to receive. */
 export const healTimeoutMs = 3_600_000;
 
-/** A finding that stands against an operation on the volume. */
+/** A finding that blocks an operation on the volume. */
 export function blocker<Code extends FindingCode>(
   code: Code,
   where: HostName | 'cluster',
@@ -25,12 +25,13 @@ export function blocker<Code extends FindingCode>(
   return asFinding({code, level: 'critical', where, service: 'glusterfs', params});
 }
 
-/** The volume as its vantage told it, or why it cannot be worked on. */
-export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>): Seen | Finding {
+/** Returns the volume and the controller on which to run commands, or the reason why the volume could not be read. */
+export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>): ObservedVolume | Finding {
   const reading = snapshot.shared.glusterVolume;
   if (reading.kind === 'seen' && reading.value.volume !== null) {
     const {volume, askedOf} = reading.value;
-    // Not the vantage of that look, which is another one each time: the same plan must come out twice.
+    // Prefer the first online brick to the controller that was queried, which varies. Planning twice must give the same
+    // plan.
     return {volume, askedOf: volume.bricks.find(({online}) => online)?.host ?? askedOf};
   }
   const unreachable = Object.keys(snapshot.hosts.glusterfs).filter(
@@ -54,13 +55,13 @@ export function refused(...findings: readonly Finding[]): PlanResult {
   return {kind: 'refusal', findings};
 }
 
-/** The brick's name as the volume has it: glfsheal compares it letter by letter. */
+/** The brick's name exactly as it is registered in the volume, because glfsheal compares it literally. */
 export function brickName({host, path, registeredAs}: Volume['bricks'][number]): string {
   return registeredAs ?? `${host}:${path}`;
 }
 
-/** One row a brick. */
-export function tableOf(volume: Volume): EvidenceTable {
+/** One row per brick. */
+export function brickTable(volume: Volume): EvidenceTable {
   return {
     head: [t('brick'), t('process'), t('pending heals'), t('split brain')],
     rows: volume.bricks.map(({host, path, online, healPending, splitBrain}) => [

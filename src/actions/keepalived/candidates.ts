@@ -1,4 +1,4 @@
-// The virtual address as an action sees it: who holds it, who would win it, and everything that speaks against each candidate.
+// The VIP as actions see it: its owners, the controller that would win an election, and the blockers of each candidate.
 
 import {mountFault} from '../../cluster/glusterfs.ts';
 import {vipOwners} from '../../cluster/keepalived.ts';
@@ -16,7 +16,8 @@ import {t} from '../../text/phrases.ts';
 
 // What a controller must be able to do before it is given the virtual address (docs/services.md#vip-move): every unmet condition, not the first.
 
-export function candidateFindings(
+/** Every condition for holding the VIP that this controller does not meet (docs/services.md#vip-move). */
+export function candidateBlockers(
   controller: ControllerConfig,
   facts: KeepalivedFacts | null,
   unseen: Text | null,
@@ -43,12 +44,14 @@ export function candidateFindings(
 function daemonBlockers(facts: KeepalivedFacts): readonly Statement[] {
   const {unit, vrrpState, maintenance, checks} = facts;
   const failing = Object.entries(checks).flatMap(([name, passes]) => (passes ? [] : [name]));
+  const isActive = unit.active === 'active';
+  const isInElection = vrrpState === 'BACKUP' || vrrpState === 'MASTER';
   return [
-    ...(unit.active === 'active' ? [] : [{code: 'VipTargetDaemon', params: {state: unit.active}} as const]),
+    ...(isActive ? [] : [{code: 'VipTargetDaemon', params: {state: unit.active}} as const]),
     ...(maintenance === null
       ? []
       : [{code: 'VipTargetMaintenance', params: {owner: maintenance.owner, reason: maintenance.reason}} as const]),
-    ...(unit.active === 'active' && maintenance === null && vrrpState !== 'BACKUP' && vrrpState !== 'MASTER'
+    ...(isActive && maintenance === null && !isInElection
       ? [{code: 'VipTargetState', params: {state: vrrpState ?? '?'}} as const]
       : []),
     ...failing.map((name) => ({code: 'VipTargetCheck', params: {name}}) as const),
@@ -107,12 +110,12 @@ export type VipCandidate = {
   readonly host: HostName;
   readonly priority: number;
   readonly facts: KeepalivedFacts | null;
-  /** Why it was not seen; null: it was. */
+  /** Why keepalived could not be read, or null if it was read. */
   readonly unseen: Text | null;
   readonly owns: boolean;
-  /** Running, BACKUP, not in maintenance: it takes part in the election. */
+  /** It takes part in the election: keepalived runs, is BACKUP and is not in maintenance. */
   readonly stands: boolean;
-  /** Every condition that it does not meet for holding the address. */
+  /** Every condition for holding the VIP that it does not meet. */
   readonly blockers: readonly Finding[];
 };
 
@@ -143,7 +146,7 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
       owns: owners.includes(controller.hostname),
       stands:
         facts !== null && facts.unit.active === 'active' && facts.vrrpState === 'BACKUP' && facts.maintenance === null,
-      blockers: candidateFindings(controller, facts, unseen, snapshot, config),
+      blockers: candidateBlockers(controller, facts, unseen, snapshot, config),
     };
   });
   return {
@@ -154,12 +157,15 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
   };
 }
 
-/** Who takes the address when its owner lets go: the highest priority of those that stand (keepalived; ties are refused by the configuration). */
+/**
+ * The controller that takes the VIP when its owner releases it: the standby with the highest priority. The
+ * configuration does not allow equal priorities.
+ */
 export function predictedWinner(candidates: readonly VipCandidate[]): VipCandidate | undefined {
   return [...candidates].filter(({stands, owns}) => stands && !owns).sort((a, b) => b.priority - a.priority)[0];
 }
 
-/** One row a controller, with the codes that speak against it, so that nobody has to guess why it was not chosen. */
+/** One row per controller, with the codes of its blockers, so that the operator sees why it was not chosen. */
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
     head: ['', t('controller'), t('priority'), 'VRRP', t('VIP'), t('blockers')],

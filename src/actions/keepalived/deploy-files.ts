@@ -11,17 +11,17 @@ import {surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {inService} from '../web/paths.ts';
-import {checksOf, instanceData, scriptsOn} from './settings.ts';
+import {healthChecksOf, instanceData, scriptDirectory} from './settings.ts';
 
-/** Where controllers ask each other whether they could serve; not a port of any service that runs here. */
+/** The port on which controllers query each other's health. No other managed service uses it. */
 export const witnessPort = 7979;
 
-/** Renewed by the write check that phase 1 runs on every controller with the mount. */
-const writeMark = '/run/hpcha/checks/gluster-write';
+/** The write check, which phase 1 installs on every controller that mounts the volume, updates this file. */
+const lastWriteFile = '/run/hpcha/checks/gluster-write';
 
 export const witnessSocket = 'hpcha-witness.socket';
 
-export function keepalivedFiles(
+export function keepalivedFileSteps(
   stage: string,
   snapshot: Snapshot,
   config: ClusterConfig,
@@ -36,13 +36,13 @@ export function keepalivedFiles(
       title: t('write {path}', {path}),
       operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
     });
-  const checks = checksOf(controller);
-  const scripts = scriptsOn(snapshot, on);
+  const checks = healthChecksOf(controller);
+  const scripts = scriptDirectory(snapshot, on);
   const mountPoint = config.storage.gluster.mount_point;
   const witness = {address: controller.ip_address, port: witnessPort, scripts, checks};
   const system = '/etc/systemd/system';
   return [
-    ...keptAddress(snapshot, on, device).map(({path, keep}) =>
+    ...networkdDropIns(snapshot, on, device).map(({path, keep}) =>
       file(path, '0644', render('keepalived/network.conf', {keep})),
     ),
     file('/etc/tmpfiles.d/hpcha-vrrp.conf', '0644', render('keepalived/tmpfiles.conf', {})),
@@ -50,7 +50,7 @@ export function keepalivedFiles(
     file(
       `${scripts}/vrrp-check`,
       '0755',
-      render('keepalived/vrrp-check.sh', {mountPoint, writeMark, port: witnessPort, webMark: inService}),
+      render('keepalived/vrrp-check.sh', {mountPoint, writeMark: lastWriteFile, port: witnessPort, webMark: inService}),
     ),
     file(`${scripts}/witness`, '0755', render('keepalived/witness.sh', witness)),
     file(`${system}/hpcha-witness@.service`, '0644', render('keepalived/witness.service', witness)),
@@ -66,10 +66,11 @@ export function keepalivedFiles(
 }
 
 /**
- * systemd-networkd takes away addresses that it did not set, also when a package upgrade restarts it: the address would leave a healthy
- * owner. It reads the drop-in at that very restart, so nothing has to be reloaded now (systemd.network(5), KeepConfiguration=).
+ * systemd-networkd removes addresses that it did not set, for example when a package upgrade restarts it. The VIP would
+ * then disappear from a healthy owner. networkd reads the drop-in during that restart, so no reload is needed now
+ * (systemd.network(5), KeepConfiguration=).
  */
-function keptAddress(
+function networkdDropIns(
   snapshot: Snapshot,
   on: HostName,
   device: string,

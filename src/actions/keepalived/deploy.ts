@@ -14,8 +14,8 @@ import {hostnames} from '../compose.ts';
 import {distributionOn} from '../platform.ts';
 import {check, packageStep, step} from '../step.ts';
 import {vipView} from './candidates.ts';
-import {keepalivedFiles, witnessSocket} from './deploy-files.ts';
-import {firstOwner, interfaceOf, interfaceRefusals, vrrpVersion} from './settings.ts';
+import {keepalivedFileSteps, witnessSocket} from './deploy-files.ts';
+import {firstOwner, interfaceRefusals, vipInterface, vrrpVersion} from './settings.ts';
 
 const unit = 'keepalived.service';
 
@@ -40,24 +40,27 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = interfaceRefusals(snapshot, config);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  // A reload keeps the address where it is; should one fail, then not first where it most likely is.
-  const rolling = [...controllers].reverse();
-  // One that the owner sends no adverts to would take the address too: those that run learn of it before it starts.
-  const runs = (host: HostName): boolean => isRunning(seenValue(readingOf(snapshot, 'keepalived', host))?.unit);
-  const isJoined = !hostnames(controllers).every(runs) && vipView(snapshot, config).owners.length === 1;
-  const early = isJoined ? hostnames(rolling).filter(runs) : [];
+  // A reload does not move the VIP. In case one fails, the most likely owner is reloaded last.
+  const reloadOrder = [...controllers].reverse();
+  // A new member that receives no adverts from the owner would also take the VIP. So the running members are reloaded
+  // with the new peer list before it starts.
+  const runsKeepalived = (host: HostName): boolean =>
+    isRunning(seenValue(readingOf(snapshot, 'keepalived', host))?.unit);
+  const someWillStart = !hostnames(controllers).every(runsKeepalived);
+  const hasOneOwner = vipView(snapshot, config).owners.length === 1;
+  const reloadedFirst = someWillStart && hasOneOwner ? hostnames(reloadOrder).filter(runsKeepalived) : [];
   return {
     kind: 'part',
     stages,
     steps: [
       ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
-      ...early.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'})),
+      ...reloadedFirst.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'})),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
-      ...rolling.map(({hostname}) => reloadStep(config, hostname)),
+      ...reloadOrder.map(({hostname}) => reloadStep(config, hostname)),
     ],
     notes: [
-      ...(controllers.length > 1 ? [] : [onlyOne(first)]),
-      ...(vrrpVersion(snapshot, config) === 3 ? [] : [slowAdverts()]),
+      ...(controllers.length > 1 ? [] : [noStandbyNote(first)]),
+      ...(vrrpVersion(snapshot, config) === 3 ? [] : [slowAdvertsNote()]),
     ],
     decidedBy: {first},
   };
@@ -66,10 +69,10 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
   const stage = 'vip-files';
   const on = controller.hostname;
-  const device = interfaceOf(snapshot, config, controller) ?? '';
+  const device = vipInterface(snapshot, config, controller) ?? '';
   return [
     packageStep(stage, on, distributionOn(snapshot, on)?.packages.keepalived ?? []),
-    ...keepalivedFiles(stage, snapshot, config, controller, device),
+    ...keepalivedFileSteps(stage, snapshot, config, controller, device),
     step({
       stage,
       on,
@@ -88,17 +91,17 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
 }
 
 /**
- * The first owner starts alone and has the address before anybody else takes part. On a running cluster all of this holds
- * already, whoever has the address: without preemption it stays there.
+ * The first owner starts alone, and holds the VIP before any other controller joins the election. On a running cluster
+ * the checks already hold, whichever controller has the VIP: without preemption, it stays there.
  */
-function startStep(config: ClusterConfig, on: HostName, first: boolean): Step {
+function startStep(config: ClusterConfig, on: HostName, isFirstOwner: boolean): Step {
   return step({
-    stage: first ? 'vip-first' : 'vip-others',
+    stage: isFirstOwner ? 'vip-first' : 'vip-others',
     on,
     title: t('start keepalived'),
     operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: ['keepalived']},
-    before: first ? [check('vip-not-foreign', vipArgs(config))] : [],
-    after: [ownedOnce(config), check('vrrp-takes-part')],
+    before: isFirstOwner ? [check('vip-not-foreign', vipArgs(config))] : [],
+    after: [vipHasOneOwner(config), check('vrrp-takes-part')],
     timeoutMs: 60_000,
   });
 }
@@ -109,14 +112,14 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
     on,
     title: t('reload keepalived if its configuration has changed'),
     operation: {kind: 'restart', unit, mark: 'keepalived', how: 'reload'},
-    // It would skip what it does not understand, and run without it.
+    // keepalived would skip the lines that it cannot parse, and run without them.
     before: [check('command-succeeds', {argv: ['keepalived', '--config-test']})],
-    after: [ownedOnce(config), check('vrrp-takes-part')],
+    after: [vipHasOneOwner(config), check('vrrp-takes-part')],
     timeoutMs: 60_000,
   });
 }
 
-function ownedOnce(config: ClusterConfig): Check {
+function vipHasOneOwner(config: ClusterConfig): Check {
   return check('vip-owned-once', vipArgs(config));
 }
 
@@ -124,10 +127,10 @@ function vipArgs(config: ClusterConfig): Check['args'] {
   return {vip: config.network.vip, hosts: controllersOf(config, 'keepalived').map(({hostname}) => hostname)};
 }
 
-function slowAdverts(): Finding {
+function slowAdvertsNote(): Finding {
   return {code: 'VipSlowAdverts', level: 'info', where: 'cluster', service: 'keepalived', params: {}};
 }
 
-function onlyOne(where: HostName): Finding {
+function noStandbyNote(where: HostName): Finding {
   return {code: 'VipWithoutStandby', level: 'warning', where, service: 'keepalived', params: {}};
 }

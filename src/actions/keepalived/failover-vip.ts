@@ -7,16 +7,16 @@ import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, unasked} from '../action.ts';
 import {predictedWinner, type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
-import {heldBack, moveStages, moveSteps} from './move-steps.ts';
+import {hostsToExclude, moveStages, moveSteps} from './move-steps.ts';
 
 export {moveStages, moveSteps} from './move-steps.ts'; // FORWARD
 
-/** Without a host: whoever the election would choose among those that could serve. */
+/** Without `to`, the target is the healthy controller that the election would choose. */
 export type FailoverInput = {readonly to?: HostName};
 
 export const failoverNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
-/** Seconds after a move in which the next one is a flap; scaled down in a lab. */
+/** A move this soon after the previous one counts as flapping. A lab uses the shorter time. */
 const cooldownSeconds = 60;
 const labCooldownSeconds = 3;
 
@@ -24,20 +24,20 @@ export function planFailover(context: ActionContext<FailoverInput>): PlanResult 
   const {snapshot, config, input, overrides} = context;
   const view = vipView(snapshot, config);
   const owner = view.owners.length === 1 ? view.owners[0] : undefined;
-  const target = chosen(view, input.to);
-  const objections = [
-    ...ownership(view, snapshot),
-    ...(owner === undefined ? [] : recentMove(owner, config.lab)),
-    ...targetObjections(view, input.to, target),
+  const target = chooseTarget(view, input.to);
+  const findings = [
+    ...ownershipBlockers(view, snapshot),
+    ...(owner === undefined ? [] : cooldownBlockers(owner, config.lab)),
+    ...targetBlockers(view, input.to, target),
   ];
-  const {blockers, accepted} = applyOverrides(objections, overrides);
+  const {blockers, accepted} = applyOverrides(findings, overrides);
   if (blockers.length > 0 || owner === undefined || target === undefined) {
     return {kind: 'refusal', findings: blockers, evidence: vipTable(view)};
   }
-  return {kind: 'plan', plan: compose(context, view, owner, target, accepted)};
+  return {kind: 'plan', plan: buildPlan(context, view, owner, target, accepted)};
 }
 
-function compose(
+function buildPlan(
   {config}: ActionContext<FailoverInput>,
   view: VipView,
   from: VipCandidate,
@@ -46,25 +46,25 @@ function compose(
 ): Plan {
   const move = {view, from, to, config};
   const steps = moveSteps(move);
-  const used = new Set(steps.map(({stage}) => stage));
-  const held = heldBack(move);
+  const usedStages = new Set(steps.map(({stage}) => stage));
+  const excluded = hostsToExclude(move);
   return {
     action: 'failover-vip',
     title: t('move {vip} from {from} to {to}', {vip: view.vip, from: from.host, to: to.host}),
     danger: 'disruptive',
     target: to.host,
-    stages: moveStages.filter(({id}) => used.has(id)),
+    stages: moveStages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose: t('No stored data. Connections through {vip} are interrupted once, for about {ms} ms.', {
       vip: view.vip,
-      ms: predictedGapMs(to, config.network.advert_interval),
+      ms: predictedDowntimeMs(to, config.network.advert_interval),
     }),
     notes: [...accepted.map((finding): Finding => ({...finding, level: 'warning'})), ...unseenNotes(view)],
     evidence: vipTable(view, to.host),
     decidedBy: {
       from: from.host,
       to: to.host,
-      held: held.join(' '),
+      held: excluded.join(' '),
       stands: view.candidates
         .filter(({stands}) => stands)
         .map(({host}) => host)
@@ -73,17 +73,20 @@ function compose(
   };
 }
 
-/** A priority-0 advert: the others wait only their skew time, (256 − priority) / 256 of an advert (RFC 5798 §6.1). */
-export function predictedGapMs({priority}: Pick<VipCandidate, 'priority'>, advertSeconds: number): number {
+/**
+ * After an advert with priority 0, a standby waits only its skew time: (256 − priority) / 256 of the advert interval
+ * (RFC 5798 §6.1).
+ */
+export function predictedDowntimeMs({priority}: Pick<VipCandidate, 'priority'>, advertSeconds: number): number {
   return Math.round(((256 - priority) / 256) * advertSeconds * 1000);
 }
 
-function chosen(view: VipView, to: HostName | undefined): VipCandidate | undefined {
+function chooseTarget(view: VipView, to: HostName | undefined): VipCandidate | undefined {
   if (to !== undefined) return view.candidates.find(({host, owns}) => host === to && !owns);
   return predictedWinner(view.candidates.filter(({blockers}) => blockers.length === 0));
 }
 
-function ownership(view: VipView, snapshot: Snapshot): readonly Finding[] {
+function ownershipBlockers(view: VipView, snapshot: Snapshot): readonly Finding[] {
   if (view.owners.length === 1) return [];
   const unseen = unasked(snapshot, 'keepalived');
   if (view.owners.length === 0 && unseen.length > 0) return unseen;
@@ -101,17 +104,13 @@ function ownership(view: VipView, snapshot: Snapshot): readonly Finding[] {
   ];
 }
 
-/** The named target's own objections; without a name those of every candidate, because none of them could be chosen. */
-function targetObjections(
-  view: VipView,
-  to: HostName | undefined,
-  target: VipCandidate | undefined,
-): readonly Finding[] {
+/** The blockers of the named target. If none was named and none is eligible, the blockers of every candidate. */
+function targetBlockers(view: VipView, to: HostName | undefined, target: VipCandidate | undefined): readonly Finding[] {
   if (to === undefined) {
     if (target !== undefined) return [];
     return view.candidates
       .filter(({owns}) => !owns)
-      .flatMap(({blockers, stands, host}) => (blockers.length > 0 || stands ? blockers : [notCandidate(host)]));
+      .flatMap(({blockers, stands, host}) => (blockers.length > 0 || stands ? blockers : [notCandidateFinding(host)]));
   }
   const named = view.candidates.find(({host}) => host === to);
   if (named === undefined) {
@@ -120,24 +119,26 @@ function targetObjections(
   }
   if (named.owns)
     return [{code: 'VipTargetOwns', level: 'critical', where: to, service: 'keepalived', params: {vip: view.vip}}];
-  return named.blockers.length > 0 || named.stands ? named.blockers : [notCandidate(to)];
+  return named.blockers.length > 0 || named.stands ? named.blockers : [notCandidateFinding(to)];
 }
 
-function notCandidate(where: HostName): Finding {
+function notCandidateFinding(where: HostName): Finding {
   return {code: 'VipTargetState', level: 'critical', where, service: 'keepalived', params: {state: '?'}};
 }
 
-/** A second move within the cooldown is refused, unless the operator says that he means it. */
-function recentMove({facts, host}: VipCandidate, lab: boolean): readonly Finding[] {
+/** A second move within the cooldown is refused unless the operator overrides it. */
+function cooldownBlockers({facts, host}: VipCandidate, lab: boolean): readonly Finding[] {
   if (facts === null || facts.lastTransitionAt === null) return [];
-  const ago = Math.round((facts.now - facts.lastTransitionAt) / 1000);
+  const secondsAgo = Math.round((facts.now - facts.lastTransitionAt) / 1000);
   const cooldown = lab ? labCooldownSeconds : cooldownSeconds;
-  if (ago >= cooldown) return [];
-  const params = {ago, left: cooldown - ago};
+  if (secondsAgo >= cooldown) return [];
+  const params = {ago: secondsAgo, left: cooldown - secondsAgo};
   return [{code: 'VipMovedJustNow', level: 'critical', where: host, service: 'keepalived', params, overridable: true}];
 }
 
-/** Others than the target that cannot be seen do not keep the address where it is: VRRP itself allows one owner. */
+/**
+ * An unreadable controller other than the target does not block the move, because VRRP itself allows only one owner.
+ */
 function unseenNotes(view: VipView): readonly Finding[] {
   return view.candidates.flatMap(({host, unseen}): readonly Finding[] =>
     unseen === null

@@ -17,14 +17,14 @@ export function addressEffects(
   make: Make,
 ): readonly Finding[] {
   const view = vipView(snapshot, config);
-  const fit = view.candidates.filter((each) => each.host !== host && each.blockers.length === 0);
+  const eligible = view.candidates.filter((each) => each.host !== host && each.blockers.length === 0);
   if (!view.owners.some((owner) => owner.host === host)) {
-    return fit.length <= 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : [];
+    return eligible.length <= 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : [];
   }
-  const to = predictedWinner(fit);
+  const to = predictedWinner(eligible);
   if (to === undefined) return [make('keepalived', 'PartAddress', 'critical')];
   return [
     make('keepalived', 'PartMovesAddress', 'info', {to: to.host}),
-    ...(fit.length === 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : []),
+    ...(eligible.length === 1 ? [make('keepalived', 'PartNoSpare', 'warning', {service: 'keepalived'})] : []),
   ];
 }

@@ -13,7 +13,7 @@ const setScript = programText('keepalived/set-maintenance.sh');
 
 const clearScript = programText('keepalived/clear-maintenance.sh');
 
-export type FlagStep = {
+export type MaintenanceFlagOptions = {
   readonly stage: string;
   readonly on: HostName;
   readonly reason: Text;
@@ -24,7 +24,7 @@ export type FlagStep = {
   readonly title?: Text;
 };
 
-export function setFlag({stage, on, reason, seconds, before, after, timeoutMs, title}: FlagStep): Step {
+export function setFlag({stage, on, reason, seconds, before, after, timeoutMs, title}: MaintenanceFlagOptions): Step {
   return step({
     stage,
     on,

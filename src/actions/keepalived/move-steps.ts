@@ -20,45 +20,45 @@ export const moveStages: readonly Stage[] = [
   {id: 'vip-rescue', title: t('ensure that a controller holds the VIP'), mode: 'rolling', when: 'after-failure'},
 ];
 
-export type Move = {
+export type VipMove = {
   readonly view: VipView;
   readonly from: VipCandidate;
   readonly to: VipCandidate;
   readonly config: ClusterConfig;
-  /** Maintenance sets the owner's flag itself and keeps it. */
+  /** For `maintenance`, which leaves the flag set on the old owner. */
   readonly keepFlagOnOwner?: boolean;
-  /** For the owner's flag, where it stays. */
+  /** How long the old owner's flag is valid. */
   readonly seconds?: number;
   readonly reason?: string;
 };
 
-/** Others that must be held back, because the election would choose them before the target. */
-export function heldBack({view, to}: Pick<Move, 'view' | 'to'>): readonly HostName[] {
-  const held: HostName[] = [];
-  let rest = view.candidates.filter(({host}) => host !== to.host);
+/** The controllers that the election would prefer to the target. They are excluded from it during the move. */
+export function hostsToExclude({view, to}: Pick<VipMove, 'view' | 'to'>): readonly HostName[] {
+  const excluded: HostName[] = [];
+  let rivals = view.candidates.filter(({host}) => host !== to.host);
   for (;;) {
-    const winner = predictedWinner([...rest, to]);
-    if (winner === undefined || winner.host === to.host) return held;
-    held.push(winner.host);
-    rest = rest.filter(({host}) => host !== winner.host);
+    const winner = predictedWinner([...rivals, to]);
+    if (winner === undefined || winner.host === to.host) return excluded;
+    excluded.push(winner.host);
+    rivals = rivals.filter(({host}) => host !== winner.host);
   }
 }
 
-/** Deadline of a takeover: three adverts and two seconds, with room for a login on a busy machine. */
-function deadlineMs({network}: ClusterConfig): number {
+/** Three advert intervals and 2 s for the move, plus 8 s for an SSH login on a busy host. */
+function moveTimeoutMs({network}: ClusterConfig): number {
   return Math.round(3 * network.advert_interval * 1000) + 2000 + 8000;
 }
 
-export function moveSteps(move: Move): readonly Step[] {
+export function moveSteps(move: VipMove): readonly Step[] {
   const {view, from, to, config} = move;
-  const held = heldBack(move);
+  const excluded = hostsToExclude(move);
   const vipArgs = {vip: view.vip, hosts: view.candidates.filter(({facts}) => facts !== null).map(({host}) => host)};
-  const owned = check('vip-owned-by', {...vipArgs, owner: to.host});
+  const targetOwnsVip = check('vip-owned-by', {...vipArgs, owner: to.host});
   const reason = t('the VIP is moving to {host}', {host: to.host});
   const watchers = view.candidates.filter(({host, facts}) => facts !== null && host !== from.host && host !== to.host);
   return [
-    ...watchers.map(({host}) => watchStep(host, view.vip)),
-    ...held.map((on) => setFlag({stage: 'vip-hold', on, reason, seconds: 300})),
+    ...watchers.map(({host}) => startPingStep(host, view.vip)),
+    ...excluded.map((on) => setFlag({stage: 'vip-hold', on, reason, seconds: 300})),
     setFlag({
       stage: 'vip-move',
       on: from.host,
@@ -69,12 +69,12 @@ export function moveSteps(move: Move): readonly Step[] {
         check('vip-owned-by', {...vipArgs, owner: from.host}),
         {...check('vrrp-state', {state: 'BACKUP'}), on: to.host},
       ],
-      after: [owned],
-      timeoutMs: deadlineMs(config),
+      after: [targetOwnsVip],
+      timeoutMs: moveTimeoutMs(config),
     }),
-    ...[...(move.keepFlagOnOwner === true ? [] : [from.host]), ...held].map((on) => clearFlag('vip-clear', on)),
-    ...vipArgs.hosts.map((on) => proveStep(on, to.host, view.vip, vipArgs.hosts)),
-    ...watchers.map(({host}) => measureStep(host)),
+    ...[...(move.keepFlagOnOwner === true ? [] : [from.host]), ...excluded].map((on) => clearFlag('vip-clear', on)),
+    ...vipArgs.hosts.map((on) => verifyOwnerStep(on, to.host, view.vip, vipArgs.hosts)),
+    ...watchers.map(({host}) => reportDowntimeStep(host)),
     ...vipArgs.hosts.map((on) =>
       step({
         stage: 'vip-rescue',
@@ -88,8 +88,8 @@ export function moveSteps(move: Move): readonly Step[] {
   ];
 }
 
-/** A transient unit that ends by itself, whatever becomes of this run. */
-function watchStep(on: HostName, vip: string): Step {
+/** The ping runs in a transient unit that stops automatically, even if this run is interrupted. */
+function startPingStep(on: HostName, vip: string): Step {
   const script = programText('keepalived/watch-address.sh');
   return step({
     stage: 'vip-watch',
@@ -100,8 +100,8 @@ function watchStep(on: HostName, vip: string): Step {
   });
 }
 
-/** The longest silence between two answers. A watch that saw nothing says so: no measurement is not a gap of 0. */
-function measureStep(on: HostName): Step {
+/** Reports the longest interval between two ping replies. Without replies it reports "not measured", never 0. */
+function reportDowntimeStep(on: HostName): Step {
   const script = programText('keepalived/longest-gap.sh');
   return step({
     stage: 'vip-measure',
@@ -111,8 +111,11 @@ function measureStep(on: HostName): Step {
   });
 }
 
-/** Three samples of ownership everywhere, and the address answered by the new owner's own MAC from here. */
-function proveStep(on: HostName, owner: HostName, vip: string, hosts: readonly HostName[]): Step {
+/**
+ * Samples the ownership on all controllers three times, and checks that this host resolves the VIP to the owner's MAC
+ * address.
+ */
+function verifyOwnerStep(on: HostName, owner: HostName, vip: string, hosts: readonly HostName[]): Step {
   return step({
     stage: 'vip-prove',
     on,

@@ -1,4 +1,4 @@
-// repair-vip: ends a virtual address that two hold, that nobody holds, that a dead daemon left behind, or that neighbours misplace
+// The plan of `repair-vip`: repairs a duplicate, missing or orphaned VIP, and stale ARP entries
 // (docs/services.md#vip-ownership).
 
 import {programText} from '../../assets.ts';
@@ -28,57 +28,62 @@ export function planRepairVip({snapshot, config}: ActionContext<object>): PlanRe
   const view = vipView(snapshot, config);
   const blockers = [...unseenBlockers(view), ...foreignBlockers(view)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: vipTable(view)};
-  const survivor = survivorOf(view);
-  const surplus = view.owners.filter(({host}) => host !== survivor?.host);
+  const keptOwner = chooseOwnerToKeep(view);
+  const extraOwners = view.owners.filter(({host}) => host !== keptOwner?.host);
   const steps = [
-    ...surplus.filter(runs).flatMap(({host}) => [quietStep(host, view.vip), clearFlag('vip-flags', host)]),
-    ...surplus.filter((each) => !runs(each)).map((each) => offStep(each, view.vip)),
-    ...view.candidates.filter((each) => !runs(each) && startable(each)).map(({host}) => startStep(host)),
-    ...(survivor === undefined ? flagsWhereNobodyStands(view) : [announceStep(survivor, view.vip)]),
-    ...view.candidates.filter(({facts}) => facts !== null).map(({host}) => seeStep(host, survivor?.host, view)),
+    ...extraOwners
+      .filter(runsKeepalived)
+      .flatMap(({host}) => [releaseVipStep(host, view.vip), clearFlag('vip-flags', host)]),
+    ...extraOwners.filter((each) => !runsKeepalived(each)).map((each) => removeVipStep(each, view.vip)),
+    ...view.candidates.filter((each) => !runsKeepalived(each) && isStartable(each)).map(({host}) => startStep(host)),
+    ...(keptOwner === undefined ? clearBlockingFlagsSteps(view) : [gratuitousArpStep(keptOwner, view.vip)]),
+    ...view.candidates
+      .filter(({facts}) => facts !== null)
+      .map(({host}) => verifyOwnerStep(host, keptOwner?.host, view)),
   ];
-  return {kind: 'plan', plan: compose(view, survivor, surplus, steps)};
+  return {kind: 'plan', plan: buildPlan(view, keptOwner, extraOwners, steps)};
 }
 
-function compose(
+function buildPlan(
   view: VipView,
-  survivor: VipCandidate | undefined,
-  surplus: readonly VipCandidate[],
+  keptOwner: VipCandidate | undefined,
+  extraOwners: readonly VipCandidate[],
   steps: readonly Step[],
 ): Plan {
-  const used = new Set(steps.map(({stage}) => stage));
-  const keeps = survivor === undefined ? t('VRRP elects the owner') : t('{host} keeps the VIP', {host: survivor.host});
-  const danger: Danger = surplus.some(runs) ? 'disruptive' : 'safe';
+  const usedStages = new Set(steps.map(({stage}) => stage));
+  const keeps =
+    keptOwner === undefined ? t('VRRP elects the owner') : t('{host} keeps the VIP', {host: keptOwner.host});
+  const danger: Danger = extraOwners.some(runsKeepalived) ? 'disruptive' : 'safe';
   return {
     action: 'repair-vip',
     title: t('repair {vip}: {keeps}', {vip: view.vip, keeps}),
     danger,
-    target: surplus.find(runs)?.host ?? survivor?.host ?? view.hosts[0] ?? '',
-    stages: stages.filter(({id}) => used.has(id)),
+    target: extraOwners.find(runsKeepalived)?.host ?? keptOwner?.host ?? view.hosts[0] ?? '',
+    stages: stages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose: t('No stored data. Connections through {vip} to {hosts} are dropped.', {
       vip: view.vip,
-      hosts: surplus.map(({host}) => host).join(', ') || t('nobody'),
+      hosts: extraOwners.map(({host}) => host).join(', ') || t('nobody'),
     }),
     notes: view.candidates.flatMap(maskedNote),
-    evidence: vipTable(view, survivor?.host),
+    evidence: vipTable(view, keptOwner?.host),
     decidedBy: {
-      survivor: survivor?.host ?? 'none',
-      surplus: surplus.map(({host}) => host).join(' '),
+      survivor: keptOwner?.host ?? 'none',
+      surplus: extraOwners.map(({host}) => host).join(' '),
       daemons: view.candidates
-        .filter(runs)
+        .filter(runsKeepalived)
         .map(({host}) => host)
         .join(' '),
     },
   };
 }
 
-function runs({facts}: VipCandidate): boolean {
+function runsKeepalived({facts}: VipCandidate): boolean {
   return isRunning(facts?.unit);
 }
 
-/** A masked unit is somebody's intent; it stays as it is, and the plan says so. */
-function startable({facts}: VipCandidate): boolean {
+/** An administrator masked the unit deliberately, so it stays masked and the plan shows a warning. */
+function isStartable({facts}: VipCandidate): boolean {
   return facts !== null && !facts.unit.enabled.startsWith('masked');
 }
 
@@ -87,16 +92,18 @@ function maskedNote({host, facts}: VipCandidate): readonly Finding[] {
   return [{code: 'VipDaemonMasked', level: 'warning', where: host, service: 'keepalived', params: {}}];
 }
 
-/** Who keeps it: an owner whose daemon says MASTER, with the least against it, then the highest priority. */
-function survivorOf({owners}: VipView): VipCandidate | undefined {
+/** Prefers an owner whose keepalived reports MASTER, then the fewest blockers, then the highest priority. */
+function chooseOwnerToKeep({owners}: VipView): VipCandidate | undefined {
   const rank = (each: VipCandidate): number =>
-    (runs(each) && each.facts?.vrrpState === 'MASTER' ? 1000 : 0) - 10 * each.blockers.length;
-  return [...owners].filter(runs).sort((a, b) => rank(b) - rank(a) || b.priority - a.priority)[0];
+    (runsKeepalived(each) && each.facts?.vrrpState === 'MASTER' ? 1000 : 0) - 10 * each.blockers.length;
+  return [...owners].filter(runsKeepalived).sort((a, b) => rank(b) - rank(a) || b.priority - a.priority)[0];
 }
 
-/** Whoever is not seen may hold it too: no repair can be called done. */
+/** If no visible controller holds the VIP, an unreadable one may hold it, so the repair could not be verified. */
 function unseenBlockers(view: VipView): readonly Finding[] {
-  if (view.owners.length > 1 || view.owners.some((each) => !runs(each))) return [];
+  const isDuplicate = view.owners.length > 1;
+  const isOrphaned = view.owners.some((each) => !runsKeepalived(each));
+  if (isDuplicate || isOrphaned) return [];
   return view.candidates.flatMap(({host, unseen}): readonly Finding[] =>
     unseen === null || view.owners.length === 1
       ? []
@@ -104,15 +111,15 @@ function unseenBlockers(view: VipView): readonly Finding[] {
   );
 }
 
-/** A machine outside of the cluster answers for the address: nothing here can make it stop. */
+/** A host outside the cluster replies to ARP for the VIP. No step on the controllers can repair that. */
 function foreignBlockers(view: VipView): readonly Finding[] {
-  const own = new Set(view.candidates.flatMap(({facts}) => facts?.mac ?? []));
+  const controllerMacs = new Set(view.candidates.flatMap(({facts}) => facts?.mac ?? []));
   if (view.candidates.some(({facts}) => facts === null)) return [];
-  const strangers = view.candidates.flatMap(({facts}) => {
+  const foreignMacs = view.candidates.flatMap(({facts}) => {
     const mac = facts?.neighbourMac ?? null;
-    return mac === null || own.has(mac) || facts?.neighbourState === 'FAILED' ? [] : [mac];
+    return mac === null || controllerMacs.has(mac) || facts?.neighbourState === 'FAILED' ? [] : [mac];
   });
-  return [...new Set(strangers)].map(
+  return [...new Set(foreignMacs)].map(
     (mac): Finding => ({
       code: 'VipForeignMachine',
       level: 'critical',
@@ -123,13 +130,15 @@ function foreignBlockers(view: VipView): readonly Finding[] {
   );
 }
 
-function quietStep(on: HostName, vip: string): Step {
+function releaseVipStep(on: HostName, vip: string): Step {
   const after = [check('vip-not-here', {vip})];
   return setFlag({stage: 'vip-quiet', on, reason: t('two controllers held the VIP'), seconds: 300, after});
 }
 
-/** Only where no daemon runs: a running one would notice and put it back, or be right. */
-function offStep({host, facts}: VipCandidate, vip: string): Step {
+/**
+ * Only for a host where keepalived is stopped. A running keepalived would restore the VIP, or holds it legitimately.
+ */
+function removeVipStep({host, facts}: VipCandidate, vip: string): Step {
   const script = programText('keepalived/remove-address.sh');
   return step({
     stage: 'vip-off',
@@ -158,9 +167,12 @@ function startStep(on: HostName): Step {
   });
 }
 
-/** After two held it, the one that stays has sent no new announcement (keepalived #166): clients are told again. */
-function announceStep({host, facts}: VipCandidate, vip: string): Step {
-  // Clusters of others may lack the program, or have the other one of that name: the repair stands without it, and says so.
+/**
+ * After a duplicate VIP, the remaining owner sends no new gratuitous ARP (keepalived issue 166), so this step sends it.
+ */
+function gratuitousArpStep({host, facts}: VipCandidate, vip: string): Step {
+  // A cluster that other tools deployed may lack arping, or have the other program of that name. The repair then
+  // continues and reports it.
   const script =
     'arping -q -U -c 3 -I "$2" "$1" && arping -q -A -c 3 -I "$2" "$1" || echo "not announced: install iputils-arping"';
   return step({
@@ -175,17 +187,17 @@ function announceStep({host, facts}: VipCandidate, vip: string): Step {
   });
 }
 
-/** Nobody holds it: flags that keep everybody from standing are the reason, unless somebody still stands. */
-function flagsWhereNobodyStands(view: VipView): readonly Step[] {
+/** For a VIP without an owner. If no controller takes part in the election, the maintenance flags are cleared. */
+function clearBlockingFlagsSteps(view: VipView): readonly Step[] {
   if (view.candidates.some(({stands}) => stands)) return [];
   return view.candidates
     .filter(({facts}) => facts !== null && facts.maintenance !== null)
     .map(({host}) => clearFlag('vip-flags', host));
 }
 
-function seeStep(on: HostName, owner: HostName | undefined, {vip, candidates}: VipView): Step {
+function verifyOwnerStep(on: HostName, owner: HostName | undefined, {vip, candidates}: VipView): Step {
   const hosts = candidates.filter(({facts}) => facts !== null).map(({host}) => host);
-  const stays =
+  const ownerCheck =
     owner === undefined ? check('vip-owned-once', {vip, hosts}) : check('vip-stays', {vip, hosts, owner, samples: 3});
   return step({
     stage: 'vip-see',
@@ -193,7 +205,7 @@ function seeStep(on: HostName, owner: HostName | undefined, {vip, candidates}: V
     title: t('verify that the VIP has exactly one owner'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: [
-      stays,
+      ownerCheck,
       check('vip-answers', {vip}),
       ...(owner === undefined || on === owner ? [] : [check('vip-neighbour', {vip, owner})]),
     ],

@@ -8,22 +8,23 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {allCan, surveyOf} from '../platform.ts';
 
-/** Seconds before a starting keepalived takes part: services and peers get a moment at boot. */
-const startupDelay = 2;
+/** How long a starting keepalived waits before it joins the election. This gives services and peers time at boot. */
+const startupDelaySeconds = 2;
 
 /**
- * Where its scripts lie. keepalived runs none as root that others could have changed: where /usr/local belongs to a group (as on systems
- * that were upgraded from before Debian 10 or Ubuntu 18.04) its checks would be switched off, and the address would stay whatever fails.
+ * keepalived refuses to run a script as root if other users could change it. /usr/local is group-writable on systems
+ * upgraded from before Debian 10 or Ubuntu 18.04. There the checks would be disabled, and no failure would move the
+ * VIP.
  */
-export function scriptsOn(snapshot: Snapshot, host: HostName): string {
+export function scriptDirectory(snapshot: Snapshot, host: HostName): string {
   const writable = surveyOf(snapshot, host)?.groupWritable ?? [];
   return writable.length === 0 ? '/usr/local/lib/hpcha' : '/etc/keepalived';
 }
 
 export type CheckName = 'galera' | 'gluster' | 'web';
 
-/** Functional checks of what runs on this controller itself; the web's own holds while phase 6 has not been there. */
-export function checksOf({services}: ControllerConfig): readonly CheckName[] {
+/** The health checks for the services on this controller. The web check passes until phase 6 has run. */
+export function healthChecksOf({services}: ControllerConfig): readonly CheckName[] {
   return [
     ...(services.mariadb ? (['galera'] as const) : []),
     ...(services.glusterfs ? (['gluster'] as const) : []),
@@ -32,10 +33,10 @@ export function checksOf({services}: ControllerConfig): readonly CheckName[] {
 }
 
 /**
- * The interface that carries the address: the configured one where the machine has it, else the one that holds the controller's own
- * address. Machines of one cluster name their interfaces differently, and one name in the file stands for all of them.
+ * The interface for the VIP: the configured one if this host has it, otherwise the one with the controller's own IP
+ * address. The configuration has only one name, but hosts may name their interfaces differently.
  */
-export function interfaceOf(
+export function vipInterface(
   snapshot: Snapshot,
   config: ClusterConfig,
   controller: ControllerConfig,
@@ -49,7 +50,7 @@ export function interfaceOf(
 
 export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return controllersOf(config, 'keepalived')
-    .filter((controller) => interfaceOf(snapshot, config, controller) === undefined)
+    .filter((controller) => vipInterface(snapshot, config, controller) === undefined)
     .map(({hostname, ip_address}) => ({
       code: 'VipInterfaceUnknown',
       level: 'critical',
@@ -59,13 +60,16 @@ export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): re
     }));
 }
 
-/** VRRP 2 knows whole seconds only, so the address takes some seconds more to move; it is for members whose VRRP 3 is broken. */
+/**
+ * VRRP 2 is used only if a member's VRRP 3 is broken. It supports only whole seconds, so failover takes a few seconds
+ * longer.
+ */
 export function vrrpVersion(snapshot: Snapshot, config: ClusterConfig): 2 | 3 {
   const members = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
   return allCan(snapshot, members, 'vrrpVersion3') ? 3 : 2;
 }
 
-/** Data of `templates/keepalived/keepalived.conf`. Everybody is BACKUP with a priority of its own: the template has no MASTER. */
+/** The data for templates/keepalived/keepalived.conf. Every controller starts as BACKUP, with its own priority. */
 export function instanceData(
   snapshot: Snapshot,
   config: ClusterConfig,
@@ -73,7 +77,7 @@ export function instanceData(
   device: string,
 ): object {
   const members = controllersOf(config, 'keepalived');
-  // One version for all: its other members do not understand a member of the other one.
+  // All members must use the same VRRP version, because the versions do not interoperate.
   const version = vrrpVersion(snapshot, config);
   const peers = members.filter(({hostname}) => hostname !== controller.hostname).map(({ip_address}) => ip_address);
   return {
@@ -90,13 +94,13 @@ export function instanceData(
     peerWords: peers.map((peer) => ` ${peer}`).join(''),
     vip: config.network.vip,
     vipPrefix: config.network.vip_prefix,
-    checks: checksOf(controller),
-    scripts: scriptsOn(snapshot, controller.hostname),
-    startupDelay,
+    checks: healthChecksOf(controller),
+    scripts: scriptDirectory(snapshot, controller.hostname),
+    startupDelay: startupDelaySeconds,
   };
 }
 
-/** Who holds the address at first: the configured owner, or the highest priority (columns are in that order). */
+/** The initial VIP owner: the configured one, or else the first controller, which has the highest priority. */
 export function firstOwner(config: ClusterConfig): HostName | undefined {
   const controllers = controllersOf(config, 'keepalived');
   return (controllers.find(({vip_owner}) => vip_owner) ?? controllers[0])?.hostname;

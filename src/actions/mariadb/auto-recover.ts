@@ -1,4 +1,5 @@
-// The plans that the controllers run without an operator: those of bootstrap-galera, for the undisputed rows only.
+// The plans that the controllers run without an operator. They are those of `bootstrap-galera`, limited to the rows of
+// its decision table that need no human judgment.
 
 import {decideAutomatically, deferred} from '../../cluster/galera-bootstrap/automatic.ts';
 import {bootstrapCase, galeraFinding} from '../../cluster/galera-bootstrap/evidence.ts';
@@ -11,8 +12,8 @@ import type {ActionContext} from '../action.ts';
 import {act, inOrder, type Part, part} from '../compose.ts';
 import {pastObjections} from '../past-runs.ts';
 import {shellProgram} from '../step.ts';
-import {type Decided, planDecision} from './bootstrap-galera.ts';
-import {evidenceTable} from './bootstrap-table.ts';
+import {type ActionableDecision, planDecision} from './bootstrap-galera.ts';
+import {bootstrapTable} from './bootstrap-table.ts';
 
 /** `bootstrap-galera` takes several runs, and releases the lock while the operator reads the next plan. */
 const operatorPauseMs = 60_000;
@@ -22,22 +23,23 @@ export function planAutomaticRecovery(context: ActionContext<object>): PlanResul
   const {snapshot, config} = context;
   if (!config.database.auto_recovery)
     return {kind: 'refusal', findings: [galeraFinding('GaleraRecoveryDisabled', 'cluster', {})]};
-  const given = bootstrapCase(snapshot, config, []);
-  const decision = decideAutomatically(given);
-  if (decision.kind === 'refuse') return {kind: 'refusal', findings: decision.findings, evidence: evidenceTable(given)};
-  const objections = [...operatorObjections(context, decision), ...retryObjections(context)];
-  if (objections.length > 0) return {kind: 'refusal', findings: objections, evidence: evidenceTable(given)};
-  const result = planDecision(decision, given, config);
-  const whole = inOrder(recordIntent(decision, given.hosts), result.plan);
-  return {...result, plan: {...result.plan, ...whole, action: automaticRecoveryAction}};
+  const bootstrap = bootstrapCase(snapshot, config, []);
+  const decision = decideAutomatically(bootstrap);
+  if (decision.kind === 'refuse')
+    return {kind: 'refusal', findings: decision.findings, evidence: bootstrapTable(bootstrap)};
+  const blockers = [...operatorBlockers(context, decision), ...retryBlockers(context)];
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: bootstrapTable(bootstrap)};
+  const result = planDecision(decision, bootstrap, config);
+  const withIntent = inOrder(recordIntent(decision, bootstrap.hosts), result.plan);
+  return {...result, plan: {...result.plan, ...withIntent, action: automaticRecoveryAction}};
 }
 
-function operatorObjections(
+function operatorBlockers(
   {snapshot, config, past = []}: ActionContext<object>,
-  decision: Decided,
+  decision: ActionableDecision,
 ): readonly Finding[] {
   const unresolved = pastObjections({action: 'bootstrap-galera', input: {}, config, past, now: snapshot.at});
-  // The operator's console has a clock of its own, which may be ahead of this one.
+  // The operator's console has its own clock, which may be ahead of this one.
   const recent = past.findLast(
     ({action, at}) => action === 'bootstrap-galera' && Math.abs(snapshot.at - at) < operatorPauseMs,
   );
@@ -46,7 +48,7 @@ function operatorObjections(
 }
 
 /** The pause doubles with each failure, so that a server that cannot start does not fill the audit log. */
-function retryObjections({snapshot, past = []}: ActionContext<object>): readonly Finding[] {
+function retryBlockers({snapshot, past = []}: ActionContext<object>): readonly Finding[] {
   const failures = past.filter(
     ({action, result, touched, at}) =>
       action === automaticRecoveryAction &&
@@ -61,8 +63,8 @@ function retryObjections({snapshot, past = []}: ActionContext<object>): readonly
   return [deferred(t('run {run} failed less than {seconds} s ago', {run: last.runId, seconds: pauseMs / 1000}))];
 }
 
-/** Written before anything is stopped or started, so that the next attempt can tell what an interrupted one has left. */
-function recordIntent(decision: Decided, hosts: readonly HostName[]): Part {
+/** Runs before anything is stopped or started, so that the next attempt can recognize an interrupted one. */
+function recordIntent(decision: ActionableDecision, hosts: readonly HostName[]): Part {
   const title = t('record the intent of the automatic recovery');
   const record = (on: readonly HostName[], ...candidate: readonly HostName[]): Part => {
     const operation = act(shellProgram('mariadb/record-intent', heldFile, candidateDirectory, ...candidate));

@@ -4,11 +4,11 @@ export const backupProgram = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
-/** One empty file a complete copy, named like it; read by the host probe. */
+/** Holds one empty file per complete backup, with the name of that backup. The host probe reads it. */
 export const backupIndex = '/var/lib/hpcha/backups';
 
-/** Made and dropped by the proof that copies can be brought back. */
+/** The database that the backup test creates, restores and drops. */
 export const backupProof = 'hpcha_backup_proof';
 
-/** UTC, to the second: 20261218T023000Z. Sorted by name is sorted by age. */
+/** A backup is named after its UTC time, such as 20261218T023000Z, so names sort by age. */
 export const backupName = /^\d{8}T\d{6}Z$/;

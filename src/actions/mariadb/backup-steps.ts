@@ -10,25 +10,25 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {check, never, step} from '../step.ts';
 import {backupIndex, backupProgram} from './backup-files.ts';
 
-/** Milliseconds: a large accounting database on slow disks. */
+/** Allows for a large accounting database on slow disks. */
 export const copyTimeoutMs = 4 * 3_600_000;
 
-/** Controllers whose database is up to date, in column order: what another one has may be old. */
+/** The controllers whose database is Synced, in column order. Any other controller may have stale data. */
 export function upToDate(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   return galeraEvidence(snapshot, config).flatMap((each) =>
     each.kind === 'seen' && isSynced(each.facts) ? [each.host] : [],
   );
 }
 
-/** `spared`: a copy that stays, though it may be the oldest of those that are kept. */
-export function takeStep(stage: string, on: HostName, title: Text, spared?: string): Step {
+/** `protectedBackup` names a backup that is not rotated out, even if it is the oldest one. */
+export function takeBackupStep(stage: string, on: HostName, title: Text, protectedBackup?: string): Step {
   return step({
     stage,
     on,
     title,
     operation: {
       kind: 'exec',
-      argv: [backupProgram, 'take', ...(spared === undefined ? [] : [spared])],
+      argv: [backupProgram, 'take', ...(protectedBackup === undefined ? [] : [protectedBackup])],
       unless: never,
       tells: true,
     },
@@ -38,7 +38,7 @@ export function takeStep(stage: string, on: HostName, title: Text, spared?: stri
   });
 }
 
-export function about<Code extends FindingCode>(
+export function backupFinding<Code extends FindingCode>(
   code: Code,
   level: Finding['level'],
   params: FindingParams<Code>,

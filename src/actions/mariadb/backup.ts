@@ -5,8 +5,8 @@ import type {PlanResult, Stage} from '../../core/plan.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, unasked} from '../action.ts';
-import {about, takeStep, upToDate} from './backup-steps.ts';
-import {backupProgramSteps} from './deploy-backup.ts';
+import {backupFinding, takeBackupStep, upToDate} from './backup-steps.ts';
+import {backupScriptSteps} from './deploy-backup.ts';
 
 export {backupName, backupProgram, backupProof} from './backup-files.ts'; // FORWARD
 export {copyTimeoutMs, upToDate} from './backup-steps.ts'; // FORWARD
@@ -15,16 +15,21 @@ export {planRestore, restoreNeeds} from './restore.ts'; // FORWARD
 
 export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
 
-const program: Stage = {id: 'backup-program', title: t('install the backup script'), mode: 'parallel'};
-const take: Stage = {id: 'backup-take', title: t('back up databases and settings'), mode: 'rolling'};
+const scriptStage: Stage = {id: 'backup-program', title: t('install the backup script'), mode: 'parallel'};
+const backupStage: Stage = {id: 'backup-take', title: t('back up databases and settings'), mode: 'rolling'};
 
-/** Each controller has a whole copy of its own, so that the loss of one takes none away. Refused where no database is up to date. */
+/**
+ * Each controller makes its own complete backup, so losing one controller loses no backup. The plan is refused if no
+ * database is Synced.
+ */
 export function planBackup({snapshot, config}: ActionContext<object>): PlanResult {
   const hosts = upToDate(snapshot, config);
-  const others = controllersOf(config, 'mariadb').flatMap(({hostname}) => (hosts.includes(hostname) ? [] : [hostname]));
+  const skippedHosts = controllersOf(config, 'mariadb').flatMap(({hostname}) =>
+    hosts.includes(hostname) ? [] : [hostname],
+  );
   if (hosts.length === 0) {
-    const unseen = unasked(snapshot, 'mariadb');
-    return {kind: 'refusal', findings: unseen.length > 0 ? unseen : [about('BackupNowhere', 'critical', {})]};
+    const unread = unasked(snapshot, 'mariadb');
+    return {kind: 'refusal', findings: unread.length > 0 ? unread : [backupFinding('BackupNowhere', 'critical', {})]};
   }
   return {
     kind: 'plan',
@@ -33,13 +38,14 @@ export function planBackup({snapshot, config}: ActionContext<object>): PlanResul
       title: t('back up the databases to {path}', {path: config.backup.path}),
       danger: 'safe',
       target: config.cluster.name,
-      stages: [program, take],
+      stages: [scriptStage, backupStage],
       steps: [
-        ...hosts.flatMap((on) => backupProgramSteps(program.id, on, config)),
-        ...hosts.map((on) => takeStep(take.id, on, t('back up databases and settings'))),
+        ...hosts.flatMap((on) => backupScriptSteps(scriptStage.id, on, config)),
+        ...hosts.map((on) => takeBackupStep(backupStage.id, on, t('back up databases and settings'))),
       ],
       mayLose: t('Nothing. Each controller keeps its newest {keep} backups.', {keep: config.backup.keep}),
-      notes: others.length === 0 ? [] : [about('BackupLeftOut', 'warning', {hosts: others.join(', ')})],
+      notes:
+        skippedHosts.length === 0 ? [] : [backupFinding('BackupLeftOut', 'warning', {hosts: skippedHosts.join(', ')})],
       decidedBy: {hosts: hosts.join(' ')},
     },
   };

@@ -12,41 +12,44 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
-import {evidenceTable} from './bootstrap-table.ts';
-import {pcBootstrapSteps, pcRecoveryStages, pcRecoverySteps, pcStages} from './component-steps.ts';
-import {awaitStartSteps, recoverStage, recoverSteps, waitStage, waitSteps} from './recover-steps.ts';
-import {endWaitingSteps, idleStage, idleSteps} from './stop-idle-steps.ts';
+import {bootstrapTable} from './bootstrap-table.ts';
+import {pcBootstrapStages, pcBootstrapSteps, pcRecoveryStages, pcRecoverySteps} from './component-steps.ts';
+import {awaitStartSteps, recoverSeqnoSteps, recoverStage, waitStage, waitSteps} from './recover-steps.ts';
+import {idleStage, killWaitingSteps, stopNonPrimarySteps} from './stop-idle-steps.ts';
 
 export const bootstrapNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
 
-/** In which Galera may re-form by itself; scaled down where nothing but a lab waits for it. */
+/** How long Galera is given to become Primary automatically. A lab uses the shorter time. */
 const waitSeconds = 30;
 const labWaitSeconds = 10;
 
-export type Decided = Exclude<BootstrapDecision, {kind: 'refuse'}>;
+export type ActionableDecision = Exclude<BootstrapDecision, {kind: 'refuse'}>;
 
-/** One plan for what the evidence says, a wish for evidence, or everything that stands against it. Never a second candidate by itself. */
+/**
+ * Returns a plan, a request for more evidence, or a refusal with all its reasons. It never falls back to a second
+ * bootstrap node automatically.
+ */
 export function planBootstrap(context: ActionContext<object>): PlanResult {
-  const given = bootstrapCase(context.snapshot, context.config, context.overrides);
-  const decision = decideBootstrap(given);
+  const bootstrap = bootstrapCase(context.snapshot, context.config, context.overrides);
+  const decision = decideBootstrap(bootstrap);
   if (decision.kind === 'refuse') {
-    return {kind: 'refusal', findings: decision.findings, evidence: evidenceTable(given)};
+    return {kind: 'refusal', findings: decision.findings, evidence: bootstrapTable(bootstrap)};
   }
-  return planDecision(decision, given, context.config);
+  return planDecision(decision, bootstrap, context.config);
 }
 
-/** The plan that carries a decision out. `needs-evidence`: it only prepares the next decision. */
+/** The plan that carries out a decision. A `needs-evidence` plan only prepares the next decision. */
 export function planDecision(
-  decision: Decided,
-  given: BootstrapCase,
+  decision: ActionableDecision,
+  bootstrap: BootstrapCase,
   config: ClusterConfig,
 ): Exclude<PlanResult, {kind: 'refusal'}> {
-  const plan = planFor(decision, given, config);
+  const plan = planFor(decision, bootstrap, config);
   const why = whyEvidence(decision);
   return why === undefined ? {kind: 'plan', plan} : {kind: 'needs-evidence', plan, why};
 }
 
-function whyEvidence(decision: Decided): Text | undefined {
+function whyEvidence(decision: ActionableDecision): Text | undefined {
   switch (decision.kind) {
     case 'stop':
       return decision.why;
@@ -67,40 +70,41 @@ function whyEvidence(decision: Decided): Text | undefined {
   }
 }
 
-function planFor(decision: Decided, given: BootstrapCase, config: ClusterConfig): Plan {
-  const {title, danger, stages, steps, mayLose} = shapeOf(decision, given, config);
-  const used = new Set(steps.map(({stage}) => stage));
-  // Whoever was not seen and no longer stands against it was attested to be off: the lock must not want it for any of the plans.
-  const attested = decision.kind === 'join' ? decision.without : given.unseen.map(({host}) => host);
+function planFor(decision: ActionableDecision, bootstrap: BootstrapCase, config: ClusterConfig): Plan {
+  const {title, danger, stages, steps, mayLose} = planContent(decision, bootstrap, config);
+  const usedStages = new Set(steps.map(({stage}) => stage));
+  // A node that was not read and no longer blocks the decision was confirmed to be off by the operator. No plan may
+  // require the cluster lock on such a node.
+  const confirmedOff = decision.kind === 'join' ? decision.without : bootstrap.unseen.map(({host}) => host);
   return {
     action: 'bootstrap-galera',
     title,
     danger,
     target: config.cluster.name,
-    stages: stages.filter(({id}) => used.has(id)),
+    stages: stages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose,
     notes: 'accepted' in decision ? decision.accepted.map(asWarning) : [],
-    evidence: evidenceTable(given, 'on' in decision && typeof decision.on === 'string' ? decision.on : undefined),
-    ...(attested.length === 0 ? {} : {without: attested}),
-    decidedBy: decidedBy(decision, attested),
+    evidence: bootstrapTable(bootstrap, 'on' in decision && typeof decision.on === 'string' ? decision.on : undefined),
+    ...(confirmedOff.length === 0 ? {} : {without: confirmedOff}),
+    decidedBy: decidedBy(decision, confirmedOff),
   };
 }
 
-type Shape = Pick<Plan, 'title' | 'mayLose'> & {
+type PlanContent = Pick<Plan, 'title' | 'mayLose'> & {
   readonly danger: Danger;
   readonly stages: readonly Stage[];
   readonly steps: readonly Step[];
 };
 
-function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig): Shape {
+function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, config: ClusterConfig): PlanContent {
   switch (decision.kind) {
     case 'recover':
       return {
         title: t('recover the seqno of {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'safe',
         stages: [recoverStage],
-        steps: recoverSteps(decision.on),
+        steps: recoverSeqnoSteps(decision.on),
         mayLose: t('Nothing. Each stopped server runs the crash recovery that its next start would run anyway.'),
       };
     case 'stop':
@@ -108,7 +112,8 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         title: t('stop non-Primary MariaDB on {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'disruptive',
         stages: [idleStage],
-        steps: decision.row === 'B3' ? endWaitingSteps(decision.on, decision.viewTried) : idleSteps(decision.on),
+        steps:
+          decision.row === 'B3' ? killWaitingSteps(decision.on, decision.viewTried) : stopNonPrimarySteps(decision.on),
         mayLose: t('Nothing. These servers serve no clients, and their data is kept.'),
       };
     case 'wait':
@@ -132,7 +137,7 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         title: t('join {hosts} to the running cluster', {hosts: decision.missing.join(', ')}),
         danger: 'safe',
         stages: bootstrapStages,
-        steps: joinSteps(decision, given, config),
+        steps: joinSteps(decision, bootstrap, config),
         mayLose: t('Nothing. A Primary component already runs on {primary}, so no node is bootstrapped.', {
           primary: decision.primary.join(', '),
         }),
@@ -149,7 +154,7 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
       return {
         title: t('make the component of {hosts} Primary again', {hosts: decision.members.join(', ')}),
         danger: 'destructive',
-        stages: pcStages,
+        stages: pcBootstrapStages,
         steps: pcBootstrapSteps(decision, config),
         mayLose: lossOf(
           decision.seqno,
@@ -168,39 +173,46 @@ function shapeOf(decision: Decided, given: BootstrapCase, config: ClusterConfig)
         }),
         danger: 'destructive',
         stages: bootstrapStages,
-        steps: bootstrapSteps(decision, given, config),
-        mayLose:
-          decision.row === 'B14' && decision.without.length === 0
-            ? t('Any data that {host} does not have. The data of the other nodes is kept in /var/lib/hpcha-aside.', {
-                host: decision.on,
-              })
-            : decision.isNewHistory
-              ? newHistoryLoss(decision.seqno, decision.without)
-              : lossOf(
-                  decision.seqno,
-                  decision.without,
-                  t('Nothing. Every node was read, and none has a higher seqno than {host}.', {
-                    host: decision.on,
-                  }),
-                ),
+        steps: bootstrapSteps(decision, bootstrap, config),
+        mayLose: bootstrapLoss(decision),
       };
   }
 }
 
-/** One sentence about what may be lost. */
-function lossOf(seqno: bigint, without: readonly HostName[], sure: Text): Text {
-  if (without.length === 0) return sure;
+function bootstrapLoss({
+  row,
+  on,
+  seqno,
+  without,
+  isNewHistory,
+}: Extract<ActionableDecision, {kind: 'bootstrap'}>): Text {
+  const everyNodeWasRead = without.length === 0;
+  if (row === 'B14' && everyNodeWasRead)
+    return t('Any data that {host} does not have. The data of the other nodes is kept in /var/lib/hpcha-aside.', {
+      host: on,
+    });
+  if (isNewHistory) return newStateUuidLoss(seqno, without);
+  return lossOf(
+    seqno,
+    without,
+    t('Nothing. Every node was read, and none has a higher seqno than {host}.', {host: on}),
+  );
+}
+
+/** The sentence about what may be lost when some nodes are left out of the decision. */
+function lossOf(seqno: bigint, excludedHosts: readonly HostName[], ifAllRead: Text): Text {
+  if (excludedHosts.length === 0) return ifAllRead;
   return t('Commits after seqno {seqno} that may exist only on {hosts}.', {
     seqno: String(seqno),
-    hosts: without.join(', '),
+    hosts: excludedHosts.join(', '),
   });
 }
 
-/** Every other node copies all data then: that takes longer, and nobody may be surprised by it. */
-function newHistoryLoss(seqno: bigint, without: readonly HostName[]): Text {
+/** A new state UUID forces an SST on every other node. That takes longer, so the operator is warned. */
+function newStateUuidLoss(seqno: bigint, excludedHosts: readonly HostName[]): Text {
   return t(
     'Commits after seqno {seqno} that may exist only on {hosts}. The cluster gets a new state UUID, so every other node needs an SST. A node that returns later either receives an SST too or is reported as a split brain.',
-    {seqno: String(seqno), hosts: without.join(', ')},
+    {seqno: String(seqno), hosts: excludedHosts.join(', ')},
   );
 }
 
@@ -208,9 +220,9 @@ function asWarning(finding: Finding): Finding {
   return {...finding, level: 'warning'};
 }
 
-/** Everything that the choice rests on: a changed position, flag or sight makes it another plan. */
-function decidedBy(decision: Decided, attested: readonly HostName[]): Plan['decidedBy'] {
-  const base = {row: decision.row, attested: attested.join(' ')};
+/** The facts that the decision rests on. If a seqno, a flag or a node's reachability changes, the plan changes. */
+function decidedBy(decision: ActionableDecision, confirmedOff: readonly HostName[]): Plan['decidedBy'] {
+  const base = {row: decision.row, attested: confirmedOff.join(' ')};
   switch (decision.kind) {
     case 'bootstrap':
       return {...base, on: decision.on, uuid: decision.uuid, seqno: String(decision.seqno), gap: String(decision.gap)};

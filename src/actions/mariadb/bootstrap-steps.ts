@@ -11,20 +11,29 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
-import {asideStep, flagStep, forgetHistoryStep, keepStep, stateFile} from './data-directory-steps.ts';
-import {isPrimaryAlready, mariadbUnit, serversTogether} from './server.ts';
+import {
+  backUpStateFilesStep,
+  moveDataAsideStep,
+  resetStateUuidStep,
+  setSafeToBootstrapStep,
+  writeGrastate,
+} from './data-directory-steps.ts';
+import {componentHasServers, isPrimaryAlready, mariadbUnit} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
-/** The one line where the file has it; else the whole file, with the history that was recovered. */
-function markStep({on, uuid}: Bootstrap, {seen}: BootstrapCase): Step {
+/** Edits the safe_to_bootstrap line if grastate.dat has one. Otherwise writes the file with the recovered UUID. */
+function markBootstrapNodeStep({on, uuid}: Bootstrap, {seen}: BootstrapCase): Step {
   const state = seen.find(({host}) => host === on)?.facts.grastate ?? null;
-  const flag = flagStep(stages.flag.id, on);
-  return state !== null && state !== 'malformed' && state.safeToBootstrap !== null
-    ? flag
-    : {...flag, operation: stateFile(uuid, true)};
+  const flag = setSafeToBootstrapStep(stages.flag.id, on);
+  const isReadable = state !== null && state !== 'malformed';
+  const hasFlagLine = isReadable && state.safeToBootstrap !== null;
+  return hasFlagLine ? flag : {...flag, operation: writeGrastate(uuid, true)};
 }
 
-/** An arbitrator that outlived the servers may be Primary by itself: a bootstrap would meet it, and one of the two aborts. */
+/**
+ * An arbitrator that outlived the servers may be Primary alone. If the bootstrap node met it, one of the two would
+ * abort.
+ */
 function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'started'): readonly Step[] {
   if (on === undefined) return [];
   const operation = {kind: 'unit', unit: 'garb.service', state} as const;
@@ -49,31 +58,31 @@ const stages = {
 export const bootstrapStages: readonly Stage[] = Object.values(stages);
 
 /**
- * If a step before `first` fails, nothing was bootstrapped; if `first` fails, no other node is tried
+ * If a step before the stage `first` fails, nothing has been bootstrapped. If that stage fails, no other node is tried
  * (docs/services.md#galera-bootstrap-steps).
  */
-export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config: ClusterConfig): readonly Step[] {
+export function bootstrapSteps(decision: Bootstrap, bootstrap: BootstrapCase, config: ClusterConfig): readonly Step[] {
   const {on, others, aside} = decision;
-  const installed = given.seen.map(({host}) => host);
-  const historyOn = (host: HostName) =>
-    given.seen.filter((node) => node.host === host).map(({facts}) => historyOf(facts))[0];
-  const held = installed.filter((host) => host !== on);
-  const rest = held.map((host) => checkOn(host, 'galera-at-rest'));
+  const installed = bootstrap.seen.map(({host}) => host);
+  const stateUuidOn = (host: HostName) =>
+    bootstrap.seen.filter((node) => node.host === host).map(({facts}) => historyOf(facts))[0];
+  const otherHosts = installed.filter((host) => host !== on);
+  const othersAreStopped = otherHosts.map((host) => checkOn(host, 'galera-at-rest'));
   return [
-    ...arbitratorSteps(given, 'stopped'),
-    ...held.map(holdStep),
-    ...installed.flatMap((host) => clearSteps(host, given, config)),
-    ...installed.map((host) => keepStep(stages.keep.id, host)),
+    ...arbitratorSteps(bootstrap, 'stopped'),
+    ...otherHosts.map(stopAndMaskStep),
+    ...installed.flatMap((host) => removeLeftoversSteps(host, bootstrap, config)),
+    ...installed.map((host) => backUpStateFilesStep(stages.keep.id, host)),
     ...(decision.isNewHistory
-      ? installed.map((host) => forgetHistoryStep(stages.flag.id, host, host === on))
-      : [markStep(decision, given)]),
+      ? installed.map((host) => resetStateUuidStep(stages.flag.id, host, host === on))
+      : [markBootstrapNodeStep(decision, bootstrap)]),
     step({
       stage: stages.first.id,
       on,
       title: t('unmask mariadb'),
-      // An attempt that ended half-way may have held this very node down.
+      // An interrupted earlier attempt may have masked this node.
       operation: {kind: 'unit', unit: mariadbUnit, masked: false, clears: []},
-      before: rest,
+      before: othersAreStopped,
     }),
     step({
       stage: stages.first.id,
@@ -84,10 +93,14 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
         unless: isPrimaryAlready,
       },
-      before: [...rest, check('galera-at-rest'), ...(decision.isNewHistory ? [] : [check('galera-safe-flag')])],
+      before: [
+        ...othersAreStopped,
+        check('galera-at-rest'),
+        ...(decision.isNewHistory ? [] : [check('galera-safe-flag')]),
+      ],
       after: [
         check('galera-synced'),
-        serversTogether(1, config),
+        componentHasServers(1, config),
         decision.isNewHistory
           ? check('galera-new-history', {old: decision.uuid})
           : check('galera-reached', {uuid: decision.uuid, seqno: String(decision.seqno)}),
@@ -95,25 +108,28 @@ export function bootstrapSteps(decision: Bootstrap, given: BootstrapCase, config
       timeoutMs: bootstrapTimeoutMs,
     }),
     ...others.flatMap((host) => joinStep(host, on)),
-    ...aside.flatMap((host) => [asideStep(stages.join.id, host, historyOn(host)), ...joinStep(host, on)]),
-    ...arbitratorSteps(given, 'started'),
-    ...proveSteps(on, [on, ...others, ...aside]),
+    ...aside.flatMap((host) => [moveDataAsideStep(stages.join.id, host, stateUuidOn(host)), ...joinStep(host, on)]),
+    ...arbitratorSteps(bootstrap, 'started'),
+    ...verifyReplicationSteps(on, [on, ...others, ...aside]),
   ];
 }
 
-/** B1: a leftover flag would make the start a second cluster beside the first, so it goes, and a row proves that there is one. */
-export function joinSteps({primary, missing}: Join, given: BootstrapCase, config: ClusterConfig): readonly Step[] {
-  const [first] = primary;
-  if (first === undefined) return [];
+/**
+ * Row B1: a Primary component exists. A leftover bootstrap flag would start a second cluster, so it is removed first. A
+ * test row then verifies that all nodes are in one cluster.
+ */
+export function joinSteps({primary, missing}: Join, bootstrap: BootstrapCase, config: ClusterConfig): readonly Step[] {
+  const [primaryHost] = primary;
+  if (primaryHost === undefined) return [];
   return [
-    ...missing.flatMap((host) => clearSteps(host, given, config)),
-    ...missing.flatMap((host) => joinStep(host, first)),
-    ...proveSteps(first, [...primary, ...missing]),
+    ...missing.flatMap((host) => removeLeftoversSteps(host, bootstrap, config)),
+    ...missing.flatMap((host) => joinStep(host, primaryHost)),
+    ...verifyReplicationSteps(primaryHost, [...primary, ...missing]),
   ];
 }
 
-/** Masked until the next boot: neither `Restart=` nor a colleague nor a timer starts it in the middle. */
-function holdStep(on: HostName): Step {
+/** The mask lasts until the next boot, so that no `Restart=`, timer or other operator starts the server meanwhile. */
+function stopAndMaskStep(on: HostName): Step {
   return step({
     stage: stages.hold.id,
     on,
@@ -124,12 +140,15 @@ function holdStep(on: HostName): Step {
   });
 }
 
-/** Flags and environments of aborted bootstraps, and a member list that names nobody (L03): each makes a start a second cluster. */
-function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): readonly Step[] {
-  const facts = given.seen.find(({host}) => host === on)?.facts;
-  const named = addressMembers(facts?.configuredAddress ?? '') ?? [];
+/**
+ * Removes what would make a normal start create a second cluster: the flags and environment of an aborted bootstrap,
+ * and an empty member list (L03).
+ */
+function removeLeftoversSteps(on: HostName, bootstrap: BootstrapCase, config: ClusterConfig): readonly Step[] {
+  const facts = bootstrap.seen.find(({host}) => host === on)?.facts;
+  const configuredMembers = addressMembers(facts?.configuredAddress ?? '') ?? [];
   const files = [
-    // It holds nothing, and Galera fails on reading it.
+    // An empty gvwstate.dat holds no information, and Galera fails when it reads one.
     ...(facts?.gvwstate === 'empty' ? ['/var/lib/mysql/gvwstate.dat'] : []),
     ...(facts?.bootstrapLeftovers ?? []).filter((path) => path.startsWith('/run/mysqld/')),
   ].map((path) =>
@@ -144,9 +163,9 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
       },
     }),
   );
-  const script =
+  const removeLeftovers =
     'rm -f /run/mariadb-wsrep-new-cluster /run/mysqld/wsrep-new-cluster; systemctl unset-environment _WSREP_NEW_CLUSTER';
-  const probeScript =
+  const hasNoLeftovers =
     '[ ! -e /run/mariadb-wsrep-new-cluster ] && ! grep -qs new-cluster /run/mysqld/wsrep-new-cluster && ! systemctl show-environment | grep -q "^_WSREP_NEW_CLUSTER=."';
   const leftovers = step({
     stage: stages.clear.id,
@@ -154,18 +173,23 @@ function clearSteps(on: HostName, given: BootstrapCase, config: ClusterConfig): 
     title: t('remove leftovers of an aborted bootstrap'),
     operation: {
       kind: 'exec',
-      argv: ['sh', '-c', script],
-      unless: {argv: ['sh', '-c', probeScript], expect: {kind: 'exit', codes: [0]}},
+      argv: ['sh', '-c', removeLeftovers],
+      unless: {argv: ['sh', '-c', hasNoLeftovers], expect: {kind: 'exit', codes: [0]}},
     },
   });
-  const isWhole = controllersOf(config, 'mariadb').every(
-    ({hostname, ip_address}) => named.includes(ip_address) || named.includes(hostname),
+  const listsAllMembers = controllersOf(config, 'mariadb').every(
+    ({hostname, ip_address}) => configuredMembers.includes(ip_address) || configuredMembers.includes(hostname),
   );
-  return [leftovers, ...files, ...(isWhole ? [] : [membersStep(stages.clear.id, on, facts, config)])];
+  return [leftovers, ...files, ...(listsAllMembers ? [] : [writeMembersStep(stages.clear.id, on, facts, config)])];
 }
 
-/** Writes all members into the file that has the last word on them. */
-export function membersStep(stage: string, on: HostName, facts: GaleraFacts | undefined, config: ClusterConfig): Step {
+/** Writes all members into the option file whose wsrep_cluster_address takes effect. */
+export function writeMembersStep(
+  stage: string,
+  on: HostName,
+  facts: GaleraFacts | undefined,
+  config: ClusterConfig,
+): Step {
   const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
   return step({
     stage,
@@ -181,34 +205,41 @@ export function membersStep(stage: string, on: HostName, facts: GaleraFacts | un
   });
 }
 
-/** One at a time: at most one state transfer, so that one donor and one serving node remain. */
-export function joinStep(on: HostName, first: HostName, stage: string = stages.join.id): readonly Step[] {
+/**
+ * Starts one joiner. Its stage must be rolling: with at most one state transfer at a time, one node can be the donor
+ * while another serves clients.
+ */
+export function joinStep(on: HostName, primaryHost: HostName, stage: string = stages.join.id): readonly Step[] {
   return [
     step({
       stage,
       on,
       title: t('start mariadb and join the cluster'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'started', masked: false, enabled: true, clears: ['mariadb']},
-      before: [checkOn(first, 'galera-synced')],
-      after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
+      before: [checkOn(primaryHost, 'galera-synced')],
+      after: [check('galera-synced'), check('galera-same-cluster', {as: primaryHost})],
       ...joinerLimits,
     }),
   ];
 }
 
-const canary =
+const writeTestRow =
   'CREATE DATABASE IF NOT EXISTS hpcha_verify;' +
   ' CREATE TABLE IF NOT EXISTS hpcha_verify.proof (id INT PRIMARY KEY, value CHAR(36)) ENGINE=InnoDB;' +
   ' REPLACE INTO hpcha_verify.proof VALUES (1, UUID());';
 
-/** The final gate: the size that is expected, and one row written here and read everywhere. */
-export function proveSteps(on: HostName, hosts: readonly HostName[], stage: string = stages.prove.id): readonly Step[] {
+/** The final check: the cluster has the expected size, and a row written on one node is read on all of them. */
+export function verifyReplicationSteps(
+  on: HostName,
+  hosts: readonly HostName[],
+  stage: string = stages.prove.id,
+): readonly Step[] {
   return [
     step({
       stage,
       on,
       title: t('write a test row and read it on every node'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', canary]}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['mariadb', '-e', writeTestRow]}},
       after: [check('verify-same-row', {hosts}), check('galera-at-least', {size: hosts.length})],
       timeoutMs: 60_000,
     }),

@@ -13,18 +13,18 @@ import type {EvidenceTable} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 
-/** node, what runs, history, seqno, last-out flag, recovered position, and how it was reached. */
-export function evidenceTable(given: BootstrapCase, chosen?: HostName): EvidenceTable {
+/** Columns: node, server state, state UUID, seqno, safe_to_bootstrap, recovered position, and whether it was read. */
+export function bootstrapTable(bootstrap: BootstrapCase, chosen?: HostName): EvidenceTable {
   return {
     head: ['', t('node'), t('server'), 'uuid', 'seqno', t('safe flag'), t('recovered'), t('probe')],
-    rows: given.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, given)]),
+    rows: bootstrap.hosts.map((host) => [host === chosen ? '▶' : '', host, ...cells(host, bootstrap)]),
   };
 }
 
-function cells(host: HostName, given: BootstrapCase): readonly Text[] {
-  const node = given.seen.find((each) => each.host === host);
-  if (node !== undefined) return seenCells(node, given);
-  const unseen = given.unseen.find((each) => each.host === host);
+function cells(host: HostName, bootstrap: BootstrapCase): readonly Text[] {
+  const node = bootstrap.seen.find((each) => each.host === host);
+  if (node !== undefined) return seenCells(node, bootstrap);
+  const unseen = bootstrap.unseen.find((each) => each.host === host);
   if (unseen === undefined) return [t('not installed'), '-', '-', '-', '-', t('read')];
   const {why, answersTo} = unseen;
   const reach =

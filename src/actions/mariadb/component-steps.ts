@@ -8,26 +8,29 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, shellProgram, step} from '../step.ts';
-import {joinStep, proveSteps} from './bootstrap-steps.ts';
-import {asideStep} from './data-directory-steps.ts';
-import {isPrimaryAlready, mariadbUnit, serversTogether} from './server.ts';
+import {joinStep, verifyReplicationSteps} from './bootstrap-steps.ts';
+import {moveDataAsideStep} from './data-directory-steps.ts';
+import {componentHasServers, isPrimaryAlready, mariadbUnit} from './server.ts';
 import {bootstrapTimeoutMs, serverStopTimeoutMs} from './timeouts.ts';
 
 type PcBootstrap = Extract<BootstrapDecision, {kind: 'pc-bootstrap'}>;
 type PcRecovery = Extract<BootstrapDecision, {kind: 'pc-recovery'}>;
 
-export const pcStages: readonly Stage[] = [
+export const pcBootstrapStages: readonly Stage[] = [
   {id: 'pc-bootstrap', title: t('make the component Primary'), mode: 'parallel'},
   {id: 'pc-join', title: t('join the stopped nodes one at a time'), mode: 'rolling'},
   {id: 'pc-prove', title: t('verify replication'), mode: 'rolling'},
 ];
 
-/** On exactly one node; the whole component follows. Nobody is restarted: the component lives in their memory. */
+/**
+ * pc.bootstrap is set on exactly one node, and the rest of its component follows. No member is restarted, because the
+ * component exists only in their memory.
+ */
 export function pcBootstrapSteps(
   {on, members, stopped, aside, uuid, seqno}: PcBootstrap,
   config: ClusterConfig,
 ): readonly Step[] {
-  const apart = [
+  const noNodeIsPrimary = [
     ...members.map((host) => checkOn(host, 'galera-not-primary')),
     ...stopped.map((host) => checkOn(host, 'galera-at-rest')),
   ];
@@ -41,21 +44,21 @@ export function pcBootstrapSteps(
         argv: shellProgram('mariadb/pc-bootstrap'),
         unless: isPrimaryAlready,
       },
-      before: apart,
+      before: noNodeIsPrimary,
       after: [
         ...members.flatMap((host) => [
           checkOn(host, 'galera-synced'),
-          {...serversTogether(members.length, config), on: host},
+          {...componentHasServers(members.length, config), on: host},
         ]),
         check('galera-reached', {uuid, seqno: String(seqno)}),
       ],
       timeoutMs: 60_000,
     }),
     ...stopped.flatMap((host) => [
-      ...(aside.includes(host) ? [asideStep('pc-join', host, uuid)] : []),
+      ...(aside.includes(host) ? [moveDataAsideStep('pc-join', host, uuid)] : []),
       ...joinStep(host, on, 'pc-join'),
     ]),
-    ...proveSteps(on, [...members, ...stopped], 'pc-prove'),
+    ...verifyReplicationSteps(on, [...members, ...stopped], 'pc-prove'),
   ];
 }
 
@@ -67,7 +70,7 @@ export const pcRecoveryStages: readonly Stage[] = [
   {id: 'pc-prove', title: t('verify replication'), mode: 'rolling'},
 ];
 
-export function noteViewStep(stage: string, on: HostName, view: string): Step {
+export function recordViewTriedStep(stage: string, on: HostName, view: string): Step {
   const note = `mkdir -p -m 0755 /run/hpcha/galera; printf '%s\\n' "$1" > /run/hpcha/galera/view-tried`;
   return step({
     stage,
@@ -77,11 +80,14 @@ export function noteViewStep(stage: string, on: HostName, view: string): Step {
   });
 }
 
-/** They must arrive within pc.wait_prim_timeout of each other (30 s): started without waiting, then seen. No file is edited. */
+/**
+ * The nodes must start within pc.wait_prim_timeout (30 s) of each other, so they are started concurrently and verified
+ * afterwards.
+ */
 export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig): readonly Step[] {
   const [first] = hosts;
   return [
-    ...hosts.map((on) => noteViewStep('pc-note', on, view)),
+    ...hosts.map((on) => recordViewTriedStep('pc-note', on, view)),
     ...hosts.map((on) =>
       step({
         stage: 'pc-start',
@@ -105,7 +111,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
         on,
         title: t('verify that all nodes are Synced'),
         operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
-        after: [...hosts.map((host) => checkOn(host, 'galera-synced')), serversTogether(hosts.length, config)],
+        after: [...hosts.map((host) => checkOn(host, 'galera-synced')), componentHasServers(hosts.length, config)],
         timeoutMs: bootstrapTimeoutMs,
       }),
     ),
@@ -123,6 +129,6 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
         timeoutMs: serverStopTimeoutMs,
       }),
     ),
-    ...(first === undefined ? [] : proveSteps(first, hosts, 'pc-prove')),
+    ...(first === undefined ? [] : verifyReplicationSteps(first, hosts, 'pc-prove')),
   ];
 }

@@ -9,8 +9,8 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 
-/** Evidence and a way back; the ten newest are kept. */
-export function keepStep(stage: string, on: HostName): Step {
+/** The backups document the recovery and allow a manual rollback. The ten newest are kept. */
+export function backUpStateFilesStep(stage: string, on: HostName): Step {
   const script = programText('mariadb/save-state-files.sh');
   return step({
     stage,
@@ -20,8 +20,11 @@ export function keepStep(stage: string, on: HostName): Step {
   });
 }
 
-/** Only that line, never uuid or seqno: the start recovers its position itself (docs/services.md#galera-facts). */
-export function flagStep(stage: string, on: HostName): Step {
+/**
+ * Changes only that line, never the UUID or the seqno: the server recovers its position when it starts
+ * (docs/services.md#galera-facts).
+ */
+export function setSafeToBootstrapStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
@@ -46,23 +49,24 @@ export function flagStep(stage: string, on: HostName): Step {
 }
 
 /**
- * Galera gives a first node without a uuid a new one and lets it keep its data (seen with 26.4.23: "Starting new group from scratch").
- * The others, which take a full copy, forget theirs too: should the run end between, they may still join. Nothing is lost if no node
- * ever starts: the data themselves remember the old history, and a recovery tells it.
+ * Galera gives a bootstrap node without a state UUID a new one and keeps its data (observed with 26.4.23: "Starting new
+ * group from scratch"). The other nodes, which will receive an SST, are reset too, so that they can still join if the
+ * run is interrupted. Nothing is lost if no node ever starts: the old UUID is also stored in the data, where
+ * galera_recovery finds it.
  */
-export function forgetHistoryStep(stage: string, on: HostName, leads: boolean): Step {
+export function resetStateUuidStep(stage: string, on: HostName, isBootstrapNode: boolean): Step {
   return step({
     stage,
     on,
     title: t('reset the state UUID in grastate.dat'),
-    operation: stateFile(zeroUuid, leads),
+    operation: writeGrastate(zeroUuid, isBootstrapNode),
     before: [check('galera-at-rest')],
   });
 }
 
-/** As Galera writes it. With seqno -1 the start takes the position that it recovers. */
-export function stateFile(uuid: string, leads: boolean): Operation {
-  const content = `# GALERA saved state\nversion: 2.1\nuuid:    ${uuid}\nseqno:   -1\nsafe_to_bootstrap: ${leads ? 1 : 0}\n`;
+/** Writes grastate.dat in Galera's own format. With seqno -1, the server uses the position that it recovers. */
+export function writeGrastate(uuid: string, isBootstrapNode: boolean): Operation {
+  const content = `# GALERA saved state\nversion: 2.1\nuuid:    ${uuid}\nseqno:   -1\nsafe_to_bootstrap: ${isBootstrapNode ? 1 : 0}\n`;
   return {
     kind: 'file',
     path: '/var/lib/mysql/grastate.dat',
@@ -73,8 +77,11 @@ export function stateFile(uuid: string, leads: boolean): Operation {
   };
 }
 
-/** Moved, not deleted: whoever wants a row of it back can start a server on it by hand. An empty directory makes the join a full copy. */
-export function asideStep(stage: string, on: HostName, uuid: string | undefined): Step {
+/**
+ * The data is moved, not deleted, so the operator can start a server on it by hand to retrieve rows. The empty data
+ * directory forces an SST when the node joins.
+ */
+export function moveDataAsideStep(stage: string, on: HostName, uuid: string | undefined): Step {
   const script = programText('mariadb/data-aside.sh');
   return step({
     stage,

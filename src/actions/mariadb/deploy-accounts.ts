@@ -1,4 +1,5 @@
-// Steps that make the databases and accounts, each with only the rights it needs; passwords travel as hashes.
+// Steps that create the databases and accounts. Each account gets only the privileges that it needs, and passwords are
+// sent as hashes.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -13,46 +14,59 @@ type Account = {
   readonly user: string;
   readonly hosts: readonly string[];
   readonly password: SecretRef;
-  /** What it may do; `owns` is everything in one database. */
-  readonly rights:
+  /** `owner` has all privileges on one database. */
+  readonly privileges:
     | {readonly kind: 'all'}
-    | {readonly kind: 'watch'}
-    | {readonly kind: 'owns'; readonly database: string};
+    | {readonly kind: 'monitor'}
+    | {readonly kind: 'owner'; readonly database: string};
 };
 
-const local: readonly string[] = ['localhost', '127.0.0.1'];
+const localHosts: readonly string[] = ['localhost', '127.0.0.1'];
 
-/** On one node that is in the Primary component; Galera carries the statements to all. */
+/** Runs on one node of the Primary component. Galera replicates the statements to the others. */
 export function accountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const databases = accountsOf(config).flatMap(({rights}) => (rights.kind === 'owns' ? [rights.database] : []));
+  const databases = accountsOf(config).flatMap(({privileges}) =>
+    privileges.kind === 'owner' ? [privileges.database] : [],
+  );
   return [
-    transferAccountStep(stage, on),
+    sstAccountStep(stage, on),
     databaseStep(stage, on, databases),
     ...accountsOf(config).map((account) => accountStep(stage, on, account)),
   ];
 }
 
-/** The administrator, the monitor, slurmdbd and the auth service. Exported for its test. */
+/** The accounts of the administrator, the monitor, slurmdbd and the auth service. */
 export function accountsOf(config: ClusterConfig): readonly Account[] {
   const form = 'mysql-native';
-  // A client on a controller that connects to the VIP held there has the VIP as its own address.
-  const everywhere = [...local, ...config.nodes.controllers.map(({ip_address}) => ip_address), config.network.vip];
-  const slurm = config.slurm.accounting && controllersOf(config, 'slurm').length > 0;
-  const auth = config.database.auth_password !== undefined || controllersOf(config, 'web').length > 0;
+  // A client on the VIP owner that connects to the VIP has the VIP as its source address.
+  const clientHosts = [
+    ...localHosts,
+    ...config.nodes.controllers.map(({ip_address}) => ip_address),
+    config.network.vip,
+  ];
+  const needsSlurmAccount = config.slurm.accounting && controllersOf(config, 'slurm').length > 0;
+  const needsAuthAccount = config.database.auth_password !== undefined || controllersOf(config, 'web').length > 0;
   return [
-    {user: config.database.user, hosts: everywhere, password: databasePassword(config, form), rights: {kind: 'all'}},
-    {user: 'hpcha_monitor', hosts: local, password: monitorPassword(form), rights: {kind: 'watch'}},
-    ...(slurm ? [owner('slurm', 'slurm_acct_db', everywhere, slurmDatabasePassword(config, form))] : []),
-    ...(auth ? [owner('auth', 'auth_db', everywhere, authPassword(config, form))] : []),
+    {
+      user: config.database.user,
+      hosts: clientHosts,
+      password: databasePassword(config, form),
+      privileges: {kind: 'all'},
+    },
+    {user: 'hpcha_monitor', hosts: localHosts, password: monitorPassword(form), privileges: {kind: 'monitor'}},
+    ...(needsSlurmAccount
+      ? [databaseOwner('slurm', 'slurm_acct_db', clientHosts, slurmDatabasePassword(config, form))]
+      : []),
+    ...(needsAuthAccount ? [databaseOwner('auth', 'auth_db', clientHosts, authPassword(config, form))] : []),
   ];
 }
 
-function owner(user: string, database: string, hosts: readonly string[], password: SecretRef): Account {
-  return {user, hosts, password, rights: {kind: 'owns', database}};
+function databaseOwner(user: string, database: string, hosts: readonly string[], password: SecretRef): Account {
+  return {user, hosts, password, privileges: {kind: 'owner', database}};
 }
 
-/** The account of the server's own process, by unix socket: state transfers use it. The system's own entry is kept as it is. */
-function transferAccountStep(stage: string, on: HostName): Step {
+/** The account that SST uses. It authenticates the server's own Unix user by socket. An existing entry is kept. */
+function sstAccountStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
@@ -96,8 +110,8 @@ function databaseStep(stage: string, on: HostName, databases: readonly string[])
 }
 
 /**
- * Compares plugin, hash and rights of every entry of the account; on a difference all entries are made anew as they should
- * be. Rights beyond the wanted ones count as a difference.
+ * Compares the plugin, password hash and privileges of every entry of the account. If any differs, all entries are
+ * rewritten. Extra privileges count as a difference.
  */
 function accountStep(stage: string, on: HostName, account: Account): Step {
   const {user, password} = account;
@@ -108,66 +122,66 @@ function accountStep(stage: string, on: HostName, account: Account): Step {
     title: t('create the account {account}', {account: user}),
     operation: {
       kind: 'sql',
-      look: {query: [accountQuery(account, hosts)], expect: expected(hosts, password)},
+      look: {query: [accountQuery(account, hosts)], expect: expectedRows(hosts, password)},
       statements: hosts.flatMap((host) => statementsFor(account, `'${user}'@'${host}'`)),
     },
   });
 }
 
-function expected(hosts: readonly string[], password: SecretRef): Content {
+function expectedRows(hosts: readonly string[], password: SecretRef): Content {
   return hosts.flatMap((host, index) => [...text`${index === 0 ? '' : '\n'}${host}\t${password}\t1`]);
 }
 
-/** One row a host: host, hash, and 1 where the rights are exactly the wanted ones. */
-function accountQuery({user, rights}: Account, hosts: readonly string[]): string {
+/** Returns one row per host: the host, the password hash, and 1 if the privileges are exactly the required ones. */
+function accountQuery({user, privileges}: Account, hosts: readonly string[]): string {
   const list = hosts.map((host) => `'${host}'`).join(',');
   return [
     "SELECT g.Host AS host, JSON_VALUE(g.Priv,'$.authentication_string') AS hash,",
-    `(${rightsCondition(rights)}) AS rights FROM mysql.global_priv g`,
+    `(${privilegesCondition(privileges)}) AS rights FROM mysql.global_priv g`,
     `WHERE g.User='${user}' AND g.Host IN (${list}) AND JSON_VALUE(g.Priv,'$.plugin')='mysql_native_password' ORDER BY BINARY g.Host`,
   ].join(' ');
 }
 
-function rightsCondition(rights: Account['rights']): string {
-  const global = (of: string) =>
-    `(SELECT GROUP_CONCAT(PRIVILEGE_TYPE,IS_GRANTABLE ORDER BY PRIVILEGE_TYPE) FROM information_schema.USER_PRIVILEGES WHERE GRANTEE=${of})`;
-  const own = global(`CONCAT("'",g.User,"'@'",g.Host,"'")`);
+function privilegesCondition(privileges: Account['privileges']): string {
+  const globalPrivilegesOf = (grantee: string) =>
+    `(SELECT GROUP_CONCAT(PRIVILEGE_TYPE,IS_GRANTABLE ORDER BY PRIVILEGE_TYPE) FROM information_schema.USER_PRIVILEGES WHERE GRANTEE=${grantee})`;
+  const globalPrivileges = globalPrivilegesOf(`CONCAT("'",g.User,"'@'",g.Host,"'")`);
   const schemas = '(SELECT COUNT(*) FROM mysql.db d WHERE d.User=g.User AND d.Host=g.Host)';
-  switch (rights.kind) {
+  switch (privileges.kind) {
     case 'all':
-      return `${own} <=> ${global(`"'root'@'localhost'"`)}`;
-    case 'watch':
-      return `${own} IN ('BINLOG MONITORNO,PROCESSNO,SLAVE MONITORNO','BINLOG MONITORNO,PROCESSNO,REPLICA MONITORNO') AND ${schemas}=0`;
-    case 'owns': {
-      const all = `(SELECT COUNT(*) FROM mysql.db d WHERE d.User=g.User AND d.Host=g.Host AND d.Db='${rights.database}' AND ${ownsEverything})`;
-      return `${own}='USAGENO' AND ${schemas}=1 AND ${all}=1`;
+      return `${globalPrivileges} <=> ${globalPrivilegesOf(`"'root'@'localhost'"`)}`;
+    case 'monitor':
+      return `${globalPrivileges} IN ('BINLOG MONITORNO,PROCESSNO,SLAVE MONITORNO','BINLOG MONITORNO,PROCESSNO,REPLICA MONITORNO') AND ${schemas}=0`;
+    case 'owner': {
+      const all = `(SELECT COUNT(*) FROM mysql.db d WHERE d.User=g.User AND d.Host=g.Host AND d.Db='${privileges.database}' AND ${hasAllDatabasePrivileges})`;
+      return `${globalPrivileges}='USAGENO' AND ${schemas}=1 AND ${all}=1`;
     }
   }
 }
 
-const ownsEverything = [
+const hasAllDatabasePrivileges = [
   ...['Select', 'Insert', 'Update', 'Delete', 'Create', 'Drop', 'References', 'Index', 'Alter', 'Create_tmp_table'],
   ...['Lock_tables', 'Create_view', 'Show_view', 'Create_routine', 'Alter_routine', 'Execute', 'Event', 'Trigger'],
 ]
   .map((name) => `d.${name}_priv='Y'`)
   .join(' AND ');
 
-function statementsFor({password, rights}: Account, who: string): readonly Content[] {
+function statementsFor({password, privileges}: Account, grantee: string): readonly Content[] {
   return [
-    text`CREATE USER IF NOT EXISTS ${who} IDENTIFIED VIA mysql_native_password USING '${password}'`,
-    text`ALTER USER ${who} IDENTIFIED VIA mysql_native_password USING '${password}'`,
-    [`REVOKE ALL PRIVILEGES, GRANT OPTION FROM ${who}`],
-    [grantFor(rights, who)],
+    text`CREATE USER IF NOT EXISTS ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
+    text`ALTER USER ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
+    [`REVOKE ALL PRIVILEGES, GRANT OPTION FROM ${grantee}`],
+    [grantFor(privileges, grantee)],
   ];
 }
 
-function grantFor(rights: Account['rights'], who: string): string {
-  switch (rights.kind) {
+function grantFor(privileges: Account['privileges'], grantee: string): string {
+  switch (privileges.kind) {
     case 'all':
-      return `GRANT ALL PRIVILEGES ON *.* TO ${who} WITH GRANT OPTION`;
-    case 'watch':
-      return `GRANT PROCESS, BINLOG MONITOR, REPLICA MONITOR ON *.* TO ${who}`;
-    case 'owns':
-      return `GRANT ALL PRIVILEGES ON ${rights.database}.* TO ${who}`;
+      return `GRANT ALL PRIVILEGES ON *.* TO ${grantee} WITH GRANT OPTION`;
+    case 'monitor':
+      return `GRANT PROCESS, BINLOG MONITOR, REPLICA MONITOR ON *.* TO ${grantee}`;
+    case 'owner':
+      return `GRANT ALL PRIVILEGES ON ${privileges.database}.* TO ${grantee}`;
   }
 }

@@ -18,7 +18,7 @@ const mark = 'garb';
 
 export function arbitratorSteps(
   stage: string,
-  first: HostName,
+  primaryHost: HostName,
   snapshot: Snapshot,
   config: ClusterConfig,
 ): readonly Step[] {
@@ -33,7 +33,7 @@ export function arbitratorSteps(
     cluster: galeraName(config),
     options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions(config).join('; ')}`,
   });
-  const settled = [check('unit-active', {unit}), checkOn(first, 'galera-size', {size: galeraSize(config)})];
+  const hasJoined = [check('unit-active', {unit}), checkOn(primaryHost, 'galera-size', {size: galeraSize(config)})];
   return [
     packageStep(stage, on, distribution.packages.arbitrator),
     step({
@@ -66,16 +66,16 @@ export function arbitratorSteps(
       on,
       title: t('start the arbitrator'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      before: [checkOn(first, 'galera-synced')],
-      after: settled,
+      before: [checkOn(primaryHost, 'galera-synced')],
+      after: hasJoined,
     }),
     step({
       stage,
       on,
       title: t('restart the arbitrator if its settings changed'),
       operation: {kind: 'restart', unit, mark, how: 'restart'},
-      before: [checkOn(first, 'galera-synced')],
-      after: settled,
+      before: [checkOn(primaryHost, 'galera-synced')],
+      after: hasJoined,
     }),
   ];
 }

@@ -11,19 +11,19 @@ import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
 import {backupIndex, backupProgram, backupProof, backupService, backupTimer} from './backup-files.ts';
 
-/** A plain script and a timer of the controller's own: the nightly copy needs neither a console nor this program. */
-export function backupProgramSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+/** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
+export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {path, keep, at} = config.backup;
   const data = {
-    // Where the path is one mount for all, none may take another's copies for its own.
+    // The path may be a shared mount, so each controller uses its own subdirectory.
     path: `${path}/${on}`,
     keep,
     index: backupIndex,
     proof: backupProof,
     script: backupProgram,
     at: at === false ? '02:30' : at,
-    settings: settingsOf(config),
-    state: relative(slurmPaths(config).state),
+    settings: backedUpDirectories(config),
+    state: withoutLeadingSlash(slurmPaths(config).state),
     exportState: hasSlurmLease(config) ? leaseCommand('export').join(' ') : '',
   };
   const file = (location: string, template: string, mode: string) => ({
@@ -52,9 +52,9 @@ export function backupProgramSteps(stage: string, on: HostName, config: ClusterC
   ];
 }
 
-/** What `setup` cannot make again as it was: keys and passwords that were made once, and what was changed by hand. */
-function settingsOf(config: ClusterConfig): readonly string[] {
-  const folders = [
+/** Directories that `setup` cannot recreate: they hold generated keys, passwords and manual changes. */
+function backedUpDirectories(config: ClusterConfig): readonly string[] {
+  const directories = [
     '/etc/hpcha',
     '/etc/munge',
     slurmPaths(config).etc,
@@ -63,10 +63,10 @@ function settingsOf(config: ClusterConfig): readonly string[] {
     '/etc/keepalived',
     '/etc/nginx',
   ];
-  return folders.map(relative);
+  return directories.map(withoutLeadingSlash);
 }
 
-/** As tar wants them, which then packs no leading slash. */
-function relative(path: string): string {
+/** tar stores paths without the leading slash. */
+function withoutLeadingSlash(path: string): string {
   return path.slice(1);
 }

@@ -1,4 +1,5 @@
-// What phase 2 takes of the decision in src/cluster/galera-bootstrap, and why it leaves the rest to bootstrap-galera. Pure.
+// Decides how phase 2 starts Galera. Phase 2 handles only the safe rows of the decision table in
+// src/cluster/galera-bootstrap, and refers the operator to `bootstrap-galera` for the others.
 
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {
@@ -20,52 +21,57 @@ import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 
-/** B0 (lock held, evidence fresh) is the Runner's: it plans again with new evidence and compares hashes before it acts. */
+/**
+ * Row B0 (the lock is held and the evidence is fresh) is the Runner's job: before it acts, it plans again with new
+ * evidence and compares the hashes.
+ */
 export type GaleraDecision =
-  /** B1: a Primary component exists. Never bootstrap; start what is missing, one by one. */
+  /** B1: a Primary component exists. Never bootstrap; start the missing nodes one at a time. */
   | {
       readonly kind: 'join';
       readonly row: 'B1';
       readonly primary: readonly HostName[];
       readonly missing: readonly HostName[];
     }
-  /** B7: nobody has data, everybody was seen. */
+  /** B7: every node was read, and none has data. */
   | {readonly kind: 'first-bootstrap'; readonly row: 'B7'; readonly on: HostName}
-  /** B9: the last node out, proven by its flag and by everybody else's position. */
+  /** B9: this node stopped last. It has safe_to_bootstrap, and no other node has a higher seqno. */
   | {readonly kind: 'cold-start'; readonly row: 'B9'; readonly on: HostName}
   | {readonly kind: 'refuse'; readonly row: string; readonly findings: readonly Finding[]};
 
 type Seen = Extract<GaleraEvidence, {kind: 'seen'}>;
 
-/** `clusterName` is the configured one; servers that belong to another cluster are never touched. */
+/** `clusterName` is the configured name. Servers that belong to another cluster are never changed. */
 export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: string): GaleraDecision {
   const seen = evidence.filter((each): each is Seen => each.kind === 'seen');
   const primary = seen.filter(({facts}) => isPrimary(facts));
   return (
-    splitBrain(primary) ??
-    foreign(seen, clusterName) ??
-    unseen(evidence) ??
-    leftovers(seen) ??
-    (primary.length > 0 ? join(evidence, seen, primary) : undefined) ??
-    stillRunning(seen) ??
-    twoHistories(seen) ??
-    started(evidence, clusterName) ??
-    whyNoLastOut(evidence, seen)
+    refuseSplitBrain(primary) ??
+    refuseForeignData(seen, clusterName) ??
+    refuseUnreadNodes(evidence) ??
+    refuseBootstrapSettings(seen) ??
+    (primary.length > 0 ? decideJoin(evidence, seen, primary) : undefined) ??
+    refuseRunningServers(seen) ??
+    refuseDifferentUuids(seen) ??
+    decideStart(evidence, clusterName) ??
+    refuseUnsafeStart(evidence, seen)
   );
 }
 
-/** B2: two clusters that both serve writes. Never decided by a program (docs/services.md#split-brain). */
-function splitBrain(primary: readonly Seen[]): GaleraDecision | undefined {
+/** B2: two Primary components both accept writes. Only the operator may choose (docs/services.md#split-brain). */
+function refuseSplitBrain(primary: readonly Seen[]): GaleraDecision | undefined {
   if (primarySides(primary).length < 2) return undefined;
   const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
   return refuse('B2', [finding('GaleraStartSplitBrain', 'cluster', {sides})]);
 }
 
-/** A server of another cluster, or with databases of its own, is never made part of this one. */
-function foreign(seen: readonly Seen[], clusterName: string): GaleraDecision | undefined {
+/** A server of another cluster, or a standalone one with databases, is never joined to this cluster. */
+function refuseForeignData(seen: readonly Seen[], clusterName: string): GaleraDecision | undefined {
   const findings = seen.flatMap(({host, facts}): readonly Finding[] => {
     const name = facts.variables?.['wsrep_cluster_name'] ?? facts.configuredName;
-    if (name !== null && name !== clusterName && historyOf(facts) !== undefined) {
+    const hasOtherName = name !== null && name !== clusterName;
+    const hasClusterState = historyOf(facts) !== undefined;
+    if (hasOtherName && hasClusterState) {
       return [finding('GaleraOtherCluster', host, {found: name, wanted: clusterName})];
     }
     if (!holdsForeignData(facts)) return [];
@@ -75,11 +81,15 @@ function foreign(seen: readonly Seen[], clusterName: string): GaleraDecision | u
   return findings.length === 0 ? undefined : refuse('B7', findings);
 }
 
-/** B5: whoever cannot be seen may be alive and ahead. Attesting that a machine is off belongs to bootstrap-galera. */
-function unseen(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined {
+/**
+ * B5: a node that cannot be read may be running and ahead. Only `bootstrap-galera` lets the operator confirm that it is
+ * off.
+ */
+function refuseUnreadNodes(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined {
   const seen = evidence.filter((each) => each.kind === 'seen');
-  const needsBootstrap =
-    seen.some(({facts}) => historyOf(facts) !== undefined) && !seen.some(({facts}) => isPrimary(facts));
+  const someNodeHasState = seen.some(({facts}) => historyOf(facts) !== undefined);
+  const someNodeIsPrimary = seen.some(({facts}) => isPrimary(facts));
+  const needsBootstrap = someNodeHasState && !someNodeIsPrimary;
   const remedy = needsBootstrap ? {remedy: recoveryCommand(evidence)} : {};
   const findings = evidence.flatMap((each) =>
     each.kind === 'unseen' ? [{...finding('GaleraStartUnseen', each.host, {why: each.why}), ...remedy}] : [],
@@ -87,8 +97,11 @@ function unseen(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined
   return findings.length === 0 ? undefined : refuse('B5', findings);
 }
 
-/** B6a: what would turn an ordinary start into a bootstrap. The runtime ones are cleared by steps; files are somebody's intent. */
-function leftovers(seen: readonly Seen[]): GaleraDecision | undefined {
+/**
+ * B6a: leftovers that would turn a normal start into a bootstrap. Steps remove the runtime ones. A setting under /etc
+ * may be deliberate, so it is refused.
+ */
+function refuseBootstrapSettings(seen: readonly Seen[]): GaleraDecision | undefined {
   const findings = seen.flatMap(({host, facts}) =>
     facts.bootstrapLeftovers
       .filter((leftover) => leftover.includes('/etc/'))
@@ -97,8 +110,12 @@ function leftovers(seen: readonly Seen[]): GaleraDecision | undefined {
   return findings.length === 0 ? undefined : refuse('B6a', findings);
 }
 
-/** B1, with B3 for servers that are on their way or stuck outside of the component. */
-function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primary: readonly Seen[]): GaleraDecision {
+/** B1, or B3 if a server is still starting or is stuck outside the Primary component. */
+function decideJoin(
+  evidence: readonly GaleraEvidence[],
+  seen: readonly Seen[],
+  primary: readonly Seen[],
+): GaleraDecision {
   const findings = seen
     .filter((each) => !primary.includes(each))
     .flatMap((each): readonly Finding[] =>
@@ -112,32 +129,32 @@ function join(evidence: readonly GaleraEvidence[], seen: readonly Seen[], primar
   return {kind: 'join', row: 'B1', primary: names, missing};
 }
 
-/** B3 and B4: no Primary, but servers run. Stopping them would lose what only their memory knows. */
-function stillRunning(seen: readonly Seen[]): GaleraDecision | undefined {
+/** B3 and B4: servers run without a Primary component. Stopping them would lose state that is only in their memory. */
+function refuseRunningServers(seen: readonly Seen[]): GaleraDecision | undefined {
   const running = seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
   if (running.every(({facts}) => isStarting(facts))) {
     const names = running.map(({host}) => host).join(', ');
     return refuse('B3', [finding('GaleraWaitsForPrimary', 'cluster', {names})]);
   }
-  const answering = running.every(({facts}) => facts.status !== null);
-  const code = answering ? 'GaleraStartNonPrimary' : 'GaleraStartBusy';
+  const allRespond = running.every(({facts}) => facts.status !== null);
+  const code = allRespond ? 'GaleraStartNonPrimary' : 'GaleraStartBusy';
   return refuse(
-    answering ? 'B4' : 'B3',
+    allRespond ? 'B4' : 'B3',
     running.map(({host, facts}) => finding(code, host, {state: stateOf(facts)})),
   );
 }
 
-/** B6: stopped servers of different histories; whoever joins would lose the own one. */
-function twoHistories(seen: readonly Seen[]): GaleraDecision | undefined {
-  const histories = new Set(seen.flatMap(({facts}) => historyOf(facts) ?? []));
-  if (histories.size < 2) return undefined;
+/** B6: the stopped servers have different state UUIDs. A node that joined another would lose its own data. */
+function refuseDifferentUuids(seen: readonly Seen[]): GaleraDecision | undefined {
+  const stateUuids = new Set(seen.flatMap(({facts}) => historyOf(facts) ?? []));
+  if (stateUuids.size < 2) return undefined;
   const sides = seen.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
   return refuse('B6', [finding('GaleraTwoHistories', 'cluster', {sides})]);
 }
 
-/** B7 and B9. */
-function started(evidence: readonly GaleraEvidence[], clusterName: string): GaleraDecision | undefined {
+/** B7 (first bootstrap) and B9 (cold start). */
+function decideStart(evidence: readonly GaleraEvidence[], clusterName: string): GaleraDecision | undefined {
   const start = plainStart(evidence, clusterName);
   if (start === undefined) return undefined;
   return start.row === 'B7'
@@ -145,26 +162,29 @@ function started(evidence: readonly GaleraEvidence[], clusterName: string): Gale
     : {kind: 'cold-start', row: 'B9', on: start.on};
 }
 
-/** B8 to B13: exactly one flag, and nobody may be ahead of it; every other case needs evidence that this plan cannot collect. */
-function whyNoLastOut(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): GaleraDecision {
+/**
+ * B8 to B13: explains why no node can be started. A start needs exactly one safe_to_bootstrap flag, and no node ahead
+ * of the flagged one. Every other case needs evidence that phase 2 cannot collect.
+ */
+function refuseUnsafeStart(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): GaleraDecision {
   const flagged = seen.filter(claimsLastOut);
-  const [candidate, ...more] = flagged;
-  if (more.length > 0) {
+  const [candidate, ...otherFlagged] = flagged;
+  if (otherFlagged.length > 0) {
     const hosts = flagged.map(({host}) => host).join(', ');
     return refuse('B8', [finding('GaleraSeveralSafeFlags', 'cluster', {hosts})]);
   }
   if (candidate === undefined)
     return refuse('B10', [finding('GaleraNoSafeNode', 'cluster', {positions: positions(seen)})]);
-  const reached = seqnoOf(candidate);
+  const candidateSeqno = seqnoOf(candidate);
   const others = evidence.filter((each) => each !== candidate && !isFresh(each));
   const blockers = others.flatMap((each): readonly Finding[] => {
-    const own = each.kind === 'seen' ? seqnoOf(each) : -1n;
-    if (own < 0n) return [finding('GaleraPositionUnknown', each.host, {candidate: candidate.host})];
-    if (own <= reached) return [];
-    const params = {candidate: candidate.host, own: String(own), candidateAt: String(reached)};
+    const seqno = each.kind === 'seen' ? seqnoOf(each) : -1n;
+    if (seqno < 0n) return [finding('GaleraPositionUnknown', each.host, {candidate: candidate.host})];
+    if (seqno <= candidateSeqno) return [];
+    const params = {candidate: candidate.host, own: String(seqno), candidateAt: String(candidateSeqno)};
     return [finding('GaleraStaleSafeFlag', each.host, params)];
   });
-  if (reached < 0n) blockers.push(finding('GaleraPositionUnknown', candidate.host, {candidate: candidate.host}));
+  if (candidateSeqno < 0n) blockers.push(finding('GaleraPositionUnknown', candidate.host, {candidate: candidate.host}));
   return refuse('B9', blockers);
 }
 
@@ -184,8 +204,8 @@ function refuse(row: string, findings: readonly Finding[]): GaleraDecision {
   return {kind: 'refuse', row, findings};
 }
 
-/** Rows from B4 on are decided by the operation that collects what they need. */
-const remedied = new Set([
+/** `bootstrap-galera` decides the rows from B4 on, because it can collect the evidence that they need. */
+const codesFixedByBootstrap = new Set([
   'GaleraWaitsForPrimary',
   'GaleraStartNonPrimary',
   'GaleraNoSafeNode',
@@ -201,6 +221,6 @@ function finding<Code extends FindingCode>(
   where: HostName | 'cluster',
   params: FindingParams<Code>,
 ): Finding {
-  const remedy = remedied.has(code) ? {remedy: 'bootstrap-galera'} : {};
+  const remedy = codesFixedByBootstrap.has(code) ? {remedy: 'bootstrap-galera'} : {};
   return asFinding({code, level: 'critical', where, service: 'mariadb', params, ...remedy});
 }

@@ -30,7 +30,7 @@ export const recoveryStage: Stage = {
 const stage = recoveryStage.id;
 const watch = {unit: 'hpcha-galera-recovery.service', mark: 'hpcha-galera-recovery'} as const;
 const peer = {unit: 'hpcha-galera-peer.socket', mark: 'hpcha-galera-peer'} as const;
-/** How long each further database controller leaves a total outage to the ones before it. */
+/** After a total outage, each database controller waits this much longer than the previous one before it acts. */
 const standbySecondsPerRank = 180;
 const watchScript = `${scripts}/galera-recovery-watch`;
 

@@ -33,10 +33,12 @@ export function serverSteps(
   const facts = own?.kind === 'seen' ? own.facts : undefined;
   return [
     packageStep(stage, on, distribution.packages.mariadb),
-    ...tryOptions(stage, on, config),
-    markDirectoryStep(stage, on),
+    ...validateOptionsSteps(stage, on, config),
+    markerDirectoryStep(stage, on),
     ...(facts !== undefined && isStandalone(facts) ? [stopStandaloneStep(stage, on)] : []),
-    ...(facts === undefined ? [] : facts.bootstrapLeftovers.flatMap((leftover) => leftoverStep(stage, on, leftover))),
+    ...(facts === undefined
+      ? []
+      : facts.bootstrapLeftovers.flatMap((leftover) => removeLeftoverSteps(stage, on, leftover))),
     step({
       stage,
       on,
@@ -51,11 +53,11 @@ export function serverSteps(
         ...(facts !== undefined && isUp(facts) ? {marks: [mariadbMark]} : {}),
       },
     }),
-    joinRatherStep(stage, controller, config),
+    unitDropInStep(stage, controller, config),
   ];
 }
 
-function tryOptions(stage: string, on: HostName, {database}: ClusterConfig): readonly Step[] {
+function validateOptionsSteps(stage: string, on: HostName, {database}: ClusterConfig): readonly Step[] {
   if (database.options === undefined) return [];
   const argv = shellProgram(
     'mariadb/try-options',
@@ -71,8 +73,11 @@ function tryOptions(stage: string, on: HostName, {database}: ClusterConfig): rea
   ];
 }
 
-/** Read at the next start; it needs no restart, because it only matters after a loss of power. */
-function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: ClusterConfig): Step {
+/**
+ * Among other things, the drop-in makes a server join a running cluster instead of restoring its own one-node view. It
+ * matters only at the start after a power failure, so no restart is needed.
+ */
+function unitDropInStep(stage: string, {hostname}: ControllerConfig, config: ClusterConfig): Step {
   const peers = controllersOf(config, 'mariadb').flatMap((peer) =>
     peer.hostname === hostname ? [] : [peer.ip_address],
   );
@@ -91,14 +96,14 @@ function joinRatherStep(stage: string, {hostname}: ControllerConfig, config: Clu
   });
 }
 
-/** A start clears its restart mark; phase 2 alone may be the first that ever needs the place of marks. */
-function markDirectoryStep(stage: string, on: HostName): Step {
+/** A start clears its restart marker. If phase 2 runs alone, no earlier phase has created the marker directory. */
+function markerDirectoryStep(stage: string, on: HostName): Step {
   const path = '/var/lib/hpcha/pending';
   const operation = {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'} as const;
   return step({stage, on, title: t('create the directory for restart markers'), operation});
 }
 
-/** What the template needs; exported for its test. */
+/** The data for the template galera.cnf. */
 export function serverSettings(controller: ControllerConfig, snapshot: Snapshot, config: ClusterConfig): object {
   const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
   const gcache = config.lab ? '128M' : '1G';
@@ -110,20 +115,26 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     flush: config.database.flush_at_commit,
     options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allCan(snapshot, [controller.hostname], 'snapshotIsolation'),
-    bufferPool: config.database.buffer_pool ?? bufferPool(snapshot, controller.hostname, config),
+    bufferPool: config.database.buffer_pool ?? bufferPoolSize(snapshot, controller.hostname, config),
     providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions(config)].join('; '),
   };
 }
 
-/** An eighth of the memory, at least what slurmdbd works with, at most 4 GB: the controller has other tenants. */
-function bufferPool(snapshot: Snapshot, host: HostName, config: ClusterConfig): string {
+/**
+ * An eighth of the memory, because other services share the controller. The minimum is what slurmdbd needs, and the
+ * maximum is 4 GB.
+ */
+function bufferPoolSize(snapshot: Snapshot, host: HostName, config: ClusterConfig): string {
   const memory = surveyOf(snapshot, host)?.memoryBytes ?? 0;
   if (config.lab) return '256M';
-  const eighths = Math.floor(memory / gibibyte / 8);
-  return eighths < 1 ? '512M' : `${Math.min(4, eighths)}G`;
+  const gibibytes = Math.floor(memory / gibibyte / 8);
+  return gibibytes < 1 ? '512M' : `${Math.min(4, gibibytes)}G`;
 }
 
-/** The package's own start, or somebody's trial: it has no databases (refused otherwise) and is in no cluster. */
+/**
+ * Stops a server that the package or an administrator started outside a cluster. If it had databases, the plan was
+ * refused.
+ */
 function stopStandaloneStep(stage: string, on: HostName): Step {
   return step({
     stage,
@@ -135,8 +146,11 @@ function stopStandaloneStep(stage: string, on: HostName): Step {
   });
 }
 
-/** Row B6a of docs/services.md#galera-bootstrap: what an aborted bootstrap left at run time would make the next start a bootstrap. */
-function leftoverStep(stage: string, on: HostName, leftover: string): readonly Step[] {
+/**
+ * Row B6a of docs/services.md#galera-bootstrap. Runtime leftovers of an aborted bootstrap would turn the next start
+ * into a bootstrap.
+ */
+function removeLeftoverSteps(stage: string, on: HostName, leftover: string): readonly Step[] {
   if (leftover.startsWith('/run/')) {
     return [
       step({

@@ -10,12 +10,12 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {GaleraDecision} from './deploy-decide.ts';
-import {isPrimaryAlready, mariadbMark, mariadbUnit, serversTogether} from './server.ts';
+import {componentHasServers, isPrimaryAlready, mariadbMark, mariadbUnit} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
 
 /**
- * `galera_new_cluster` runs in a transient unit, so that a lost ssh connection cannot leave it half done; its exit code is no
- * proof in older versions, the checks are (docs/services.md#galera-bootstrap-steps).
+ * `galera_new_cluster` runs in a transient unit, so that a dropped SSH connection cannot interrupt it. Its exit code is
+ * unreliable in older versions, so the checks decide (docs/services.md#galera-bootstrap-steps).
  */
 export function bootstrapSteps(
   stage: string,
@@ -38,8 +38,8 @@ export function bootstrapSteps(
         argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
         unless: isPrimaryAlready,
       },
-      before: evidenceChecks(decision, hosts),
-      after: [check('galera-primary'), check('galera-synced'), serversTogether(1, config)],
+      before: bootstrapPreconditions(decision, hosts),
+      after: [check('galera-primary'), check('galera-synced'), componentHasServers(1, config)],
       timeoutMs: bootstrapTimeoutMs,
     }),
     step({
@@ -51,30 +51,33 @@ export function bootstrapSteps(
   ];
 }
 
-/** Looked at again at that moment, on every database controller: one that cannot be asked stops it. */
-function evidenceChecks(decision: GaleraDecision, hosts: readonly string[]): readonly Check[] {
-  const rest = hosts.map((host) => checkOn(host, 'galera-at-rest'));
-  if (decision.kind === 'first-bootstrap') return [...rest, ...hosts.map((host) => checkOn(host, 'galera-fresh'))];
-  return [...rest, check('galera-safe-to-bootstrap')];
+/**
+ * Checked on every database controller just before the bootstrap. A controller that cannot be queried fails the step.
+ */
+function bootstrapPreconditions(decision: GaleraDecision, hosts: readonly string[]): readonly Check[] {
+  const allAreStopped = hosts.map((host) => checkOn(host, 'galera-at-rest'));
+  if (decision.kind === 'first-bootstrap')
+    return [...allAreStopped, ...hosts.map((host) => checkOn(host, 'galera-fresh'))];
+  return [...allAreStopped, check('galera-safe-to-bootstrap')];
 }
 
-/** In /run: whatever happens to this run, the next boot knows nothing of it. */
-const directory = '/run/systemd/system/mariadb.service.d';
-const file = `${directory}/hpcha-first-transfer.conf`;
+/** It is under /run, so the drop-in disappears at the next boot even if this run is interrupted. */
+const dropInDirectory = '/run/systemd/system/mariadb.service.d';
+const rsyncDropIn = `${dropInDirectory}/hpcha-first-transfer.conf`;
 
 /**
- * rsync locks its donor, which matters to nobody while the first bootstrap (B7) is under way. The configured method stays
- * mariabackup; `wsrep_sst_mariabackup` has a fixed `sleep 10` before it streams (10.11.19, measured: 13.7 s a join, 10 of them
- * asleep).
+ * The joiners of a first bootstrap (B7) use rsync. It locks the donor, which is harmless while the database is unused.
+ * The configured method, mariabackup, has a fixed `sleep 10` before it streams (MariaDB 10.11.19: a join took 13.7 s,
+ * including that sleep).
  */
-export function useFirstTransfer(stage: string, on: HostName): Step {
+export function enableRsyncSstStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
     title: t('use rsync for the first SST'),
     operation: {
       kind: 'file',
-      path: file,
+      path: rsyncDropIn,
       content: ['[Service]\nEnvironment=MYSQLD_OPTS=--wsrep-sst-method=rsync\n'],
       mode: '0644',
       owner: 'root',
@@ -83,73 +86,74 @@ export function useFirstTransfer(stage: string, on: HostName): Step {
   });
 }
 
-/** Also where a run died before this step. */
-export function endFirstTransfer(stage: string, on: HostName): Step {
+/** It is planned for every join, so that it also cleans up after an interrupted run. */
+export function disableRsyncSstStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
     title: t('restore the configured SST method'),
     operation: {
       kind: 'exec',
-      argv: ['sh', '-c', `rm -f ${file} && systemctl daemon-reload`],
-      unless: {argv: ['test', '-e', file], expect: {kind: 'exit', codes: [1]}},
+      argv: ['sh', '-c', `rm -f ${rsyncDropIn} && systemctl daemon-reload`],
+      unless: {argv: ['test', '-e', rsyncDropIn], expect: {kind: 'exit', codes: [1]}},
     },
   });
 }
 
 /**
- * Nodes that are up already are in the list too: their unit is seen to be started and enabled, nothing is done to them.
- * One state transfer at a time, so that one donor and one serving node remain.
+ * Running nodes get a step too, which only ensures that their unit is started and enabled. Only one joiner receives a
+ * state transfer at a time, so that one node can be the donor while another serves clients.
  */
 export function joinSteps(
   stage: string,
-  first: HostName,
-  up: readonly HostName[],
+  primaryHost: HostName,
+  runningHosts: readonly HostName[],
   config: ClusterConfig,
   isFirstBootstrap: boolean,
 ): readonly Step[] {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
-  const others = hosts.filter((host) => host !== first || up.includes(first));
+  const others = hosts.filter((host) => host !== primaryHost || runningHosts.includes(primaryHost));
   return others.flatMap((on) => {
-    const running = up.includes(on);
+    const isRunning = runningHosts.includes(on);
     const join = step({
       stage,
       on,
-      title: running ? t('keep the database node running') : t('join the cluster'),
+      title: isRunning ? t('keep the database node running') : t('join the cluster'),
       operation: {
         kind: 'unit',
         unit: mariadbUnit,
         state: 'started',
         enabled: true,
-        ...(running ? {} : {clears: [mariadbMark]}),
+        ...(isRunning ? {} : {clears: [mariadbMark]}),
       },
-      before: running ? [] : [checkOn(first, 'galera-synced'), check('galera-no-foreign-data')],
-      after: [check('galera-synced'), check('galera-same-cluster', {as: first})],
+      before: isRunning ? [] : [checkOn(primaryHost, 'galera-synced'), check('galera-no-foreign-data')],
+      after: [check('galera-synced'), check('galera-same-cluster', {as: primaryHost})],
       ...joinerLimits,
     });
-    const prepared = isFirstBootstrap ? [useFirstTransfer(stage, on)] : [];
-    return [...prepared, join, endFirstTransfer(stage, on)];
+    const prepared = isFirstBootstrap ? [enableRsyncSstStep(stage, on)] : [];
+    return [...prepared, join, disableRsyncSstStep(stage, on)];
   });
 }
 
 /**
- * Handlers: they act only where a mark says that a running server's settings changed. The complete cluster must be Synced
- * before each, so that never two are missing; the first controller, where accounting writes, comes last (docs/services.md#galera-restart).
+ * Restarts only the servers that have a restart marker. The whole cluster must be Synced before each restart, so two
+ * nodes are never down together. The first controller, which accounting writes to, is restarted last
+ * (docs/services.md#galera-restart).
  */
-export function restartSteps(stage: string, up: readonly HostName[], config: ClusterConfig): readonly Step[] {
+export function restartSteps(stage: string, runningHosts: readonly HostName[], config: ClusterConfig): readonly Step[] {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const size = galeraSize(config);
-  const complete = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
+  const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
   return [...hosts]
     .reverse()
-    .filter((host) => up.includes(host))
+    .filter((host) => runningHosts.includes(host))
     .map((on) =>
       step({
         stage,
         on,
         title: t('restart the database node if its settings changed'),
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
-        before: complete,
+        before: allAreSynced,
         after: [check('galera-synced'), check('galera-size', {size})],
         ...joinerLimits,
       }),

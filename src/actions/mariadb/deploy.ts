@@ -14,7 +14,7 @@ import type {Phase, PhasePart} from '../action.ts';
 import {archiveSetup} from '../archive/deploy.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {arbitratorSteps} from './deploy-arbitrator.ts';
-import {backupProgramSteps} from './deploy-backup.ts';
+import {backupScriptSteps} from './deploy-backup.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
 import {recoveryStage, recoverySteps} from './deploy-recovery.ts';
 import {serverSteps} from './deploy-server.ts';
@@ -22,16 +22,16 @@ import {bootstrapSteps, joinSteps, restartSteps} from './deploy-start.ts';
 
 export function galeraNotes(config: ClusterConfig): readonly Finding[] {
   const servers = controllersOf(config, 'mariadb').length;
-  const even = servers % 2 === 0 && arbitratorOf(config) === undefined;
+  const isEvenWithoutArbitrator = servers % 2 === 0 && arbitratorOf(config) === undefined;
   return [
-    ...(even ? [note('GaleraEvenWithoutArbitrator', {servers})] : []),
+    ...(isEvenWithoutArbitrator ? [note('GaleraEvenWithoutArbitrator', {servers})] : []),
     ...(config.database.flush_at_commit === 1
       ? []
       : [note('GaleraFlushNotDurable', {value: config.database.flush_at_commit})]),
   ];
 }
 
-export function reservedAccount(config: ClusterConfig): readonly Finding[] {
+export function reservedAccountBlockers(config: ClusterConfig): readonly Finding[] {
   if (!isReservedDatabaseUser(config.database.user)) return [];
   return [{...note('DatabaseUserReserved', {user: config.database.user}), level: 'critical'}];
 }
@@ -61,11 +61,11 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (controllers.length === 0) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const evidence = galeraEvidence(snapshot, config);
   const decision = decideGalera(evidence, galeraName(config));
-  const reserved = reservedAccount(config);
+  const reserved = reservedAccountBlockers(config);
   if (reserved.length > 0) return {kind: 'refusal', findings: reserved};
   if (decision.kind === 'refuse') return {kind: 'refusal', findings: decision.findings};
-  const up = decision.kind === 'join' ? decision.primary : [];
-  const first = up[0] ?? (decision.kind === 'join' ? undefined : decision.on);
+  const runningHosts = decision.kind === 'join' ? decision.primary : [];
+  const first = runningHosts[0] ?? (decision.kind === 'join' ? undefined : decision.on);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const archive = archiveSetup(config);
   return {
@@ -74,13 +74,13 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...controllers.flatMap((controller) => [
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
-        ...backupProgramSteps(stages.server.id, controller.hostname, config),
+        ...backupScriptSteps(stages.server.id, controller.hostname, config),
       ]),
       ...bootstrapSteps(stages.bootstrap.id, decision, config),
       ...accountSteps(stages.accounts.id, first, config),
-      ...joinSteps(stages.join.id, first, up, config, decision.kind === 'first-bootstrap'),
+      ...joinSteps(stages.join.id, first, runningHosts, config, decision.kind === 'first-bootstrap'),
       ...arbitratorSteps(stages.arbitrator.id, first, snapshot, config),
-      ...restartSteps(stages.restart.id, up, config),
+      ...restartSteps(stages.restart.id, runningHosts, config),
       ...archive.steps,
       ...recoverySteps(config),
     ],

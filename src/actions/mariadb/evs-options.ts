@@ -4,22 +4,23 @@ import {galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 
 /**
- * How soon a silent member is given up: 2.5 s of stalled writes after an abrupt loss instead of 6.
- * The same on servers and arbitrator, because each judges the others by its own.
+ * These timeouts evict an unresponsive member sooner: after a sudden failure, writes stall for 2.5 s instead of 6 s.
+ * Servers and the arbitrator must use the same values, because each applies its own timeouts to the others.
  */
 export function evsOptions(config: ClusterConfig): readonly string[] {
-  const agreeing = agreementOptions(config) ?? ['evs.inactive_timeout=PT3S'];
+  const viewChangeOptions = agreementOptions(config) ?? ['evs.inactive_timeout=PT3S'];
   return [
     'evs.keepalive_period=PT0.5S',
     'evs.suspect_timeout=PT1.5S',
-    ...agreeing,
+    ...viewChangeOptions,
     'evs.inactive_check_period=PT0.25S',
   ];
 }
 
 /**
- * More than three need several rounds to agree on a new view, and Galera gives them half of inactive_timeout: with 1.5 s, four survivors
- * of five fell apart for good. These can be set on a running server, in this order.
+ * More than three members need several rounds to agree on a new view, and Galera allows half of inactive_timeout for
+ * that. With 1.5 s, the four survivors of five members lost their Primary component permanently. These options can be
+ * set on a running server, in this order.
  */
 export function agreementOptions(config: ClusterConfig): readonly string[] | undefined {
   return galeraSize(config) > 3

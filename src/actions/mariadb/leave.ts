@@ -17,66 +17,72 @@ import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 export {stopMariadb} from './stop.ts'; // FORWARD
 
 /**
- * An abrupt loss: the rest must be a majority of the component as it is now (docs/services.md#failure-tolerance). A database that does not
- * answer is a member, unless the component is complete without it.
+ * Assumes a sudden failure: the remaining members must be a majority of the current component
+ * (docs/services.md#failure-tolerance). An unresponsive database counts as a member, unless the responsive ones already
+ * account for the component's size.
  */
 function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
   const evidence = galeraEvidence(snapshot, config);
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
-  // An arbitrator votes, and answers no question.
+  // An arbitrator has a vote but cannot be queried.
   const isUnresponsive = own?.kind !== 'seen' || (isUp(own.facts) && own.facts.status === null);
-  if (!isUnresponsive && !primary.some((each) => each.host === host)) return [];
+  const isPrimaryMember = primary.some((each) => each.host === host);
+  if (!isUnresponsive && !isPrimaryMember) return [];
   const [first] = primary;
   if (first === undefined) return [make('mariadb', 'PartServiceUnknown', 'critical', {service: 'MariaDB'})];
   const size = Number(first.facts.status?.['wsrep_cluster_size'] ?? '0');
-  if (isUnresponsive && primary.length >= size) return [];
-  const left = size - 1;
+  const allMembersResponded = primary.length >= size;
+  if (isUnresponsive && allMembersResponded) return [];
+  const remaining = size - 1;
   const majority = majorityOf(size);
-  if (left < majority) return [make('mariadb', 'PartDatabase', 'critical', {left, size})];
+  if (remaining < majority) return [make('mariadb', 'PartDatabase', 'critical', {left: remaining, size})];
   const serving = primary.filter((each) => each.host !== host && serves(each.facts.status ?? {})).length;
-  const spare = galeraSlack(left, serving);
-  if (spare < 0) return [make('mariadb', 'PartLastServer', 'critical')];
-  return spare === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
+  const faultTolerance = galeraSlack(remaining, serving);
+  if (faultTolerance < 0) return [make('mariadb', 'PartLastServer', 'critical')];
+  return faultTolerance === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
 }
 
 /**
- * An orderly leave makes the component smaller; the rest stays Primary and complete. The rest is whoever is not seen at rest:
- * beside one that is in maintenance the component is smaller already.
+ * A graceful leave shrinks the component, which stays Primary. Every other node must be Synced unless it is known to be
+ * stopped. A stopped node, for example one in maintenance, has already left the component.
  */
 function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot): Step {
   const evidence = galeraEvidence(snapshot, config);
-  const atRest = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isUp(each.facts));
-  const rest = evidence.filter((each) => each.host !== on && !atRest(each));
+  const isStopped = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isUp(each.facts));
+  const otherRunning = evidence.filter((each) => each.host !== on && !isStopped(each));
   const members = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const size = Number(members[0]?.facts.status?.['wsrep_cluster_size'] ?? galeraSize(config));
-  const left = members.some(({host}) => host === on) ? size - 1 : size;
+  const remaining = members.some(({host}) => host === on) ? size - 1 : size;
   return down('leave-mariadb', on, 'mariadb.service', {
-    before: rest.map(({host}) => checkOn(host, 'galera-synced')),
-    after: rest.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: left})),
+    before: otherRunning.map(({host}) => checkOn(host, 'galera-synced')),
+    after: otherRunning.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: remaining})),
     timeoutMs: serverStopTimeoutMs,
   });
 }
 
-/** Whom its database would join; `nobody`: others have one, and none was seen in a Primary component. */
-export type Peer = {readonly kind: 'alone' | 'nobody'} | {readonly kind: 'member'; readonly host: HostName};
+/**
+ * The node that a returning database would join. `alone`: there is no other database node. `nobody`: there are others,
+ * but none was observed in a Primary component.
+ */
+export type DatabasePeer = {readonly kind: 'alone' | 'nobody'} | {readonly kind: 'member'; readonly host: HostName};
 
-export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snapshot): Peer {
+export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snapshot): DatabasePeer {
   const others = galeraEvidence(snapshot, config).filter(({host}) => host !== on);
   const member = others.find((each) => each.kind === 'seen' && isPrimary(each.facts));
   if (member !== undefined) return {kind: 'member', host: member.host};
   return {kind: others.length === 0 ? 'alone' : 'nobody'};
 }
 
-export function returnDatabase(on: HostName, peer: Peer): Step {
+export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
   const unit = 'mariadb.service';
-  // Started without a component to join it would only fail: whoever recovers Galera starts it too.
+  // Without a component to join, a start would fail. The recovery of Galera starts this node later.
   if (peer.kind === 'nobody') {
     const operation = {kind: 'unit', unit, masked: false} as const;
     return step({stage: 'return-mariadb', on, title: t('unmask mariadb'), operation});
   }
-  const same = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
-  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...same]), ...joinerLimits};
+  const sameClusterChecks = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
+  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...sameClusterChecks]), ...joinerLimits};
 }
 
 export const mariadbDrain: Drain = {

@@ -21,8 +21,8 @@ export const waitStage: Stage = {
 
 const recoverScript = programText('mariadb/recover.sh');
 
-/** A transient unit, so that a lost connection leaves no half-done recovery behind it. */
-export function recoverSteps(hosts: readonly HostName[]): readonly Step[] {
+/** The recovery runs in a transient unit, so that a dropped connection cannot interrupt it. */
+export function recoverSeqnoSteps(hosts: readonly HostName[]): readonly Step[] {
   return hosts.map((on) =>
     step({
       stage: recoverStage.id,

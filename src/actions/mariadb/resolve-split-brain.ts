@@ -1,5 +1,5 @@
-// resolve-split-brain: guided, never automatic (docs/services.md#split-brain). A person names the side that lives; the others' data are put
-// aside.
+// The plan of `resolve-split-brain`, which never runs automatically (docs/services.md#split-brain). The operator names
+// the side to keep. The data of the other sides is moved aside, and their nodes rejoin by SST.
 
 import {
   type BootstrapCase,
@@ -24,11 +24,11 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {joinStep} from './bootstrap-steps.ts';
-import {asideStep} from './data-directory-steps.ts';
+import {moveDataAsideStep} from './data-directory-steps.ts';
 import {mariadbUnit} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
-/** A controller of the side that lives, or the beginning of its uuid; without it the sides are only shown. */
+/** `keep` is a controller of the side to keep, or a prefix of its state UUID. Without it, the sides are only listed. */
 export type ResolveInput = {readonly keep?: string};
 
 export const resolveNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
@@ -40,65 +40,69 @@ const stages: readonly Stage[] = [
 ];
 
 export function planResolve({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
-  const given = bootstrapCase(snapshot, config, overrides);
-  const sides = sidesOf(given);
-  const evidence = sidesTable(given);
-  const winner = retainedBy(input.keep, sides);
-  const unseen = applyOverrides(notSeen(given), overrides);
+  const bootstrap = bootstrapCase(snapshot, config, overrides);
+  const sides = findSides(bootstrap);
+  const evidence = sidesTable(bootstrap);
+  const matchingSides = sidesMatching(input.keep, sides);
+  const unseen = applyOverrides(unreadNodeBlockers(bootstrap), overrides);
+  const isSplit = sides.length >= 2;
+  const noUnreadNodeBlocks = unseen.blockers.length === 0;
+  const namesOneSide = matchingSides.length === 1;
   const blockers = [
     ...unseen.blockers,
     // A controller that was not read may be the other side.
-    ...(sides.length < 2 && unseen.blockers.length === 0
-      ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})]
-      : []),
-    ...(sides.length >= 2 && winner.length !== 1
+    ...(!isSplit && noUnreadNodeBlocks ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),
+    ...(isSplit && !namesOneSide
       ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: sides.map(sideText).join('; ')})]
       : []),
   ];
-  const [keep] = winner;
-  if (blockers.length > 0 || keep === undefined) return {kind: 'refusal', findings: blockers, evidence};
-  const others = sides.filter((side) => side !== keep).flatMap(({nodes}) => nodes);
-  const losers = given.seen.filter((node) => others.includes(node));
-  const primary = keep.nodes.filter(({facts}) => isPrimary(facts));
+  const [keptSide] = matchingSides;
+  if (blockers.length > 0 || keptSide === undefined) return {kind: 'refusal', findings: blockers, evidence};
+  const others = sides.filter((side) => side !== keptSide).flatMap(({nodes}) => nodes);
+  const discardedNodes = bootstrap.seen.filter((node) => others.includes(node));
+  const primary = keptSide.nodes.filter(({facts}) => isPrimary(facts));
   const steps = [
-    ...losers.map(({host}) => stopStep(host)),
-    ...losers.map((node) => asideStep('split-aside', node.host, historyOfData(node, given))),
-    ...joins(losers, primary),
+    ...discardedNodes.map(({host}) => stopStep(host)),
+    ...discardedNodes.map((node) => moveDataAsideStep('split-aside', node.host, stateUuidOf(node, bootstrap))),
+    ...rejoinSteps(discardedNodes, primary),
   ];
-  const used = new Set(steps.map(({stage}) => stage));
+  const usedStages = new Set(steps.map(({stage}) => stage));
   return {
     kind: 'plan',
     plan: {
       action: 'resolve-split-brain',
       title: t('keep the data of {hosts} and replace the data of {others}', {
-        hosts: namesOf(keep.nodes),
-        others: namesOf(losers),
+        hosts: hostList(keptSide.nodes),
+        others: hostList(discardedNodes),
       }),
       danger: 'destructive',
       target: config.cluster.name,
-      stages: stages.filter(({id}) => used.has(id)),
+      stages: stages.filter(({id}) => usedStages.has(id)),
       steps,
       mayLose: t(
         'Writes that exist only on {hosts} are removed from the cluster. The old data is kept there in /var/lib/hpcha-aside.',
-        {hosts: namesOf(losers)},
+        {hosts: hostList(discardedNodes)},
       ),
       notes: [
         ...unseen.accepted.map((finding): Finding => ({...finding, level: 'warning'})),
-        ...(primary.length === 0 ? [thenBootstrap()] : []),
+        ...(primary.length === 0 ? [bootstrapNeededNote()] : []),
       ],
       evidence,
-      ...(given.unseen.length === 0 ? {} : {without: given.unseen.map(({host}) => host)}),
+      ...(bootstrap.unseen.length === 0 ? {} : {without: bootstrap.unseen.map(({host}) => host)}),
       decidedBy: {
-        keep: keep.uuid,
-        losers: losers.map(({host}) => host).join(' '),
+        keep: keptSide.uuid,
+        losers: discardedNodes.map(({host}) => host).join(' '),
         primary: primary.map(({host}) => host).join(' '),
       },
     },
   };
 }
 
-/** It may be another side that serves; only a machine that is off, and whose database answers nobody, can be left out of the choice. */
-function notSeen({unseen}: BootstrapCase): readonly Finding[] {
+/**
+ * A node that was not read may be another Primary side. The operator can override this only if its database responds to
+ * no other controller.
+ */
+function unreadNodeBlockers({unseen}: BootstrapCase): readonly Finding[] {
   return unseen.map(({host, why, answersTo}) =>
     answersTo.length > 0
       ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
@@ -107,57 +111,64 @@ function notSeen({unseen}: BootstrapCase): readonly Finding[] {
 }
 
 /**
- * Each cluster that serves, with the stopped nodes of its history. A stopped node is on a side of its own where it holds commits that
- * the cluster lacks, and where two that serve share its history: it may hold rows of either. Without a history it holds nothing to choose.
+ * A side is a Primary component together with the stopped nodes that have its state UUID. A stopped node forms a
+ * separate side if it has commits that the component lacks. It also does if two Primary components share its UUID,
+ * because it may hold rows of either. A node without a state UUID has no data to choose.
  */
-function sidesOf(given: BootstrapCase): readonly Side[] {
-  const primary = primarySides(given.seen);
-  const rest = given.seen.filter(({facts}) => !isPrimary(facts));
-  const follows = (node: SeenNode, side: Side): boolean => {
-    const position = positionOf(node, given.recovery[node.host]);
+function findSides(bootstrap: BootstrapCase): readonly Side[] {
+  const primary = primarySides(bootstrap.seen);
+  const nonPrimaryNodes = bootstrap.seen.filter(({facts}) => !isPrimary(facts));
+  const belongsTo = (node: SeenNode, side: Side): boolean => {
+    const position = positionOf(node, bootstrap.recovery[node.host]);
     const isAhead = position.kind === 'known' && !isUp(node.facts) && position.seqno > furthest(side.nodes);
-    return historyOfData(node, given) === side.uuid && !isAhead;
+    return stateUuidOf(node, bootstrap) === side.uuid && !isAhead;
   };
-  const whole = primary.map((side): Side => {
-    const isOnly = primary.filter(({uuid}) => uuid === side.uuid).length === 1;
-    return isOnly ? {...side, nodes: [...side.nodes, ...rest.filter((node) => follows(node, side))]} : side;
+  const primarySidesWithStopped = primary.map((side): Side => {
+    const hasUniqueUuid = primary.filter(({uuid}) => uuid === side.uuid).length === 1;
+    return hasUniqueUuid
+      ? {...side, nodes: [...side.nodes, ...nonPrimaryNodes.filter((node) => belongsTo(node, side))]}
+      : side;
   });
-  const members = whole.flatMap(({nodes}) => nodes);
-  const apart = rest.filter((node) => !members.includes(node));
-  const histories = Map.groupBy(apart, (node) => historyOfData(node, given));
-  return [...whole, ...[...histories].flatMap(([uuid, nodes]) => (uuid === undefined ? [] : [{uuid, nodes}]))];
+  const members = primarySidesWithStopped.flatMap(({nodes}) => nodes);
+  const remainingNodes = nonPrimaryNodes.filter((node) => !members.includes(node));
+  const nodesByUuid = Map.groupBy(remainingNodes, (node) => stateUuidOf(node, bootstrap));
+  return [
+    ...primarySidesWithStopped,
+    ...[...nodesByUuid].flatMap(([uuid, nodes]) => (uuid === undefined ? [] : [{uuid, nodes}])),
+  ];
 }
 
-/** A controller names its side; a uuid only where no other side has the same. */
-function retainedBy(keep: string | undefined, sides: readonly Side[]): readonly Side[] {
+/** A host name selects its side. A UUID prefix may match several sides, which the caller refuses. */
+function sidesMatching(keep: string | undefined, sides: readonly Side[]): readonly Side[] {
   if (keep === undefined) return [];
   const named = sides.filter(({nodes}) => nodes.some(({host}) => host === keep));
-  return named.length > 0 || keep.length < 4 ? named : sides.filter(({uuid}) => uuid.startsWith(keep));
+  const isUuidPrefix = named.length === 0 && keep.length >= 4;
+  return isUuidPrefix ? sides.filter(({uuid}) => uuid.startsWith(keep)) : named;
 }
 
 function sideText({uuid, nodes}: Side): string {
-  return `${namesOf(nodes)} (${shortUuid(uuid)})`;
+  return `${hostList(nodes)} (${shortUuid(uuid)})`;
 }
 
-function namesOf(nodes: readonly SeenNode[]): string {
+function hostList(nodes: readonly SeenNode[]): string {
   return nodes.map(({host}) => host).join(', ');
 }
 
-/** The history that its data belong to: the running server's, its file's, or what a recovery told. */
-function historyOfData(node: SeenNode, given: BootstrapCase): string | undefined {
-  const position = positionOf(node, given.recovery[node.host]);
+/** The state UUID of a node's data: from the running server, from galera_recovery, or from grastate.dat. */
+function stateUuidOf(node: SeenNode, bootstrap: BootstrapCase): string | undefined {
+  const position = positionOf(node, bootstrap.recovery[node.host]);
   return isUp(node.facts) ? historyOf(node.facts) : position.kind === 'known' ? position.uuid : historyOf(node.facts);
 }
 
-/** What helps to choose: who serves, how far each side is. */
-function sidesTable(given: BootstrapCase): EvidenceTable {
+/** Helps the operator choose: it shows which nodes are Primary, and the seqno of each. */
+function sidesTable(bootstrap: BootstrapCase): EvidenceTable {
   return {
     head: [t('state UUID'), t('node'), t('Primary'), t('seqno'), t('visible members')],
-    rows: given.seen.map((node) => {
-      const position = positionOf(node, given.recovery[node.host]);
+    rows: bootstrap.seen.map((node) => {
+      const position = positionOf(node, bootstrap.recovery[node.host]);
       const {status} = node.facts;
       return [
-        shortUuid(historyOfData(node, given)),
+        shortUuid(stateUuidOf(node, bootstrap)),
         node.host,
         isPrimary(node.facts) ? t('yes') : isUp(node.facts) ? t('not Primary') : t('stopped'),
         status?.['wsrep_last_committed'] ?? (position.kind === 'known' ? String(position.seqno) : '?'),
@@ -178,11 +189,11 @@ function stopStep(on: HostName): Step {
   });
 }
 
-function joins(losers: readonly SeenNode[], primary: readonly SeenNode[]): readonly Step[] {
+function rejoinSteps(discardedNodes: readonly SeenNode[], primary: readonly SeenNode[]): readonly Step[] {
   const [first] = primary;
-  return first === undefined ? [] : losers.flatMap(({host}) => joinStep(host, first.host, 'split-join'));
+  return first === undefined ? [] : discardedNodes.flatMap(({host}) => joinStep(host, first.host, 'split-join'));
 }
 
-function thenBootstrap(): Finding {
+function bootstrapNeededNote(): Finding {
   return {code: 'GaleraThenBootstrap', level: 'warning', where: 'cluster', service: 'mariadb', params: {}};
 }

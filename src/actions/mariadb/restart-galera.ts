@@ -1,4 +1,4 @@
-// restart-galera: restarts every database node, one at a time behind a gate, the writer and the owner of the address last
+// The plan of `restart-galera`: a rolling restart. The whole cluster must be Synced before each node stops
 // (docs/services.md#galera-restart).
 
 import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
@@ -25,11 +25,11 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const evidence = galeraEvidence(snapshot, config);
   const hosts = evidence.map(({host}) => host);
   const size = galeraSize(config);
-  const objections = [...evidence.flatMap((each) => gate(each, size)), ...tooFew(hosts)];
-  const {blockers, accepted} = applyOverrides(objections, context.overrides);
+  const findings = [...evidence.flatMap((each) => nodeBlockers(each, size)), ...sizeBlockers(hosts)];
+  const {blockers, accepted} = applyOverrides(findings, context.overrides);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  const owners = vipView(snapshot, config).owners.map(({host}) => host);
-  const order = inOrder(hosts, owners);
+  const vipOwners = vipView(snapshot, config).owners.map(({host}) => host);
+  const order = restartOrder(hosts, vipOwners);
   return {
     kind: 'plan',
     plan: {
@@ -46,31 +46,34 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
   };
 }
 
-/** Column order puts the node where accounting writes first: it goes last, after it only whoever holds the address. */
-function inOrder(hosts: readonly HostName[], owners: readonly HostName[]): readonly HostName[] {
+/** Restarts in reverse column order, so the node that accounting writes to comes late. The VIP owner comes last. */
+function restartOrder(hosts: readonly HostName[], vipOwners: readonly HostName[]): readonly HostName[] {
   const backwards = [...hosts].reverse();
-  return [...backwards.filter((host) => !owners.includes(host)), ...backwards.filter((host) => owners.includes(host))];
+  return [
+    ...backwards.filter((host) => !vipOwners.includes(host)),
+    ...backwards.filter((host) => vipOwners.includes(host)),
+  ];
 }
 
-/** Every node Synced in one complete component, no transfer, no backup: said of each node that is not. */
-function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): readonly Finding[] {
+/** A node must be Synced in a complete Primary component, with no state transfer or backup running. */
+function nodeBlockers(node: ReturnType<typeof galeraEvidence>[number], size: number): readonly Finding[] {
   const blockers = (state: Text): readonly Finding[] => [
     {
       code: 'GaleraRestartGate',
       level: 'critical',
-      where: each.host,
+      where: node.host,
       service: 'mariadb',
       params: {state},
       remedy: 'bootstrap-galera',
     },
   ];
-  if (each.kind === 'unseen') return blockers(each.why);
-  if (each.kind === 'bare') return blockers(t('not deployed'));
-  const {status, process, sqlError} = each.facts;
+  if (node.kind === 'unseen') return blockers(node.why);
+  if (node.kind === 'bare') return blockers(t('not deployed'));
+  const {status, process, sqlError} = node.facts;
   if (status === null) return blockers(sqlError ?? t('no response'));
   if (process === 'sst') return blockers(t('a state transfer is running'));
-  if (!isPrimary(each.facts)) return blockers(status['wsrep_cluster_status'] ?? t('not Primary'));
-  if (!isSynced(each.facts)) return blockers(status['wsrep_local_state_comment'] ?? t('not Synced'));
+  if (!isPrimary(node.facts)) return blockers(status['wsrep_cluster_status'] ?? t('not Primary'));
+  if (!isSynced(node.facts)) return blockers(status['wsrep_local_state_comment'] ?? t('not Synced'));
   if (Number(status['wsrep_cluster_size'] ?? '0') !== size)
     return blockers(
       t('its component has {count} of {size} members', {count: status['wsrep_cluster_size'] ?? '?', size}),
@@ -78,8 +81,8 @@ function gate(each: ReturnType<typeof galeraEvidence>[number], size: number): re
   return Number(status['wsrep_desync_count'] ?? '0') > 0 ? blockers(t('desynced, for example by a backup')) : [];
 }
 
-/** After one is taken away a majority must survive another loss: three is the least. */
-function tooFew(hosts: readonly HostName[]): readonly Finding[] {
+/** A rolling restart needs at least three nodes, so that a majority keeps running while one is down. */
+function sizeBlockers(hosts: readonly HostName[]): readonly Finding[] {
   if (hosts.length >= 3) return [];
   return [
     {
@@ -96,14 +99,14 @@ function tooFew(hosts: readonly HostName[]): readonly Finding[] {
 function restartSteps(on: HostName, hosts: readonly HostName[], size: number): readonly Step[] {
   const others = hosts.filter((host) => host !== on);
   const [other = on] = others;
-  const complete = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
+  const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
   return [
     step({
       stage: stage.id,
       on,
       title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
-      before: complete,
+      before: allAreSynced,
       after: [check('galera-at-rest'), checkOn(other, 'galera-size', {size: size - 1})],
       timeoutMs: serverStopTimeoutMs,
     }),

@@ -12,131 +12,147 @@ import type {ActionContext} from '../action.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check, checkOn, never, step} from '../step.ts';
 import {backupProgram} from './backup-files.ts';
-import {about, copyTimeoutMs, takeStep, upToDate} from './backup-steps.ts';
-import {backupProgramSteps} from './deploy-backup.ts';
+import {backupFinding, copyTimeoutMs, takeBackupStep, upToDate} from './backup-steps.ts';
+import {backupScriptSteps} from './deploy-backup.ts';
 
-/** `from`: the copy's name; left out: the newest. `host`: whose; left out: the first that has it. `database`: left out: all. */
-export type RestoreInput = {readonly from?: string; readonly host?: string; readonly database?: string};
+export type RestoreInput = {
+  /** The name of the backup. Default: the newest. */
+  readonly from?: string;
+  /** The controller whose backup is used. Default: the first one that has it. */
+  readonly host?: string;
+  /** Default: all databases. */
+  readonly database?: string;
+};
 
 export const restoreNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb', 'slurm'];
 
 const stages = {
-  look: {id: 'restore-look', title: t('verify the backup'), mode: 'parallel'},
-  aside: {id: 'restore-aside', title: t('back up the current data'), mode: 'parallel'},
+  verify: {id: 'restore-look', title: t('verify the backup'), mode: 'parallel'},
+  backUp: {id: 'restore-aside', title: t('back up the current data'), mode: 'parallel'},
   pause: {id: 'restore-pause', title: t('pause accounting'), mode: 'parallel'},
   load: {id: 'restore-load', title: t('restore the databases'), mode: 'parallel'},
   resume: {id: 'restore-resume', title: t('resume accounting'), mode: 'rolling', when: 'always'},
 } as const satisfies Record<string, Stage>;
 
-type Copy = {readonly on: HostName; readonly name: string};
+type Backup = {readonly on: HostName; readonly name: string};
 
-/** Refused where no database is up to date, and where nobody has such a copy. */
+/** Refused if no database is Synced, or if no Synced controller has the backup. */
 export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const {snapshot, config, input} = context;
-  const evidence = copiesTable(snapshot, config);
-  const members = upToDate(snapshot, config);
-  const copy = chosenCopy(context, members);
-  if ('code' in copy) return {kind: 'refusal', findings: [copy], evidence};
+  const evidence = backupsTable(snapshot, config);
+  const syncedHosts = upToDate(snapshot, config);
+  const backup = chooseBackup(context, syncedHosts);
+  if ('code' in backup) return {kind: 'refusal', findings: [backup], evidence};
   const {database} = input;
   const what = database ?? t('all databases');
-  const accounting = database === undefined || database === 'slurm_acct_db' ? writersOf(snapshot, config) : [];
+  const accountingHosts =
+    database === undefined || database === 'slurm_acct_db' ? runningSlurmdbdHosts(snapshot, config) : [];
   const steps = [
-    ...backupProgramSteps(stages.look.id, copy.on, config),
-    inspectStep(copy, database),
-    takeStep(stages.aside.id, copy.on, t('back up the current data'), copy.name),
-    ...accounting.map((on) => accountingStep(stages.pause.id, on, 'stopped', config)),
-    loadStep(copy, database, members),
-    ...accounting.map((on) => accountingStep(stages.resume.id, on, 'started', config)),
+    ...backupScriptSteps(stages.verify.id, backup.on, config),
+    verifyBackupStep(backup, database),
+    takeBackupStep(stages.backUp.id, backup.on, t('back up the current data'), backup.name),
+    ...accountingHosts.map((on) => accountingStep(stages.pause.id, on, 'stopped', config)),
+    restoreStep(backup, database, syncedHosts),
+    ...accountingHosts.map((on) => accountingStep(stages.resume.id, on, 'started', config)),
   ];
   return {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: t('restore {database} from backup {name}', {database: what, name: copy.name}),
+      title: t('restore {database} from backup {name}', {database: what, name: backup.name}),
       danger: 'destructive',
       target: config.cluster.name,
       stages: Object.values(stages).filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
       mayLose: t(
         'Changes to {what} after backup {name}. The current data is backed up first and can be restored the same way.',
-        {what, name: copy.name},
+        {what, name: backup.name},
       ),
       notes: [],
       evidence,
-      decidedBy: {on: copy.on, from: copy.name, what: String(what), accounting: accounting.join(' ')},
+      decidedBy: {on: backup.on, from: backup.name, what: String(what), accounting: accountingHosts.join(' ')},
     },
   };
 }
 
-/** A copy that was put there by hand is on no list yet: whoever names controller and copy is believed, and the first step looks. */
-function chosenCopy(
+/**
+ * A backup that was copied to a controller by hand is not in the index. So if the operator names both the controller
+ * and the backup, the index is not consulted, and the first step verifies the backup.
+ */
+function chooseBackup(
   {snapshot, config, input: {from, host}}: ActionContext<RestoreInput>,
-  members: readonly HostName[],
-): Copy | Finding {
-  const ready = members.filter((each) => host === undefined || each === host);
-  if (ready.length === 0) return blocker('RestoreNowhere', {hosts: host ?? namesOf(config).join(', ')});
-  const [first] = ready;
+  syncedHosts: readonly HostName[],
+): Backup | Finding {
+  const eligibleHosts = syncedHosts.filter((each) => host === undefined || each === host);
+  if (eligibleHosts.length === 0) return blocker('RestoreNowhere', {hosts: host ?? databaseHosts(config).join(', ')});
+  const [first] = eligibleHosts;
   if (from !== undefined && host !== undefined && first !== undefined) return {on: first, name: from};
-  const found = ready
-    .flatMap((on) => copiesOn(snapshot, on).map((name): Copy => ({on, name})))
+  const found = eligibleHosts
+    .flatMap((on) => backupsOn(snapshot, on).map((name): Backup => ({on, name})))
     .filter(({name}) => from === undefined || name === from)
     .sort((a, b) => b.name.localeCompare(a.name));
-  return found[0] ?? blocker('RestoreNoCopy', {name: from ?? '*', hosts: ready.join(', ')});
+  return found[0] ?? blocker('RestoreNoCopy', {name: from ?? '*', hosts: eligibleHosts.join(', ')});
 }
 
-function copiesOn(snapshot: Snapshot, host: HostName): readonly string[] {
+function backupsOn(snapshot: Snapshot, host: HostName): readonly string[] {
   return seenValue(readingOf(snapshot, 'host', host))?.backups ?? [];
 }
 
-function copiesTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
-  const rows = namesOf(config).map((host) => {
-    const newest = [...copiesOn(snapshot, host)].sort().reverse();
+function backupsTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
+  const rows = databaseHosts(config).map((host) => {
+    const newest = [...backupsOn(snapshot, host)].sort().reverse();
     return [host, newest.length === 0 ? '-' : newest.join(' ')];
   });
   return {head: [t('controller'), t('backups (newest first)')], rows};
 }
 
-function namesOf(config: ClusterConfig): readonly HostName[] {
+function databaseHosts(config: ClusterConfig): readonly HostName[] {
   return controllersOf(config, 'mariadb').map(({hostname}) => hostname);
 }
 
-/** Where slurmdbd runs: slurmctld keeps its messages meanwhile. One that was stopped on purpose stays so. */
-function writersOf(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+/**
+ * The hosts on which slurmdbd must pause during the restore. slurmctld queues its messages meanwhile. A slurmdbd that
+ * is already stopped stays stopped.
+ */
+function runningSlurmdbdHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   return controllersOf(config, 'slurm')
     .map(({hostname}) => hostname)
     .filter((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
 }
 
 function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
-  return about(code, 'critical', params);
+  return backupFinding(code, 'critical', params);
 }
 
-function argsOf({name}: Copy, database: string | undefined): readonly string[] {
+function backupArguments({name}: Backup, database: string | undefined): readonly string[] {
   return database === undefined ? [name] : [name, database];
 }
 
-function inspectStep(copy: Copy, database: string | undefined): Step {
+function verifyBackupStep(backup: Backup, database: string | undefined): Step {
   return step({
-    stage: stages.look.id,
-    on: copy.on,
-    title: t('verify backup {name}', {name: copy.name}),
-    operation: {kind: 'verify', act: {via: 'exec', argv: [backupProgram, 'check', ...argsOf(copy, database)]}},
+    stage: stages.verify.id,
+    on: backup.on,
+    title: t('verify backup {name}', {name: backup.name}),
+    operation: {
+      kind: 'verify',
+      act: {via: 'exec', argv: [backupProgram, 'check', ...backupArguments(backup, database)]},
+    },
     timeoutMs: 1_800_000,
   });
 }
 
-function loadStep(copy: Copy, database: string | undefined, members: readonly HostName[]): Step {
+function restoreStep(backup: Backup, database: string | undefined, syncedHosts: readonly HostName[]): Step {
   return step({
     stage: stages.load.id,
-    on: copy.on,
+    on: backup.on,
     title: t('restore {database}', {database: database ?? t('all databases')}),
     operation: {
       kind: 'exec',
-      argv: [backupProgram, 'restore', ...argsOf(copy, database)],
+      argv: [backupProgram, 'restore', ...backupArguments(backup, database)],
       unless: never,
       tells: true,
     },
-    after: members.map((host) => checkOn(host, 'galera-synced')),
+    after: syncedHosts.map((host) => checkOn(host, 'galera-synced')),
     timeoutMs: copyTimeoutMs,
   });
 }

@@ -5,14 +5,14 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
-import {noteViewStep} from './component-steps.ts';
+import {recordViewTriedStep} from './component-steps.ts';
 import {mariadbUnit} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 export const idleStage: Stage = {id: 'galera-idle', title: t('stop the non-Primary nodes'), mode: 'parallel'};
 
-/** Servers that answer SQL without a Primary: a clean stop writes their positions down. */
-export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
+/** For servers that accept SQL but are not Primary. A clean stop writes their seqno to grastate.dat. */
+export function stopNonPrimarySteps(hosts: readonly HostName[]): readonly Step[] {
   return hosts.map((on) =>
     step({
       stage: idleStage.id,
@@ -25,22 +25,23 @@ export function idleSteps(hosts: readonly HostName[]): readonly Step[] {
   );
 }
 
-const endScript = programText('mariadb/end.sh');
+const killScript = programText('mariadb/end.sh');
 
 /**
- * A server that waits for its last component does not hear SIGTERM, and its unit never sends SIGKILL (seen with MariaDB 10.11.19: a
- * stop hangs as long as the wait). Killing it costs nothing: it opens its data only when it has found a component.
+ * A server that waits for its last Primary component ignores SIGTERM, and its unit never sends SIGKILL. With MariaDB
+ * 10.11.19, a stop hangs for as long as that wait lasts. Killing the server is safe, because it opens its data only
+ * after it has found a component.
  */
-export function endWaitingSteps(hosts: readonly HostName[], viewTried?: string): readonly Step[] {
+export function killWaitingSteps(hosts: readonly HostName[], viewTried?: string): readonly Step[] {
   return hosts.flatMap((on) => [
-    ...(viewTried === undefined ? [] : [noteViewStep(idleStage.id, on, viewTried)]),
+    ...(viewTried === undefined ? [] : [recordViewTriedStep(idleStage.id, on, viewTried)]),
     step({
       stage: idleStage.id,
       on,
       title: t('kill mariadb, which is stuck starting'),
       operation: {
         kind: 'exec',
-        argv: ['sh', '-c', endScript, 'hpcha-galera-end'],
+        argv: ['sh', '-c', killScript, 'hpcha-galera-end'],
         unless: {
           argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
           expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},

@@ -12,28 +12,28 @@ import {check, checkOn, converge, step} from '../step.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
-const arbitrator: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
-const servers: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one at a time'), mode: 'rolling'};
-const record: Stage = {id: 'stop-mariadb-record', title: t('record which node stopped last'), mode: 'parallel'};
-const keepStopped: Stage = {
+const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
+const serversStage: Stage = {id: 'stop-mariadb', title: t('stop the database nodes one at a time'), mode: 'rolling'};
+const recordStage: Stage = {id: 'stop-mariadb-record', title: t('record which node stopped last'), mode: 'parallel'};
+const keepStoppedStage: Stage = {
   id: 'stop-mariadb-recovery',
   title: t('prevent automatic recovery of mariadb'),
   mode: 'parallel',
 };
 
-export const lastOutFile = '/var/lib/hpcha/galera-last-out';
+export const lastStoppedFile = '/var/lib/hpcha/galera-last-out';
 const unit = 'mariadb.service';
 
 /**
- * The last one out keeps `safe_to_bootstrap: 1` and the highest position, and the next start begins with it (row B9,
- * docs/services.md#galera-restart). It is the first controller, where accounting writes.
+ * The node that stops last keeps `safe_to_bootstrap: 1` and the highest seqno, and the next start begins with it (row
+ * B9, docs/services.md#galera-restart). It is the first Primary controller, which accounting writes to.
  */
 export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopPart {
   const evidence = galeraEvidence(snapshot, config);
   const running = evidence.filter((each) => each.kind === 'seen' && isUp(each.facts)).map(({host}) => host);
   const primary = evidence.filter((each) => each.kind === 'seen' && isPrimary(each.facts)).map(({host}) => host);
   const last = primary[0];
-  const busy = evidence.flatMap((each): readonly Finding[] =>
+  const transferBlockers = evidence.flatMap((each): readonly Finding[] =>
     each.kind === 'seen' && each.facts.process === 'sst'
       ? [
           {
@@ -46,30 +46,35 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
         ]
       : [],
   );
-  const before = running.filter((host) => host !== last).reverse();
-  const voter = arbitratorOf(config);
+  const stoppedEarlier = running.filter((host) => host !== last).reverse();
+  const arbitratorHost = arbitratorOf(config);
   return {
-    stages: [arbitrator, servers, record, keepStopped],
+    stages: [arbitratorStage, serversStage, recordStage, keepStoppedStage],
     steps: [
-      ...(voter === undefined ? [] : unitStops({stage: arbitrator, unit: 'garb.service', hosts: [voter.hostname]})),
-      ...before.map((host) => stopStep(host, last)),
+      ...(arbitratorHost === undefined
+        ? []
+        : unitStops({stage: arbitratorStage, unit: 'garb.service', hosts: [arbitratorHost.hostname]})),
+      ...stoppedEarlier.map((host) => stopStep(host, last)),
       ...(last === undefined
         ? []
         : [
-            lastStep(last),
+            stopLastNodeStep(last),
             ...recordSteps(
               last,
               config.nodes.controllers.map(({hostname}) => hostname),
             ),
           ]),
-      ...evidence.flatMap((each) => keepStoppedSteps(keepStopped.id, each)),
+      ...evidence.flatMap((each) => keepStoppedSteps(keepStoppedStage.id, each)),
     ],
-    blockers: busy,
+    blockers: transferBlockers,
     decidedBy: {mariadb: running.join(' '), lastOut: last ?? 'none'},
   };
 }
 
-/** The automatic recovery starts a server that has failed. One that was Primary stops cleanly and needs no such step. */
+/**
+ * The automatic recovery restarts a failed server, so this step marks the stop as deliberate. A Primary node stops
+ * cleanly and does not need it.
+ */
 export function keepStoppedSteps(stage: string, evidence: GaleraEvidence): readonly Step[] {
   if (evidence.kind !== 'seen' || isPrimary(evidence.facts)) return [];
   const operation = converge('mariadb/keep-stopped', 'keep', heldFile);
@@ -78,7 +83,7 @@ export function keepStoppedSteps(stage: string, evidence: GaleraEvidence): reado
 
 function stopStep(on: HostName, last: HostName | undefined): Step {
   return step({
-    stage: servers.id,
+    stage: serversStage.id,
     on,
     title: t('stop mariadb'),
     operation: {kind: 'unit', unit, state: 'stopped'},
@@ -88,9 +93,9 @@ function stopStep(on: HostName, last: HostName | undefined): Step {
   });
 }
 
-function lastStep(on: HostName): Step {
+function stopLastNodeStep(on: HostName): Step {
   return step({
-    stage: servers.id,
+    stage: serversStage.id,
     on,
     title: t('stop mariadb on the last node'),
     operation: {kind: 'unit', unit, state: 'stopped'},
@@ -103,10 +108,17 @@ function lastStep(on: HostName): Step {
 function recordSteps(last: HostName, hosts: readonly HostName[]): readonly Step[] {
   return hosts.map((on) =>
     step({
-      stage: record.id,
+      stage: recordStage.id,
       on,
       title: t('record which node stopped last'),
-      operation: {kind: 'file', path: lastOutFile, content: [`${last}\n`], mode: '0644', owner: 'root', group: 'root'},
+      operation: {
+        kind: 'file',
+        path: lastStoppedFile,
+        content: [`${last}\n`],
+        mode: '0644',
+        owner: 'root',
+        group: 'root',
+      },
     }),
   );
 }

@@ -9,15 +9,15 @@ import {t} from '../../text/phrases.ts';
 import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';
 
-const slots = 16384;
+const slotCount = 16384;
 
-/** The slots of master `index` of `masters`, first and last, in the even split that redis-cli makes too. */
+/** The first and last slot of master number `index`. This is the even split that redis-cli also makes. */
 export function slotRange(index: number, masters: number): readonly [number, number] {
-  return [Math.floor((slots * index) / masters), Math.floor((slots * (index + 1)) / masters) - 1];
+  return [Math.floor((slotCount * index) / masters), Math.floor((slotCount * (index + 1)) / masters) - 1];
 }
 
-/** Finds a live node of that address in CLUSTER NODES; one flagged fail or in handshake is not that node. */
-export function knowsNode(address: string, port: number): string {
+/** Matches a live node with this address in CLUSTER NODES. A node flagged fail or handshake does not match. */
+export function liveNodePattern(address: string, port: number): string {
   return `(^|\\s)${address.replaceAll('.', '\\.')}:${port}@\\S* (myself,)?(master|slave) `;
 }
 
@@ -29,7 +29,7 @@ export function meetStep(from: ControllerConfig, target: ControllerConfig, port:
     operation: {
       kind: 'redis',
       port: 6379,
-      look: {command: ['CLUSTER', 'NODES'], matches: knowsNode(target.ip_address, port)},
+      look: {command: ['CLUSTER', 'NODES'], matches: liveNodePattern(target.ip_address, port)},
       commands: [['CLUSTER', 'MEET', target.ip_address, String(port)]],
     },
     before: [{name: 'redis-joinable', on: target.hostname, args: {port, by: from.ip_address}}],
@@ -37,8 +37,8 @@ export function meetStep(from: ControllerConfig, target: ControllerConfig, port:
   });
 }
 
-/** Controller i holds master i on 6379; the replica of master i is the second instance of controller i + 1. */
-export function createSteps(snapshot: Snapshot, controllers: readonly ControllerConfig[]): readonly Step[] {
+/** Controller i runs master i on port 6379. Its replica is the second instance (port 6380) of controller i + 1. */
+export function createClusterSteps(snapshot: Snapshot, controllers: readonly ControllerConfig[]): readonly Step[] {
   const [first] = controllers;
   if (first === undefined) return [];
   const meets = controllers.flatMap((controller) => [
@@ -47,17 +47,22 @@ export function createSteps(snapshot: Snapshot, controllers: readonly Controller
   ]);
   return [
     ...meets,
-    ...controllers.map(({hostname}) => waitStep(hostname, controllers.length)),
+    ...controllers.map(({hostname}) => awaitGossipStep(hostname, controllers.length)),
     ...controllers.map((controller, index) => slotStep(snapshot, controller, index, controllers.length)),
     ...controllers.map((controller, index) => {
       const master = controllers[(index + controllers.length - 1) % controllers.length] ?? first;
-      return ringStep(controller, {nodeIdOf: `${master.ip_address}:6379`}, master.hostname, controllers.length);
+      return attachReplicaStep(
+        controller,
+        {nodeIdOf: `${master.ip_address}:6379`},
+        master.hostname,
+        controllers.length,
+      );
     }),
   ];
 }
 
-/** Who met whom travels by gossip, which takes a second or two; a slot or a replica given before that would be refused. */
-function waitStep(on: string, controllers: number): Step {
+/** Membership spreads by gossip, which takes a second or two. Redis would refuse slots or replicas before that. */
+function awaitGossipStep(on: string, controllers: number): Step {
   return step({
     stage: 'redis-gossip',
     on,
@@ -78,21 +83,21 @@ function slotStep(snapshot: Snapshot, controller: ControllerConfig, index: numbe
       kind: 'redis',
       port: 6379,
       look: {command: ['CLUSTER', 'NODES'], matches: `\\s${from}-${to}(\\s|$)`},
-      commands: [addSlots(snapshot, controller.hostname, from, to)],
+      commands: [addSlotsCommand(snapshot, controller.hostname, from, to)],
     },
   });
 }
 
-/** ADDSLOTSRANGE came with Redis 7; Ubuntu 22.04 has 6.0, which must be told every slot. */
-function addSlots(snapshot: Snapshot, host: string, from: number, to: number): readonly string[] {
+/** ADDSLOTSRANGE needs Redis 7. Ubuntu 22.04 has Redis 6.0, where every slot must be listed. */
+function addSlotsCommand(snapshot: Snapshot, host: string, from: number, to: number): readonly string[] {
   if (distributionOn(snapshot, host)?.id !== 'ubuntu-22.04') {
     return ['CLUSTER', 'ADDSLOTSRANGE', String(from), String(to)];
   }
   return ['CLUSTER', 'ADDSLOTS', ...Array.from({length: to - from + 1}, (_, offset) => String(from + offset))];
 }
 
-/** Makes a controller's second instance a replica, unless it is one already or was promoted since. */
-export function ringStep(
+/** Makes a controller's second instance a replica, unless it already is one or has been promoted. */
+export function attachReplicaStep(
   controller: ControllerConfig,
   master: RedisWord,
   masterHost: string,
@@ -102,13 +107,13 @@ export function ringStep(
     stage: 'redis-ring',
     on: controller.hostname,
     title: t('make port {port} a replica of the master on {host}', {port: '6380', host: masterHost}),
-    operation: replicate(6380, master),
+    operation: replicateOperation(6380, master),
     after: [check('redis-cluster-healthy', {port: 6380, nodes: 2 * controllers})],
     timeoutMs: 60_000,
   });
 }
 
-export function replicate(port: number, master: RedisWord) {
+export function replicateOperation(port: number, master: RedisWord) {
   return {
     kind: 'redis',
     port,

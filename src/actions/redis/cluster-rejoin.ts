@@ -8,13 +8,13 @@ import {seenValue} from '../../core/reading.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
-import {meetStep, replicate} from './cluster-create.ts';
+import {meetStep, replicateOperation} from './cluster-create.ts';
 
-/** The cluster as one instance sees it whose slots are all assigned. */
+/** The cluster as it is reported by one instance for which all slots are assigned. */
 export type Membership = {readonly from: ControllerConfig; readonly nodes: readonly RedisClusterNodeFacts[]};
 
-/** undefined: no instance that was seen knows a complete cluster. */
-export function membership(snapshot: Snapshot, config: ClusterConfig): Membership | undefined {
+/** Returns undefined if no instance that was read reports a complete cluster. */
+export function findMembership(snapshot: Snapshot, config: ClusterConfig): Membership | undefined {
   for (const from of controllersOf(config, 'redis')) {
     const instances = seenValue(readingOf(snapshot, 'redis', from.hostname))?.instances ?? [];
     const first = instances.find(({port}) => port === 6379);
@@ -25,26 +25,28 @@ export function membership(snapshot: Snapshot, config: ClusterConfig): Membershi
   return undefined;
 }
 
-type Newcomer = {readonly controller: ControllerConfig; readonly port: number};
+type JoiningInstance = {readonly controller: ControllerConfig; readonly port: number};
 
-/** Nothing where every configured instance is a live member. Ids of masters are known from the view: no guessing. */
-export function repairSteps(view: Membership, controllers: readonly ControllerConfig[]): readonly Step[] {
-  const instances = controllers.flatMap((controller) => [6379, 6380].map((port): Newcomer => ({controller, port})));
+/** Empty if every configured instance is a live member. The IDs of the masters come from the observed membership. */
+export function rejoinSteps(view: Membership, controllers: readonly ControllerConfig[]): readonly Step[] {
+  const instances = controllers.flatMap((controller) =>
+    [6379, 6380].map((port): JoiningInstance => ({controller, port})),
+  );
   const newcomers = instances.filter(({controller, port}) => !isMember(view, controller, port));
-  // A member without slots that follows nobody is a newcomer whose run ended before it was given a master.
-  const idle = instances.filter(({controller, port}) => isIdle(memberOf(view, controller, port)));
+  // A master without slots was added by a run that was interrupted before it made the instance a replica.
+  const idle = instances.filter(({controller, port}) => isMasterWithoutSlots(memberOf(view, controller, port)));
   const chosen: RedisClusterNodeFacts[] = [];
-  const followers = [...newcomers, ...idle].flatMap((newcomer) => {
-    const master = masterFor(view, newcomer, chosen, controllers);
+  const replicaSteps = [...newcomers, ...idle].flatMap((newcomer) => {
+    const master = chooseMasterFor(view, newcomer, chosen, controllers);
     if (master === undefined) return [];
     chosen.push(master);
-    return [followStep(newcomer, master)];
+    return [attachReplicaStep(newcomer, master)];
   });
   return [
     ...forgetSteps(view, newcomers, controllers),
     ...newcomers.map(({controller, port}) => meetStep(view.from, controller, port)),
-    ...newcomers.map((newcomer) => waitForNewcomer(newcomer, controllers.length)),
-    ...followers,
+    ...newcomers.map((newcomer) => awaitJoinStep(newcomer, controllers.length)),
+    ...replicaSteps,
   ];
 }
 
@@ -53,40 +55,43 @@ function isMember(view: Membership, controller: ControllerConfig, port: number):
 }
 
 function memberOf(view: Membership, controller: ControllerConfig, port: number): RedisClusterNodeFacts | undefined {
-  return view.nodes.find((node) => node.ip === controller.ip_address && node.port === port && isKept(node));
+  return view.nodes.find((node) => node.ip === controller.ip_address && node.port === port && isLive(node));
 }
 
-function isIdle(node: RedisClusterNodeFacts | undefined): boolean {
+function isMasterWithoutSlots(node: RedisClusterNodeFacts | undefined): boolean {
   return node?.flags.includes('master') === true && node.slots === 0;
 }
 
-/** `fail?` is one node's suspicion only; what is merely suspected is not replaced. */
-function isKept(node: RedisClusterNodeFacts): boolean {
+/** The flag `fail?` is only one node's suspicion, so a node with that flag still counts as live. */
+function isLive(node: RedisClusterNodeFacts): boolean {
   return !node.flags.some((flag) => flag === 'fail' || flag === 'noaddr' || flag === 'handshake');
 }
 
-/** A master elsewhere with the fewest live replicas, those counted that this plan gives it already. */
-function masterFor(
+/** Chooses the master on another controller with the fewest live replicas, including those that this plan adds. */
+function chooseMasterFor(
   view: Membership,
-  {controller}: Newcomer,
+  {controller}: JoiningInstance,
   chosen: readonly RedisClusterNodeFacts[],
   controllers: readonly ControllerConfig[],
 ): RedisClusterNodeFacts | undefined {
-  // Among equals the one before it in the ring: else two may choose each other, and the last find only its own.
-  const behind = ({ip}: RedisClusterNodeFacts): number =>
+  // On a tie, prefer the previous controller in the ring. Otherwise two controllers could choose each other, and the
+  // last one would be left with only its own master.
+  const ringDistance = ({ip}: RedisClusterNodeFacts): number =>
     (controllers.indexOf(controller) -
       controllers.findIndex(({ip_address}) => ip_address === ip) +
       controllers.length) %
     controllers.length;
-  const replicas = (master: RedisClusterNodeFacts) =>
-    view.nodes.filter((node) => node.masterId === master.id && isKept(node)).length +
+  const replicaCount = (master: RedisClusterNodeFacts) =>
+    view.nodes.filter((node) => node.masterId === master.id && isLive(node)).length +
     chosen.filter(({id}) => id === master.id).length;
   return view.nodes
-    .filter((node) => node.slots > 0 && isKept(node) && node.ip !== controller.ip_address)
-    .sort((a, b) => replicas(a) - replicas(b) || behind(a) - behind(b) || a.id.localeCompare(b.id))[0];
+    .filter((node) => node.slots > 0 && isLive(node) && node.ip !== controller.ip_address)
+    .sort(
+      (a, b) => replicaCount(a) - replicaCount(b) || ringDistance(a) - ringDistance(b) || a.id.localeCompare(b.id),
+    )[0];
 }
 
-function waitForNewcomer({controller, port}: Newcomer, controllers: number): Step {
+function awaitJoinStep({controller, port}: JoiningInstance, controllers: number): Step {
   return step({
     stage: 'redis-gossip',
     on: controller.hostname,
@@ -97,26 +102,29 @@ function waitForNewcomer({controller, port}: Newcomer, controllers: number): Ste
   });
 }
 
-function followStep({controller, port}: Newcomer, master: RedisClusterNodeFacts): Step {
+function attachReplicaStep({controller, port}: JoiningInstance, master: RedisClusterNodeFacts): Step {
   return step({
     stage: 'redis-ring',
     on: controller.hostname,
     title: t('make port {port} a replica of {master}', {port, master: `${master.ip}:${master.port}`}),
-    operation: replicate(port, master.id),
+    operation: replicateOperation(port, master.id),
     after: [check('redis-settled', {port, replicas: 0})],
     timeoutMs: 60_000,
   });
 }
 
-/** The dead identities of machines that were made anew: they would count as failed members for ever (docs/services.md#replaced-controller). */
+/**
+ * Removes the old node IDs of reinstalled controllers, which would otherwise count as failed members forever
+ * (docs/services.md#replaced-controller).
+ */
 function forgetSteps(
   view: Membership,
-  newcomers: readonly Newcomer[],
+  newcomers: readonly JoiningInstance[],
   controllers: readonly ControllerConfig[],
 ): readonly Step[] {
   const dead = view.nodes.filter(
     (node) =>
-      !isKept(node) && newcomers.some(({controller, port}) => controller.ip_address === node.ip && port === node.port),
+      !isLive(node) && newcomers.some(({controller, port}) => controller.ip_address === node.ip && port === node.port),
   );
   return controllers.flatMap((controller) =>
     [6379, 6380]

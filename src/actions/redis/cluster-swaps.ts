@@ -3,23 +3,23 @@
 import {type ClusterNode, mastersOf, replicasOf} from '../../cluster/redis-cluster.ts';
 import type {HostName} from '../../core/service.ts';
 
-/** A node on one of our controllers: only there can a step run. */
-export type Located = ClusterNode & {readonly host: HostName};
+/** A cluster node that runs on one of our controllers. Steps can run only there. */
+export type ControllerNode = ClusterNode & {readonly host: HostName};
 
-/** A replica that is to take the place of its master. */
-export type Swap = {readonly master: Located; readonly replica: Located};
+/** A replica and the master whose place it will take. */
+export type Swap = {readonly master: ControllerNode; readonly replica: ControllerNode};
 
-export function onControllers(nodes: readonly ClusterNode[] = []): readonly Located[] {
-  return nodes.filter((node): node is Located => node.host !== null);
+export function onControllers(nodes: readonly ClusterNode[] = []): readonly ControllerNode[] {
+  return nodes.filter((node): node is ControllerNode => node.host !== null);
 }
 
-/** Its masters onto their replicas elsewhere, each to the controller with the fewest masters by then. */
-export function awayFrom(located: readonly Located[], host: HostName): readonly Swap[] {
-  const counts = countsOf(located);
-  return mastersOf(located)
+/** Moves each master on this host to its replica on the controller that has the fewest masters at that point. */
+export function awayFrom(nodes: readonly ControllerNode[], host: HostName): readonly Swap[] {
+  const counts = mastersPerHost(nodes);
+  return mastersOf(nodes)
     .filter((each) => each.host === host)
     .flatMap((master) => {
-      const [replica] = replicasOf(located, master)
+      const [replica] = replicasOf(nodes, master)
         .filter((each) => each.host !== host && each.alive)
         .toSorted((a, b) => (counts.get(a.host) ?? 0) - (counts.get(b.host) ?? 0));
       if (replica === undefined) return [];
@@ -29,18 +29,18 @@ export function awayFrom(located: readonly Located[], host: HostName): readonly 
 }
 
 /**
- * Promotions after which no controller that shares masters could give one to a controller without: losing one of them would
- * take the majority (docs/services.md#redis-cluster). `usable`: which replicas may be promoted.
+ * Moves masters from controllers that have several to controllers that have none. Losing a controller with several
+ * masters could cost the majority (docs/services.md#redis-cluster). `usable` selects the replicas that may be promoted.
  */
 export function apart(
-  located: readonly Located[],
-  usable: (replica: Located) => boolean = () => true,
+  nodes: readonly ControllerNode[],
+  usable: (replica: ControllerNode) => boolean = () => true,
 ): readonly Swap[] {
-  const counts = countsOf(located);
+  const counts = mastersPerHost(nodes);
   const swaps: Swap[] = [];
-  for (const master of mastersOf(located)) {
+  for (const master of mastersOf(nodes)) {
     if ((counts.get(master.host) ?? 0) < 2) continue;
-    const replica = replicasOf(located, master).find((each) => (counts.get(each.host) ?? 0) === 0 && usable(each));
+    const replica = replicasOf(nodes, master).find((each) => (counts.get(each.host) ?? 0) === 0 && usable(each));
     if (replica === undefined) continue;
     counts.set(master.host, (counts.get(master.host) ?? 0) - 1);
     counts.set(replica.host, 1);
@@ -49,40 +49,40 @@ export function apart(
   return swaps;
 }
 
-/** Every master whose replica is there moves there. */
-export function toward(located: readonly Located[], to: HostName): readonly Swap[] {
-  return mastersOf(located).flatMap((master) => {
-    const replica = replicasOf(located, master).find(({host}) => host === to);
+/** Moves every master that has a replica on this host to that replica. */
+export function swapsToward(nodes: readonly ControllerNode[], to: HostName): readonly Swap[] {
+  return mastersOf(nodes).flatMap((master) => {
+    const replica = replicasOf(nodes, master).find(({host}) => host === to);
     return master.host === to || replica === undefined ? [] : [{master, replica}];
   });
 }
 
 /** Controllers that hold more than one master. */
-export function crowdedHosts(located: readonly Located[]): readonly HostName[] {
-  return [...countsOf(located)].filter(([, count]) => count > 1).map(([host]) => host);
+export function crowdedHosts(nodes: readonly ControllerNode[]): readonly HostName[] {
+  return [...mastersPerHost(nodes)].filter(([, count]) => count > 1).map(([host]) => host);
 }
 
-/** The same cluster after those promotions. */
+/** The cluster as it would be after these promotions. */
 export function afterSwaps(nodes: readonly ClusterNode[], swaps: readonly Swap[]): readonly ClusterNode[] {
   return nodes.map((node): ClusterNode => {
-    const up = swaps.find(({replica}) => replica.id === node.id);
-    if (up !== undefined) {
-      const {slots, slotRanges} = up.master;
-      return {...node, flags: replaced(node.flags, 'slave', 'master'), masterId: null, slots, slotRanges};
+    const promotion = swaps.find(({replica}) => replica.id === node.id);
+    if (promotion !== undefined) {
+      const {slots, slotRanges} = promotion.master;
+      return {...node, flags: replaceFlag(node.flags, 'slave', 'master'), masterId: null, slots, slotRanges};
     }
-    const down = swaps.find(({master}) => master.id === node.id || master.id === node.masterId);
-    if (down === undefined) return node;
-    const flags = replaced(node.flags, 'master', 'slave');
-    return {...node, flags, masterId: down.replica.id, slots: 0, slotRanges: ''};
+    const demotion = swaps.find(({master}) => master.id === node.id || master.id === node.masterId);
+    if (demotion === undefined) return node;
+    const flags = replaceFlag(node.flags, 'master', 'slave');
+    return {...node, flags, masterId: demotion.replica.id, slots: 0, slotRanges: ''};
   });
 }
 
-function replaced(flags: readonly string[], from: string, to: string): readonly string[] {
+function replaceFlag(flags: readonly string[], from: string, to: string): readonly string[] {
   return flags.map((flag) => (flag === from ? to : flag));
 }
 
-function countsOf(located: readonly Located[]): Map<HostName, number> {
+function mastersPerHost(nodes: readonly ControllerNode[]): Map<HostName, number> {
   const counts = new Map<HostName, number>();
-  for (const {host} of mastersOf(located)) counts.set(host, (counts.get(host) ?? 0) + 1);
+  for (const {host} of mastersOf(nodes)) counts.set(host, (counts.get(host) ?? 0) + 1);
   return counts;
 }

@@ -9,11 +9,11 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {PhasePart} from '../action.ts';
 import {check, step} from '../step.ts';
-import {createSteps} from './cluster-create.ts';
-import {membership, repairSteps} from './cluster-rejoin.ts';
-import {presences} from './deploy-decide.ts';
-import {instanceFiles} from './deploy-files.ts';
-import {convergeInstance, restartStep} from './deploy-settings.ts';
+import {createClusterSteps} from './cluster-create.ts';
+import {findMembership, rejoinSteps} from './cluster-rejoin.ts';
+import {redisPresences} from './deploy-decide.ts';
+import {instanceFileSteps} from './deploy-files.ts';
+import {instanceSettingSteps, restartStep} from './deploy-settings.ts';
 import {firstInstance, type Instance, secondInstance} from './instances.ts';
 
 export {slotRange} from './cluster-create.ts'; // FORWARD
@@ -33,8 +33,9 @@ const stages: readonly Stage[] = [
 ];
 
 /**
- * Creates a cluster only where no slot is assigned and no data lies; joins a controller that came back empty to an existing
- * one; otherwise starts what is there. Never resets, never moves slots or roles.
+ * Creates a cluster only if no complete one is observed and no stopped instance has data. If a cluster exists, the
+ * empty instances of a reinstalled controller join it. Otherwise the existing instances are only started. It never
+ * resets an instance, and never moves slots or roles.
  */
 export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packages: readonly Step[]): PhasePart {
   const controllers = controllersOf(config, 'redis');
@@ -47,29 +48,29 @@ export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packa
       ],
     };
   }
-  const view = membership(snapshot, config);
-  const stopped = presences(snapshot, config).some(({presence}) => presence.kind === 'stopped');
-  const create = view === undefined && !stopped;
+  const view = findMembership(snapshot, config);
+  const hasStoppedData = redisPresences(snapshot, config).some(({presence}) => presence.kind === 'stopped');
+  const createsCluster = view === undefined && !hasStoppedData;
   return {
     kind: 'part',
     stages,
     steps: [
       ...packages,
-      ...controllers.flatMap((controller) => prepare(config, controller, controllers.length)),
-      ...(create ? createSteps(snapshot, controllers) : []),
-      ...(view === undefined ? [] : repairSteps(view, controllers)),
-      ...controllers.flatMap((controller) => settings(config, controller, controllers.length)),
-      ...controllers.flatMap((controller) => restarts(controller, controllers.length)),
+      ...controllers.flatMap((controller) => installSteps(config, controller, controllers.length)),
+      ...(createsCluster ? createClusterSteps(snapshot, controllers) : []),
+      ...(view === undefined ? [] : rejoinSteps(view, controllers)),
+      ...controllers.flatMap((controller) => settingSteps(config, controller, controllers.length)),
+      ...controllers.flatMap((controller) => restartSteps(controller, controllers.length)),
     ],
     notes: [],
-    decidedBy: {mode: 'cluster', create},
+    decidedBy: {mode: 'cluster', create: createsCluster},
   };
 }
 
-function prepare(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
+function installSteps(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
   const topology = {controllers, replicaOf: ''};
   return instances.flatMap((instance) => [
-    ...instanceFiles('redis-files', config, controller, instance, topology),
+    ...instanceFileSteps('redis-files', config, controller, instance, topology),
     step({
       stage: 'redis-start',
       on: controller.hostname,
@@ -80,13 +81,15 @@ function prepare(config: ClusterConfig, controller: ControllerConfig, controller
   ]);
 }
 
-function settings(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
-  return instances.flatMap((instance) => convergeInstance('redis-settings', config, controller, instance, controllers));
+function settingSteps(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
+  return instances.flatMap((instance) =>
+    instanceSettingSteps('redis-settings', config, controller, instance, controllers),
+  );
 }
 
-function restarts({hostname}: ControllerConfig, controllers: number): readonly Step[] {
-  const gate: readonly Check[] = instances.map(({port}) =>
+function restartSteps({hostname}: ControllerConfig, controllers: number): readonly Step[] {
+  const isHealthy: readonly Check[] = instances.map(({port}) =>
     check('redis-cluster-healthy', {port, nodes: 2 * controllers}),
   );
-  return instances.map((instance) => restartStep('redis-restart', hostname, instance, gate));
+  return instances.map((instance) => restartStep('redis-restart', hostname, instance, isHealthy));
 }

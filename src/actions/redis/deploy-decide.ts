@@ -12,19 +12,19 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 
-/** One controller's Redis as a planner needs it. */
+/** The state of Redis on one controller. `bare` means that it does not run and has no data. */
 export type Presence =
   | {readonly kind: 'bare'}
-  /** It does not run, and there is data of an earlier life. */
+  /** Redis does not run, but has data from an earlier run. */
   | {readonly kind: 'stopped'}
   | {readonly kind: 'running'; readonly instances: readonly RedisInstanceFacts[]}
-  /** It runs and does not answer us, or could not be asked: nothing may be built on that. */
+  /** Redis runs but is unresponsive, or could not be queried. No plan may rely on this controller. */
   | {readonly kind: 'unclear'; readonly why: Text};
 
-export type Located = {readonly controller: ControllerConfig; readonly presence: Presence};
+export type ControllerPresence = {readonly controller: ControllerConfig; readonly presence: Presence};
 
-/** All Redis controllers in column order with what is there. */
-export function presences(snapshot: Snapshot, config: ClusterConfig): readonly Located[] {
+/** The state of Redis on each of its controllers, in column order. */
+export function redisPresences(snapshot: Snapshot, config: ClusterConfig): readonly ControllerPresence[] {
   return controllersOf(config, 'redis').map((controller) => ({
     controller,
     presence: presenceOf(snapshot, controller.hostname),
@@ -33,19 +33,19 @@ export function presences(snapshot: Snapshot, config: ClusterConfig): readonly L
 
 function presenceOf(snapshot: Snapshot, host: HostName): Presence {
   const reading = readingOf(snapshot, 'redis', host);
-  const data = surveyOf(snapshot, host)?.redisData === true;
+  const hasData = surveyOf(snapshot, host)?.redisData === true;
   if (reading.kind === 'lost') return {kind: 'unclear', why: reading.error.what};
   const facts = seenValue(reading);
   const instances = facts?.instances ?? [];
-  const answering = instances.filter((instance) => instance.info !== null);
+  const responsive = instances.filter((instance) => instance.info !== null);
   const unresponsive = instances.find((instance) => instance.info === null && isUp(instance));
   if (unresponsive !== undefined)
     return {
       kind: 'unclear',
       why: t('port {port}: {why}', {port: unresponsive.port, why: unresponsive.error ?? t('no response')}),
     };
-  if (answering.length > 0) return {kind: 'running', instances: answering};
-  return data ? {kind: 'stopped'} : {kind: 'bare'};
+  if (responsive.length > 0) return {kind: 'running', instances: responsive};
+  return hasData ? {kind: 'stopped'} : {kind: 'bare'};
 }
 
 function isUp(instance: RedisInstanceFacts): boolean {
@@ -57,28 +57,30 @@ export type MasterChoice =
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]};
 
 /**
- * Who is, or first becomes, the master (sentinel mode). Whoever the sentinels or the instances themselves say; of a stopped
- * cluster the first controller with data (its files, and the sentinels', decide when they start); of bare machines the first
- * controller. Two masters without sentinels that agree are never decided here (docs/services.md#redis-thresholds).
+ * Chooses the master in Sentinel mode. If the sentinels or the instances name a master, it is that one. In a stopped
+ * cluster it is the first controller with data, although the saved files of Redis and Sentinel decide when they start.
+ * On fresh hosts it is the first controller. If several masters are equally plausible and the sentinels do not agree,
+ * the plan is refused (docs/services.md#redis-thresholds).
  */
 export function chooseMaster(snapshot: Snapshot, config: ClusterConfig): MasterChoice {
-  const found = presences(snapshot, config);
+  const found = redisPresences(snapshot, config);
   const view = sentinelView(redisHosts({snapshot, config}));
   const elected = namedHost(view);
   if (elected !== undefined) return {kind: 'master', host: elected.host};
   const claimants = view.claimants.map(({host}) => host);
   const masters = found.filter(({controller}) => claimants.includes(controller.hostname));
-  const followed = masters.filter(({presence}) => hasReplicas(presence));
-  const [only] = followed.length > 0 ? followed : masters;
-  if (only !== undefined && (followed.length === 1 || masters.length === 1)) {
+  const mastersWithReplicas = masters.filter(({presence}) => hasReplicas(presence));
+  const [only] = mastersWithReplicas.length > 0 ? mastersWithReplicas : masters;
+  const isUnambiguous = mastersWithReplicas.length === 1 || masters.length === 1;
+  if (only !== undefined && isUnambiguous) {
     return {kind: 'master', host: only.controller.hostname};
   }
-  if (masters.length > 1) return {kind: 'refusal', findings: masters.map(twoMasters)};
+  if (masters.length > 1) return {kind: 'refusal', findings: masters.map(undecidedMasterFinding)};
   const first = found.find(({presence}) => presence.kind !== 'bare') ?? found[0];
   return first === undefined ? {kind: 'refusal', findings: []} : {kind: 'master', host: first.controller.hostname};
 }
 
-function twoMasters({controller}: Located): Finding {
+function undecidedMasterFinding({controller}: ControllerPresence): Finding {
   return {
     code: 'RedisMasterUndecided',
     level: 'critical',
@@ -94,9 +96,9 @@ function hasReplicas(presence: Presence): boolean {
   return presence.instances.some(({info}) => Number(info?.['connected_slaves'] ?? '0') > 0);
 }
 
-/** Everything that forbids touching Redis: instances that do not answer us, and another mode than the configured one. */
+/** Phase 3 refuses if an instance is unresponsive, or runs in a different mode than the configured one. */
 export function redisRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return presences(snapshot, config).flatMap(({controller, presence}): readonly Finding[] => {
+  return redisPresences(snapshot, config).flatMap(({controller, presence}): readonly Finding[] => {
     const base = {level: 'critical', where: controller.hostname, service: 'redis'} as const;
     if (presence.kind === 'unclear')
       return [{...base, code: 'RedisUnclear', params: {why: presence.why}, remedy: 'status'}];

@@ -10,26 +10,28 @@ import {instanceSettings, sentinelQuorum, sentinelSettings} from './settings.ts'
 
 export {firstInstance, sentinelFile} from './instances.ts'; // FORWARD
 
-/** Address of the master to follow from the first start on; '' for the master itself and in cluster mode. */
-export type Location = {readonly controllers: number; readonly replicaOf: string};
+/** `replicaOf` is the address of the initial master. It is empty for the master itself, and in Cluster mode. */
+export type Topology = {readonly controllers: number; readonly replicaOf: string};
 
-/** Configuration, data directory and unit of one instance. Seeded once: the daemon rewrites its file. */
-export function instanceFiles(
+/**
+ * The configuration, data directory and unit of one instance. The file is written only once, because Redis rewrites it.
+ */
+export function instanceFileSteps(
   stage: string,
   config: ClusterConfig,
   controller: ControllerConfig,
   instance: Instance,
-  location: Location,
+  topology: Topology,
 ): readonly Step[] {
   const on = controller.hostname;
   const content = render('redis/redis.conf', {
     ...instance,
-    ...location,
+    ...topology,
     mode: config.redis.mode,
     address: controller.ip_address,
     password: redisPassword(config),
     monitorHash: monitorPassword('sha256'),
-    settings: instanceSettings(config, location.controllers),
+    settings: instanceSettings(config, topology.controllers),
   });
   const owned = {owner: 'redis', group: 'redis'};
   const seed = {kind: 'file', path: instance.file, content, mode: '0640', ...owned, seed: true} as const;
@@ -47,12 +49,12 @@ export function instanceFiles(
       operation: seed,
       before: [check('redis-data-is-ours', {file: instance.file, directory: instance.dataDir})],
     }),
-    ...dropIn(stage, on, instance.unit, instance.mark, instance.command),
+    ...dropInSteps(stage, on, instance.unit, instance.mark, instance.command),
     ...trimAofSteps(stage, on, instance),
   ];
 }
 
-/** It matters only at the next start, so it is a drop-in of its own that restarts nothing. */
+/** The script matters only at the next start, so it has a separate drop-in that triggers no restart. */
 function trimAofSteps(stage: string, on: string, {unit, dataDir, port}: Instance): readonly Step[] {
   const script = '/usr/local/lib/hpcha/redis-trim-aof';
   const dropInPath = `/etc/systemd/system/${unit}.d/hpcha-aof.conf`;
@@ -62,8 +64,8 @@ function trimAofSteps(stage: string, on: string, {unit, dataDir, port}: Instance
   ];
 }
 
-/** Configuration and unit of the sentinel. `master` is the address that it watches at first. */
-export function sentinelFiles(
+/** The configuration and unit of the sentinel. `master` is the address that it monitors initially. */
+export function sentinelFileSteps(
   stage: string,
   config: ClusterConfig,
   controller: ControllerConfig,
@@ -87,11 +89,11 @@ export function sentinelFiles(
       title: t('create {path} if it is missing', {path: sentinelFile}),
       operation: {kind: 'file', path: sentinelFile, content, mode: '0640', owner: 'redis', group: 'redis', seed: true},
     }),
-    ...dropIn(stage, on, sentinelUnit, sentinelMark, command),
+    ...dropInSteps(stage, on, sentinelUnit, sentinelMark, command),
   ];
 }
 
-function dropIn(stage: string, on: string, unit: string, mark: string, command: string): readonly Step[] {
+function dropInSteps(stage: string, on: string, unit: string, mark: string, command: string): readonly Step[] {
   const path = `/etc/systemd/system/${unit}.d/hpcha.conf`;
   const content = render('redis/unit.conf', {command});
   return [

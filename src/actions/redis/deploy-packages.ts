@@ -18,14 +18,19 @@ import {firstInstance, sentinelFile, sentinelUnit} from './instances.ts';
 
 type RedisProgram = NonNullable<ClusterConfig['redis']['program']>;
 
-function among(packages: SurveyFacts['offered']): RedisProgram | undefined {
+function programAmong(packages: SurveyFacts['offered']): RedisProgram | undefined {
   return (['redis', 'valkey'] as const).find((name) => packages?.[`${name}-server`] !== undefined);
 }
 
-/** One for all: Valkey cannot read what Redis 7.4 and later write, neither from a file nor as a replica. */
+/**
+ * All controllers get the same program. Valkey cannot read the data of Redis 7.4 or later, from a file or as a replica.
+ */
 function redisProgram(snapshot: Snapshot, config: ClusterConfig): RedisProgram {
   const surveys = controllersOf(config, 'redis').flatMap(({hostname}) => surveyOf(snapshot, hostname) ?? []);
-  const found = [...surveys.map(({packages}) => among(packages)), ...surveys.map(({offered}) => among(offered))];
+  const found = [
+    ...surveys.map(({packages}) => programAmong(packages)),
+    ...surveys.map(({offered}) => programAmong(offered)),
+  ];
   return config.redis.program ?? found.find(Boolean) ?? 'redis';
 }
 
@@ -34,15 +39,19 @@ export function programRefusals(snapshot: Snapshot, config: ClusterConfig): read
   return controllersOf(config, 'redis').flatMap(({hostname}): readonly Finding[] => {
     const survey = surveyOf(snapshot, hostname);
     const found =
-      among(survey?.packages) ?? (survey?.offered?.[`${wanted}-server`] ? wanted : among(survey?.offered)) ?? wanted;
+      programAmong(survey?.packages) ??
+      (survey?.offered?.[`${wanted}-server`] ? wanted : programAmong(survey?.offered)) ??
+      wanted;
     return found === wanted
       ? []
       : [{code: 'RedisOtherProgram', level: 'critical', where: hostname, service: 'redis', params: {found, wanted}}];
   });
 }
 
-/** The packages and, for Valkey, what those of Redis would have brought. */
-export function programSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+/**
+ * Installs the packages. For Valkey, it also creates the account, units and commands that the Redis packages provide.
+ */
+export function packageSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const program = redisProgram(snapshot, config);
   const install = packageStep(stage, on, distributionOn(snapshot, on)?.packages[program] ?? []);
   if (program === 'redis') return [install];

@@ -9,19 +9,22 @@ import type {Instance} from './instances.ts';
 import {instanceSettings, memoryBytes, type Setting, sentinelQuorum, sentinelSettings, setting} from './settings.ts';
 
 /** CONFIG SET and CONFIG REWRITE for each setting that CONFIG GET reports differently. */
-export function convergeInstance(
+export function instanceSettingSteps(
   stage: string,
   config: ClusterConfig,
   controller: ControllerConfig,
   instance: Instance,
   controllers: number,
 ): readonly Step[] {
-  // The site's own only by protocol: an unknown one is then an error of this step, not a file with which Redis does not start.
-  const own = Object.entries(config.redis.options ?? {}).map(([name, value]) =>
+  // redis.options are applied only with CONFIG SET. An unknown option then fails this step, instead of producing a file
+  // with which Redis cannot start.
+  const siteOptions = Object.entries(config.redis.options ?? {}).map(([name, value]) =>
     setting(name.toLowerCase(), value, memoryBytes(String(value)) || value),
   );
-  const ours = instanceSettings(config, controllers).filter(({name}) => !own.some((each) => each.name === name));
-  return [...ours, ...own].map((setting) =>
+  const defaults = instanceSettings(config, controllers).filter(
+    ({name}) => !siteOptions.some((each) => each.name === name),
+  );
+  return [...defaults, ...siteOptions].map((setting) =>
     step({
       stage,
       on: controller.hostname,
@@ -29,7 +32,7 @@ export function convergeInstance(
       operation: {
         kind: 'redis',
         port: instance.port,
-        look: {command: ['CONFIG', 'GET', setting.name], matches: reports(setting)},
+        look: {command: ['CONFIG', 'GET', setting.name], matches: replyPattern(setting)},
         commands: [
           ['CONFIG', 'SET', setting.name, setting.value],
           ['CONFIG', 'REWRITE'],
@@ -40,7 +43,7 @@ export function convergeInstance(
 }
 
 /** SENTINEL SET for each setting that SENTINEL MASTER reports differently. */
-export function convergeSentinel(
+export function sentinelSettingSteps(
   stage: string,
   config: ClusterConfig,
   controller: ControllerConfig,
@@ -56,23 +59,25 @@ export function convergeSentinel(
       operation: {
         kind: 'redis',
         port: 26379,
-        look: {command: ['SENTINEL', 'MASTER', name], matches: reports(setting)},
+        look: {command: ['SENTINEL', 'MASTER', name], matches: replyPattern(setting)},
         commands: [['SENTINEL', 'SET', name, setting.name, setting.value]],
       },
     }),
   );
 }
 
-/** A reply of name and value, one after the other, whatever white space stands between them. */
-function reports(setting: Setting): string {
-  return `(^|\\s)${escaped(setting.name)}\\s+${escaped(setting.reported)}(\\s|$)`;
+/** Matches a reply that has the setting's name followed by its value, separated by any white space. */
+function replyPattern(setting: Setting): string {
+  return `(^|\\s)${escapeRegExp(setting.name)}\\s+${escapeRegExp(setting.reported)}(\\s|$)`;
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
-/** A restart where a mark is pending, behind a gate that must hold before the next controller is touched. */
+/**
+ * Restarts the unit if its restart marker is set. The `after` checks must hold before the next controller is changed.
+ */
 export function restartStep(
   stage: string,
   on: string,

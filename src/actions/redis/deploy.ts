@@ -8,7 +8,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import type {Phase, PhasePart} from '../action.ts';
 import {planClusterMode} from './deploy-cluster.ts';
 import {chooseMaster, redisRefusals} from './deploy-decide.ts';
-import {programRefusals, programSteps} from './deploy-packages.ts';
+import {packageSteps, programRefusals} from './deploy-packages.ts';
 import {sentinelNotes, sentinelStages, sentinelSteps} from './deploy-sentinel.ts';
 
 export const redisPhase: Phase = {
@@ -24,10 +24,10 @@ function planRedis(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const blockers = [
     ...redisRefusals(snapshot, config),
     ...programRefusals(snapshot, config),
-    ...unquotablePassword(config),
+    ...passwordRefusals(config),
   ];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  const packages = controllers.flatMap(({hostname}) => programSteps('redis-files', hostname, snapshot, config));
+  const packages = controllers.flatMap(({hostname}) => packageSteps('redis-files', hostname, snapshot, config));
   if (config.redis.mode === 'cluster') return planClusterMode(snapshot, config, packages);
   const choice = chooseMaster(snapshot, config);
   if (choice.kind === 'refusal') return choice;
@@ -40,10 +40,10 @@ function planRedis(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   };
 }
 
-function unquotablePassword(config: ClusterConfig): readonly Finding[] {
+function passwordRefusals(config: ClusterConfig): readonly Finding[] {
   const password = config.redis.password?.reveal() ?? '';
   const base = {level: 'critical', where: 'cluster', service: 'redis', params: {}} as const;
   if (isUnusableInRedis(password)) return [{...base, code: 'RedisPasswordUnquotable'}];
-  const sentinels = config.redis.mode === 'sentinel';
-  return sentinels && isUnusableInSentinel(password) ? [{...base, code: 'SentinelPasswordUnquotable'}] : [];
+  const usesSentinels = config.redis.mode === 'sentinel';
+  return usesSentinels && isUnusableInSentinel(password) ? [{...base, code: 'SentinelPasswordUnquotable'}] : [];
 }

@@ -9,7 +9,7 @@ import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {DrainKind, Make} from '../action.ts';
 import {afterSwaps, awayFrom, onControllers} from './cluster-swaps.ts';
-import {infoOf, masterBlockers, masterOf, promotable, type RedisNode, redisNodes} from './masters.ts';
+import {masterBlockers, masterOf, promotable, type RedisNode, redisNodes, serverInfo} from './masters.ts';
 import {minimumReplicas} from './settings.ts';
 
 export function redisEffects(
@@ -33,55 +33,61 @@ function sentinelEffects(
 ): readonly Finding[] {
   const nodes = redisNodes(snapshot, config);
   const {master} = masterOf(nodes);
-  const rest = nodes.filter((node) => node.host !== host);
-  const sentinels = rest.filter(({facts}) => facts?.sentinel?.master != null).length;
-  const good = master === undefined ? [] : promotable(rest, master, config);
+  const otherNodes = nodes.filter((node) => node.host !== host);
+  const remainingSentinels = otherNodes.filter(({facts}) => facts?.sentinel?.master != null).length;
+  const promotableReplicas = master === undefined ? [] : promotable(otherNodes, master, config);
   const majority = majorityOf(nodes.length);
-  const serves = master !== undefined && master.host !== host ? infoOf(master) !== null : good.length > 0;
-  if (sentinels < majority || !serves) {
+  const keepsMaster =
+    master !== undefined && master.host !== host ? serverInfo(master) !== null : promotableReplicas.length > 0;
+  const keepsSentinelMajority = remainingSentinels >= majority;
+  if (!keepsSentinelMajority || !keepsMaster) {
     // A sentinel that was not read is unknown, not absent.
-    const isUnread = rest.some((node) => readingOf(snapshot, 'redis', node.host).kind === 'lost');
+    const isUnread = otherNodes.some((node) => readingOf(snapshot, 'redis', node.host).kind === 'lost');
     return isUnread
       ? [make('redis', 'PartServiceUnknown', 'critical', {service: 'Redis'})]
-      : [make('redis', 'PartRedis', 'critical', {left: sentinels, count: nodes.length})];
+      : [make('redis', 'PartRedis', 'critical', {left: remainingSentinels, count: nodes.length})];
   }
-  const refused = refusedWrites(nodes, host, master?.host === host ? good : [master], config);
+  const refused = refusedWrites(nodes, host, master?.host === host ? promotableReplicas : [master], config);
   if (refused !== undefined) return [make('redis', 'PartRedisWrites', 'critical', refused)];
-  const moves = master?.host === host ? master : undefined;
-  const blockers = moves !== undefined && drain === 'orderly' ? masterBlockers(moves, config) : [];
+  const movingMaster = master?.host === host ? master : undefined;
+  const blockers = movingMaster !== undefined && drain === 'orderly' ? masterBlockers(movingMaster, config) : [];
   return [
     ...blockers,
-    ...(moves !== undefined ? [make('redis', 'PartMovesRedis', 'info')] : []),
-    ...(sentinels === majority ? [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})] : []),
+    ...(movingMaster !== undefined ? [make('redis', 'PartMovesRedis', 'info')] : []),
+    ...(remainingSentinels === majority ? [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})] : []),
   ];
 }
 
-/** With fewer replicas than `min-replicas-to-write` whoever is master then would take no write; undefined: it would take them. */
+/**
+ * Checks whether the next master would have fewer replicas than `min-replicas-to-write`, and so refuse writes. Returns
+ * undefined if it would accept them.
+ */
 function refusedWrites(
   nodes: readonly RedisNode[],
   host: HostName,
   masters: readonly (RedisNode | undefined)[],
   config: ClusterConfig,
 ): {readonly left: number; readonly wanted: number} | undefined {
-  const follow = nodes.filter((node) => {
-    const info = infoOf(node);
+  const linkedReplicas = nodes.filter((node) => {
+    const info = serverInfo(node);
     return isLinked(info);
   });
-  const promoted = masters.some((node) => node !== undefined && follow.includes(node)) ? 1 : 0;
-  const left = follow.filter((node) => node.host !== host).length - promoted;
-  // Who neither leads nor follows takes no replica along: a dead one may always be taken out.
-  if (left === follow.length) return undefined;
-  const wanted = Math.max(...masters.map((node) => replicasToWrite(node, config, nodes.length)));
-  return left < wanted ? {left, wanted} : undefined;
+  const promoted = masters.some((node) => node !== undefined && linkedReplicas.includes(node)) ? 1 : 0;
+  const remaining = linkedReplicas.filter((node) => node.host !== host).length - promoted;
+  // Removing a node that is neither the master nor a linked replica changes nothing, so a failed node can always be
+  // removed.
+  if (remaining === linkedReplicas.length) return undefined;
+  const required = Math.max(...masters.map((node) => replicasToWrite(node, config, nodes.length)));
+  return remaining < required ? {left: remaining, wanted: required} : undefined;
 }
 
-/** As that instance has it now; where it did not say, as phase 3 sets it. */
+/** The instance's current value, or the value that phase 3 sets if the instance did not report one. */
 function replicasToWrite(node: RedisNode | undefined, config: ClusterConfig, controllers: number): number {
   const setting = node?.facts?.instances.find(({port}) => port === 6379)?.config?.['min-replicas-to-write'];
   return setting === undefined ? minimumReplicas(config, controllers) : Number(setting);
 }
 
-/** Masters vote: fewer than a majority promote nobody, however many replicas there are. */
+/** Only masters vote. Without a majority of them, no replica is promoted, however many replicas there are. */
 function clusterEffects(
   nodes: readonly ClusterNode[] | undefined,
   host: HostName,
@@ -89,22 +95,22 @@ function clusterEffects(
   drain: DrainKind,
 ): readonly Finding[] {
   if (nodes === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
-  const {left, total, majority, alone: unserved} = lossOf(nodes, [host]);
-  // Slots that are gone already, and elsewhere, are not this controller's to answer for.
-  const goneBefore = lossOf(nodes, []).alone;
-  const alone = unserved.filter((master) => master.host === host || !goneBefore.includes(master));
-  const slots = alone.map(({slotRanges}) => slotRanges).join(', ');
-  const votes = drain === 'abrupt' && left < majority;
-  const stops = [
-    ...(votes ? [make('redis', 'PartRedisVotes', 'critical', {left, total, majority})] : []),
-    ...(alone.length > 0 ? [make('redis', 'PartRedisAlone', 'critical', {slots})] : []),
+  const {left: remaining, total, majority, alone: unserved} = lossOf(nodes, [host]);
+  // Slots that are already unserved on other controllers are not an effect of losing this one.
+  const alreadyUnserved = lossOf(nodes, []).alone;
+  const lostMasters = unserved.filter((master) => master.host === host || !alreadyUnserved.includes(master));
+  const slots = lostMasters.map(({slotRanges}) => slotRanges).join(', ');
+  const losesMajority = drain === 'abrupt' && remaining < majority;
+  const outages = [
+    ...(losesMajority ? [make('redis', 'PartRedisVotes', 'critical', {left: remaining, total, majority})] : []),
+    ...(lostMasters.length > 0 ? [make('redis', 'PartRedisAlone', 'critical', {slots})] : []),
   ];
-  if (stops.length > 0) return stops;
-  const moves = awayFrom(onControllers(nodes), host);
-  const spare = lossesTolerated(afterSwaps(nodes, moves).filter((node) => node.host !== host)) > 0;
-  const to = moves.map(({replica}) => replica.host).join(', ');
+  if (outages.length > 0) return outages;
+  const swaps = awayFrom(onControllers(nodes), host);
+  const toleratesAnotherFailure = lossesTolerated(afterSwaps(nodes, swaps).filter((node) => node.host !== host)) > 0;
+  const to = swaps.map(({replica}) => replica.host).join(', ');
   return [
-    ...(moves.length > 0 ? [make('redis', 'PartMovesRedisSlots', 'info', {to})] : []),
-    ...(spare ? [] : [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})]),
+    ...(swaps.length > 0 ? [make('redis', 'PartMovesRedisSlots', 'info', {to})] : []),
+    ...(toleratesAnotherFailure ? [] : [make('redis', 'PartNoSpare', 'warning', {service: 'Redis'})]),
   ];
 }

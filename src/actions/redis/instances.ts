@@ -1,6 +1,6 @@
 // Ports, units and paths of the Redis instances and the sentinel on a controller.
 
-/** One redis-server on a controller. The unit's base name is also its restart mark. */
+/** One redis-server on a controller. Its restart marker (`mark`) is the base name of its unit. */
 export type Instance = {
   readonly port: number;
   readonly unit: string;
@@ -9,7 +9,7 @@ export type Instance = {
   readonly dataDir: string;
   readonly pidFile: string;
   readonly logFile: string;
-  /** Replaces the unit's command; '' where the unit names this file already (the package's template). */
+  /** Replaces the unit's command. It is empty if the packaged template unit already uses this configuration file. */
   readonly command: string;
 };
 

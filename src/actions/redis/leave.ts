@@ -10,18 +10,19 @@ import type {Drain} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {back, down} from '../unit-steps.ts';
 import {redisEffects} from './effects.ts';
-import {infoOf, masterOf, type RedisNode, redisNodes} from './masters.ts';
-import {priorityStep, usualPriority} from './switch-sentinel-steps.ts';
+import {masterOf, type RedisNode, redisNodes, serverInfo} from './masters.ts';
+import {defaultPriority, priorityStep} from './switch-sentinel-steps.ts';
 
 export {stopRedis} from './stop.ts'; // FORWARD
 
 function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
   if (config.redis.mode === 'cluster') {
-    // Whoever still owns slots would take them along; its masters have been moved before.
-    const replica = (port: number) => ({before: [check('redis-role', {role: 'slave', port})]});
+    // Stopping a master would make its slots unavailable. Earlier steps have moved the masters, and this check confirms
+    // it.
+    const mustBeReplica = (port: number) => ({before: [check('redis-role', {role: 'slave', port})]});
     return [
-      down('leave-redis', on, 'redis-server@6380.service', replica(6380)),
-      down('leave-redis', on, 'redis-server.service', replica(6379)),
+      down('leave-redis', on, 'redis-server@6380.service', mustBeReplica(6380)),
+      down('leave-redis', on, 'redis-server.service', mustBeReplica(6379)),
     ];
   }
   return [down('leave-redis', on, 'redis-sentinel.service'), down('leave-redis', on, 'redis-server.service')];
@@ -35,50 +36,59 @@ function returnInstances(on: HostName): readonly Step[] {
   return [
     back('return-redis', on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
     back('return-redis', on, 'redis-server@6380.service', [check('redis-answers', {port: 6380})]),
-    followStep(on, [6379, 6380], 0),
+    awaitSyncStep(on, [6379, 6380], 0),
   ];
 }
 
 /**
- * The sentinel before its server is in step: where the master has died meanwhile, it is the one whose vote the others lack. What
- * lies here is as old as the maintenance, and the sentinels choose by priority before they look who is further (Redis, sentinel.c,
- * compareSlavesForPromotion): so this one cannot be chosen until it follows.
+ * The sentinel starts before its server is in sync, because the others may need its vote if the master has failed
+ * meanwhile. The local data is as old as the maintenance, and Sentinel compares priorities before offsets (sentinel.c,
+ * compareSlavesForPromotion). So the server has priority 0, which prevents its promotion, until it is in sync.
  */
 function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[] {
   const stage = 'return-redis';
   const nodes = redisNodes(snapshot, config);
   const others = nodes.filter(({host}) => host !== on);
   const agrees = [check('sentinel-agrees', {name: config.redis.sentinel.master_name, others: others.length})];
-  if (takesPart(on, nodes)) {
+  if (hasRejoined(on, nodes)) {
     const settled = [check('redis-settled', {port: 6379, replicas: 0})];
     return [back(stage, on, 'redis-server.service', settled), back(stage, on, 'redis-sentinel.service', agrees)];
   }
   const sentinels = others.filter(({facts}) => facts?.sentinel?.master != null);
   const name = config.redis.sentinel.master_name;
   const address = controllersOf(config, 'redis').find(({hostname}) => hostname === on)?.ip_address ?? on;
-  const seen = sentinels.map(({host}) => checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}));
+  const sentinelsSeePriorityZero = sentinels.map(({host}) =>
+    checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}),
+  );
   return [
     back(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
-    priorityStep({stage, on, title: t('prevent promotion while its data is stale'), value: '0', after: seen}),
-    // Elections without a winner are held again after twice failover-timeout.
+    priorityStep({
+      stage,
+      on,
+      title: t('prevent promotion while its data is stale'),
+      value: '0',
+      after: sentinelsSeePriorityZero,
+    }),
+    // An election without a winner is repeated after twice the failover-timeout.
     back(stage, on, 'redis-sentinel.service', agrees, 300_000),
-    followStep(on, [6379], others.length),
+    awaitSyncStep(on, [6379], others.length),
     priorityStep({
       ...{stage, on, title: t('reset replica-priority')},
-      ...{value: usualPriority, after: []},
+      ...{value: defaultPriority, after: []},
     }),
   ];
 }
 
-/** It is the master or follows it, and may be promoted: as good as back. */
-function takesPart(on: HostName, nodes: readonly RedisNode[]): boolean {
+/** Whether this node is already the master, or a linked replica that may be promoted. */
+function hasRejoined(on: HostName, nodes: readonly RedisNode[]): boolean {
   const own = nodes.find(({host}) => host === on);
-  const info = own === undefined ? null : infoOf(own);
-  const follows = info?.['master_link_status'] === 'up' && info['slave_priority'] !== '0';
-  return masterOf(nodes).master?.host === on || follows;
+  const info = own === undefined ? null : serverInfo(own);
+  const isMaster = masterOf(nodes).master?.host === on;
+  const isPromotableReplica = info?.['master_link_status'] === 'up' && info['slave_priority'] !== '0';
+  return isMaster || isPromotableReplica;
 }
 
-function followStep(on: HostName, ports: readonly number[], replicas: number): Step {
+function awaitSyncStep(on: HostName, ports: readonly number[], replicas: number): Step {
   return step({
     stage: 'return-redis',
     on,
@@ -89,7 +99,7 @@ function followStep(on: HostName, ports: readonly number[], replicas: number): S
   });
 }
 
-/** Masters of a Redis cluster that share a machine since this one left: one of them moves back. */
+/** Two masters of a Redis cluster have shared a controller since this one left. This stage moves one of them back. */
 export const spreadStage: Stage = {
   ...{id: 'return-masters', title: t('move a Redis master back to the controller'), mode: 'rolling', group: 'redis'},
 };

@@ -8,7 +8,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
 export type RedisNode = RedisHost & {
-  /** Why it was not seen; null: it was. */
+  /** Why the node could not be read, or null if it was read. */
   readonly why: Text | null;
 };
 
@@ -21,25 +21,27 @@ function whyUnseen({reading}: RedisHost): Text | null {
   return reading.kind === 'lost' ? reading.error.what : t('Redis is not deployed on this host');
 }
 
-export function infoOf(node: RedisNode): Readonly<Record<string, string>> | null {
+export function serverInfo(node: RedisNode): Readonly<Record<string, string>> | null {
   return node.facts?.instances.find(({port}) => port === 6379)?.info ?? null;
 }
 
-/** The master that all sentinels and all instances name alike; undefined while anything contradicts. */
+/** The master on which all sentinels and all instances agree. It is undefined while any of them disagrees. */
 export function masterOf(nodes: readonly RedisNode[]): {
   readonly master: RedisNode | undefined;
   readonly named: readonly string[];
 } {
   const view = sentinelView(nodes);
-  const undisputed = view.named.length === 1 && view.claimants.length === 1 ? view.master : null;
+  const sentinelsAgree = view.named.length === 1;
+  const onlyOneClaimsMaster = view.claimants.length === 1;
+  const undisputed = sentinelsAgree && onlyOneClaimsMaster ? view.master : null;
   return {master: nodes.find(({host}) => host === undisputed?.host), named: view.named};
 }
 
 /**
- * Replicas that nothing speaks against, the preferred one first: by the controllers' order, never by who is some bytes further. No
- * two instances are asked at the same instant, so under writes that differs from look to look, and the plan that was shown would
- * not be the one that is confirmed. Whoever is really behind (`thresholds.redis_lag_bytes`) is none of them, and none is promoted
- * before it has every write.
+ * The replicas that have no blockers, in the order of the controllers. They are never sorted by offset: instances are
+ * not queried at the same instant, so under load that order would change between probes, and the confirmed plan would
+ * differ from the one shown. A replica that lags by more than `thresholds.redis_lag_bytes` is excluded, and none is
+ * promoted before it has every write.
  */
 export function promotable(
   nodes: readonly RedisNode[],
@@ -52,8 +54,8 @@ export function promotable(
   );
 }
 
-/** Everything that keeps a replica from being promoted without loss, not only the first. */
-export function replicaBlockers(node: RedisNode, master: RedisNode, lagBytes: number): readonly Finding[] {
+/** All the reasons why a replica cannot be promoted without losing writes. */
+export function replicaBlockers(node: RedisNode, master: RedisNode, maxLagBytes: number): readonly Finding[] {
   const blocker = <Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding =>
     asFinding({
       code,
@@ -63,30 +65,32 @@ export function replicaBlockers(node: RedisNode, master: RedisNode, lagBytes: nu
       params,
     });
   if (node.facts === null) return [blocker('RedisTargetUnseen', {why: node.why ?? '?'})];
-  const info = infoOf(node);
+  const info = serverInfo(node);
   if (info === null) return [blocker('RedisTargetSilent', {})];
   const {sentinel} = node.facts;
-  const behind = Number(infoOf(master)?.['master_repl_offset'] ?? '0') - Number(info['slave_repl_offset'] ?? '0');
+  const bytesBehind =
+    Number(serverInfo(master)?.['master_repl_offset'] ?? '0') - Number(info['slave_repl_offset'] ?? '0');
   return [
     ...(isReplica(info) ? [] : [blocker('RedisTargetNoReplica', {role: info['role'] ?? '?'})]),
     ...(isReplica(info) && !isLinked(info)
       ? [blocker('RedisTargetLink', {state: info['master_link_status'] ?? '?'})]
       : []),
     ...(info['slave_priority'] === '0' ? [blocker('RedisTargetNever', {})] : []),
-    // Its own sentinel is the one that is asked to move the master.
+    // SENTINEL FAILOVER is sent to the target's own sentinel.
     ...(sentinel?.master == null ? [blocker('RedisSentinelUnfit', {why: sentinel?.error ?? t('no response')})] : []),
-    ...(behind > lagBytes ? [blocker('RedisTargetBehind', {bytes: behind})] : []),
+    ...(bytesBehind > maxLagBytes ? [blocker('RedisTargetBehind', {bytes: bytesBehind})] : []),
   ];
 }
 
 /**
- * Writes can be held back while the master moves only since Redis 6.2 (CLIENT PAUSE … WRITE, CLIENT UNPAUSE); Ubuntu 22.04 has 6.0.
- * The older pause stops sentinels and our own looks as well, so that nobody could see the replica arrive.
+ * Pausing only the writes (CLIENT PAUSE … WRITE, CLIENT UNPAUSE) needs Redis 6.2, and Ubuntu 22.04 has 6.0. The older
+ * pause also blocks the sentinels and our probes, so nothing could confirm that the replica has caught up.
  */
 export function masterBlockers(master: RedisNode, config: ClusterConfig): readonly Finding[] {
-  const version = infoOf(master)?.['redis_version'];
+  const version = serverInfo(master)?.['redis_version'];
   const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
-  if (version === undefined || major > 6 || (major === 6 && minor >= 2)) return [];
+  const canPauseWrites = major > 6 || (major === 6 && minor >= 2);
+  if (version === undefined || canPauseWrites) return [];
   const params = {version, name: config.redis.sentinel.master_name};
   return [{code: 'RedisCannotPause', level: 'critical', where: master.host, service: 'redis', params}];
 }

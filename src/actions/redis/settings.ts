@@ -3,7 +3,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 
-/** A directive as redis.conf takes it (`value`) and as CONFIG GET answers it (`reported`). */
+/** A directive, with its value as redis.conf takes it (`value`) and as CONFIG GET returns it (`reported`). */
 export type Setting = {readonly name: string; readonly value: string; readonly reported: string};
 
 export function setting(name: string, value: string | number, reported: string | number = value): Setting {
@@ -11,22 +11,21 @@ export function setting(name: string, value: string | number, reported: string |
 }
 
 /**
- * The same for all, because the sentinels look at it before they look who is further (Redis, sentinel.c, compareSlavesForPromotion): in an
- * order of preference one that has just booted, with the data of last week, would be promoted before one that has today's.
+ * All replicas have the same priority, because Sentinel compares priorities before replication offsets (sentinel.c,
+ * compareSlavesForPromotion). With different priorities, a replica that has just booted with old data could be promoted
+ * ahead of an up-to-date one.
  */
 export const replicaPriority = 100;
 
-/**
- * Settings of one instance that may be changed while it runs.
- */
+/** The settings of one instance that can be changed at run time. */
 export function instanceSettings(config: ClusterConfig, controllers: number): readonly Setting[] {
   const common = [
     setting('maxmemory', config.redis.maxmemory, memoryBytes(config.redis.maxmemory)),
-    // Sessions and locks must not vanish silently (L12, docs/services.md#posture-lints).
+    // Sessions and locks must never be evicted (L12, docs/services.md#posture-lints).
     setting('maxmemory-policy', 'noeviction'),
     setting('appendonly', 'yes'),
     setting('appendfsync', 'everysec'),
-    // Bounds what an isolated master may still accept. With fewer than three there is nobody to bound it for.
+    // Limits the writes that an isolated master accepts. With fewer than three controllers, the limit is off.
     setting('min-replicas-to-write', minimumReplicas(config, controllers)),
     setting('min-replicas-max-lag', 10),
   ];
@@ -35,12 +34,12 @@ export function instanceSettings(config: ClusterConfig, controllers: number): re
     ...common,
     setting('cluster-node-timeout', config.redis.cluster.node_timeout),
     setting('cluster-require-full-coverage', 'yes'),
-    // Replicas stay where the ring put them: a migrated one could end beside its master (docs/services.md#redis-cluster).
+    // Prevents replica migration, which could put a replica on the host of its master (docs/services.md#redis-cluster).
     setting('cluster-migration-barrier', 100),
   ];
 }
 
-/** In cluster mode a master has exactly one replica: demanding it would turn the loss of either into an outage. */
+/** In Cluster mode a master has exactly one replica. Requiring it would turn the loss of either one into an outage. */
 export function minimumReplicas(config: ClusterConfig, controllers: number): number {
   return config.redis.mode === 'sentinel' && controllers >= 3 ? 1 : 0;
 }
@@ -59,7 +58,7 @@ export function sentinelQuorum(config: ClusterConfig, sentinels: number): number
   return Math.min(config.redis.sentinel.quorum, sentinels);
 }
 
-/** `512mb` in bytes: Redis' mb and gb are powers of 1024. */
+/** Converts a size such as `512mb` to bytes. In Redis, mb and gb are powers of 1024. */
 export function memoryBytes(text: string): number {
   const [, digits = '0', unit] = /^(\d+)(mb|gb)$/.exec(text) ?? [];
   return Number(digits) * 1024 ** (unit === 'gb' ? 3 : 2);

@@ -11,7 +11,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
-import {apart, crowdedHosts, type Located, onControllers, type Swap, toward} from './cluster-swaps.ts';
+import {apart, type ControllerNode, crowdedHosts, onControllers, type Swap, swapsToward} from './cluster-swaps.ts';
 
 export {apart, awayFrom, onControllers} from './cluster-swaps.ts'; // FORWARD
 
@@ -35,13 +35,13 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
   if (nodes === undefined)
     return {kind: 'refusal', findings: [...unseen, blocker('RedisClusterNotWhole', 'cluster', {})]};
   const located = onControllers(nodes);
-  const swaps = input.to === undefined ? apart(located) : toward(located, input.to);
+  const swaps = input.to === undefined ? apart(located) : swapsToward(located, input.to);
   const findings = [
     ...unseen,
-    ...swaps.flatMap(unfit),
+    ...swaps.flatMap(replicaBlockers),
     ...(swaps.length === 0 ? [nothingToMove(located, input.to)] : []),
   ];
-  const evidence = tableOf(located, swaps);
+  const evidence = clusterTable(located, swaps);
   if (findings.length > 0) return {kind: 'refusal', findings, evidence};
   const plan: Plan = {
     action: 'switch-redis',
@@ -77,7 +77,7 @@ export function swapStep({master, replica}: Swap, stage: string): Step {
       look: {command: ['INFO', 'replication'], matches: '^role:master'},
       commands: [['CLUSTER', 'FAILOVER']],
     },
-    // "OK" only says that it was begun.
+    // The reply "OK" only means that the failover has started.
     after: [check('redis-role', {role: 'master', port: replica.port})],
     timeoutMs: 30_000,
   });
@@ -91,12 +91,14 @@ function blocker<Code extends FindingCode>(
   return asFinding({code, level: 'critical', where, service: 'redis', params});
 }
 
-function unfit({replica}: Swap): readonly Finding[] {
+function replicaBlockers({replica}: Swap): readonly Finding[] {
   return replica.alive ? [] : [blocker('RedisTargetLink', replica.host, {state: replica.flags.join(',')})];
 }
 
-/** Masters that share a machine and cannot be spread are no reason to say that all is well. */
-function nothingToMove(located: readonly Located[], to: HostName | undefined): Finding {
+/**
+ * If masters share a controller and cannot be spread, the refusal says so instead of reporting that they are spread.
+ */
+function nothingToMove(located: readonly ControllerNode[], to: HostName | undefined): Finding {
   if (to !== undefined) return blocker('RedisNoReplicaThere', to, {});
   const hosts = crowdedHosts(located);
   return hosts.length === 0
@@ -104,7 +106,7 @@ function nothingToMove(located: readonly Located[], to: HostName | undefined): F
     : blocker('RedisCannotSpread', 'cluster', {hosts: hosts.join(', ')});
 }
 
-function tableOf(located: readonly Located[], swaps: readonly Swap[]): EvidenceTable {
+function clusterTable(located: readonly ControllerNode[], swaps: readonly Swap[]): EvidenceTable {
   return {
     head: ['', t('controller'), t('port'), t('role'), t('slots'), t('state')],
     rows: located

@@ -8,13 +8,24 @@ import {type HostName, majorityOf} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {infoOf, masterBlockers, masterOf, promotable, type RedisNode, redisNodes, replicaBlockers} from './masters.ts';
+import {
+  masterBlockers,
+  masterOf,
+  promotable,
+  type RedisNode,
+  redisNodes,
+  replicaBlockers,
+  serverInfo,
+} from './masters.ts';
 import {planClusterSwitch} from './switch-cluster.ts';
 import {sentinelSwitchStages, sentinelSwitchSteps} from './switch-sentinel-steps.ts';
 
 export {sentinelSwitchStages, sentinelSwitchSteps} from './switch-sentinel-steps.ts'; // FORWARD
 
-/** Without a host: the first replica that could (sentinels), or masters apart again that share a machine (cluster). */
+/**
+ * Without `to`, Sentinel mode promotes the first eligible replica, and Cluster mode spreads masters that share a
+ * controller.
+ */
 export type SwitchInput = {readonly to?: HostName};
 
 export const switchNeeds: readonly ProbeId[] = ['reach', 'redis'];
@@ -24,8 +35,8 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
   const {snapshot, config, input} = context;
   const nodes = redisNodes(snapshot, config);
   const {master, named} = masterOf(nodes);
-  const evidence = tableOf(nodes, master);
-  if (master === undefined) return {kind: 'refusal', findings: [noMaster(named)], evidence};
+  const evidence = sentinelTable(nodes, master);
+  if (master === undefined) return {kind: 'refusal', findings: [noAgreedMasterFinding(named)], evidence};
   const replicas = nodes.filter(({host}) => host !== master.host);
   const candidates = replicas.map((node) => ({
     node,
@@ -37,7 +48,7 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
     ...masterBlockers(master, config),
     ...quorumBlockers(nodes),
     ...targetBlockers(input.to, target, candidates, master, nodes),
-    // Everybody else is needed too: a sentinel or a replica that cannot be asked cannot be seen to follow.
+    // The other nodes must be readable too, or the plan could not verify that they follow the new master.
     ...candidates
       .filter(({node}) => node !== target?.node && node.facts === null)
       .flatMap(({blockers: found}) => found),
@@ -75,12 +86,12 @@ function targetBlockers(
   return [{code, level: 'critical', where: to, service: 'redis', params: {names}}];
 }
 
-/** Sentinels promote only with a majority of those they know. */
+/** Sentinels promote a replica only with a majority of all the sentinels that they know. */
 function quorumBlockers(nodes: readonly RedisNode[]): readonly Finding[] {
-  const unfit = nodes.filter(({facts}) => facts?.sentinel?.quorumCheck?.startsWith('OK') !== true);
+  const withoutQuorum = nodes.filter(({facts}) => facts?.sentinel?.quorumCheck?.startsWith('OK') !== true);
   const majority = majorityOf(nodes.length);
-  if (nodes.length - unfit.length >= majority) return [];
-  return unfit.map(
+  if (nodes.length - withoutQuorum.length >= majority) return [];
+  return withoutQuorum.map(
     ({host, facts, why}): Finding => ({
       code: 'RedisSentinelUnfit',
       level: 'critical',
@@ -91,7 +102,7 @@ function quorumBlockers(nodes: readonly RedisNode[]): readonly Finding[] {
   );
 }
 
-function noMaster(named: readonly string[]): Finding {
+function noAgreedMasterFinding(named: readonly string[]): Finding {
   return {
     code: 'RedisNoAgreedMaster',
     level: 'critical',
@@ -105,11 +116,11 @@ function unique(findings: readonly Finding[]): readonly Finding[] {
   return [...new Map(findings.map((finding) => [`${finding.code} ${finding.where}`, finding])).values()];
 }
 
-function tableOf(nodes: readonly RedisNode[], master: RedisNode | undefined) {
+function sentinelTable(nodes: readonly RedisNode[], master: RedisNode | undefined) {
   return {
     head: ['', t('controller'), t('role'), t('link'), t('offset'), t("sentinel's master")],
     rows: nodes.map((node) => {
-      const info = infoOf(node);
+      const info = serverInfo(node);
       const offset = info?.[isReplica(info) ? 'slave_repl_offset' : 'master_repl_offset'];
       return [
         node.host === master?.host ? '●' : '',

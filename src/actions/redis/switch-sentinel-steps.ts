@@ -5,7 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
-import {infoOf, type RedisNode} from './masters.ts';
+import {type RedisNode, serverInfo} from './masters.ts';
 import {replicaPriority} from './settings.ts';
 
 export const sentinelSwitchStages: readonly Stage[] = [
@@ -18,15 +18,18 @@ export const sentinelSwitchStages: readonly Stage[] = [
   {id: 'redis-prove', title: t('verify that all sentinels and replicas agree'), mode: 'parallel'},
 ];
 
-/** Longer than the whole switch; ended by the steps themselves, and by itself if they cannot. */
+/**
+ * Longer than the whole switchover. A later step ends the pause, and it expires automatically if that step cannot run.
+ */
 const pauseMs = 30_000;
 
-const preferred = '1';
+const preferredPriority = '1';
 
 /**
- * SENTINEL FAILOVER alone is like a crash: what the replica has not received is lost, and the old master would take writes for
- * eight seconds more (Redis sentinel.c, the wait before a stray master is turned). So writes wait on the old master
- * until it is a replica itself; then they are answered with READONLY, which clients take to the new one.
+ * SENTINEL FAILOVER alone behaves like a crash. Writes that the replica has not received are lost, and the old master
+ * accepts writes for another eight seconds (sentinel.c waits that long before it demotes a stray master). So writes are
+ * paused on the old master until it is a replica. They then fail with READONLY, and clients reconnect to the new
+ * master.
  */
 export function sentinelSwitchSteps(
   from: RedisNode,
@@ -35,18 +38,19 @@ export function sentinelSwitchSteps(
   config: ClusterConfig,
 ): readonly Step[] {
   const name = config.redis.sentinel.master_name;
-  // Who is stopped, as in maintenance, is set right by the sentinels when it comes back: nobody waits for it here.
+  // The plan does not wait for a stopped node, such as one in maintenance. The sentinels reconfigure it when it
+  // returns.
   const sentinels = [from, to, ...others].filter(({facts}) => facts?.sentinel?.master != null);
-  const replicas = [from, ...others].filter((node) => infoOf(node) !== null).length;
+  const replicas = [from, ...others].filter((node) => serverInfo(node) !== null).length;
   return [
-    // Sentinels read it with their INFO, every ten seconds.
+    // Sentinels learn the priority from INFO, which they poll every ten seconds.
     priorityStep({
       stage: 'redis-prefer',
       on: to.host,
       title: t('set replica-priority to prefer this replica'),
-      value: preferred,
+      value: preferredPriority,
       after: sentinels.map(({host}) =>
-        checkOn(host, 'sentinel-sees-priority', {name, address: to.address, priority: Number(preferred)}),
+        checkOn(host, 'sentinel-sees-priority', {name, address: to.address, priority: Number(preferredPriority)}),
       ),
     }),
     step({
@@ -106,7 +110,7 @@ export function sentinelSwitchSteps(
       stage: 'redis-level',
       on: to.host,
       title: t('reset replica-priority'),
-      value: priorityBefore(to),
+      value: originalPriority(to),
       after: [],
     }),
     step({
@@ -125,7 +129,7 @@ export function sentinelSwitchSteps(
 
 type PriorityStep = Pick<Step, 'stage' | 'on' | 'title' | 'after'> & {readonly value: string};
 
-/** Whom the sentinels promote: the lowest first, and 0 never. */
+/** Sets replica-priority. The sentinels promote the replica with the lowest value, and never one with 0. */
 export function priorityStep({stage, on, title, value, after}: PriorityStep): Step {
   return step({
     stage,
@@ -135,7 +139,8 @@ export function priorityStep({stage, on, title, value, after}: PriorityStep): St
       kind: 'redis',
       port: 6379,
       look: {command: ['CONFIG', 'GET', 'replica-priority'], matches: `^${value}$`},
-      // The sentinels have the promoted one write its file down, with the preference in it.
+      // The sentinels make the promoted server rewrite its file, including the priority. So a later change must be
+      // saved too.
       commands: [
         ['CONFIG', 'SET', 'replica-priority', value],
         ['CONFIG', 'REWRITE'],
@@ -146,11 +151,14 @@ export function priorityStep({stage, on, title, value, after}: PriorityStep): St
   });
 }
 
-/** What it was before; a switch that was cut short may have left the preference behind, and then what phase 3 sets. */
-function priorityBefore(to: RedisNode): string {
+/**
+ * The target's priority before the switchover. If an interrupted switchover left the preferred value, it is the
+ * default.
+ */
+function originalPriority(to: RedisNode): string {
   const priority = to.facts?.instances[0]?.info?.['slave_priority'];
-  return priority !== undefined && priority !== preferred ? priority : usualPriority;
+  return priority !== undefined && priority !== preferredPriority ? priority : defaultPriority;
 }
 
-/** As phase 3 sets it. */
-export const usualPriority = String(replicaPriority);
+/** The value that phase 3 sets. */
+export const defaultPriority = String(replicaPriority);

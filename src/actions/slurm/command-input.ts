@@ -4,11 +4,11 @@ import type {ActionInput} from '../../core/action-form.ts';
 import {t} from '../../text/phrases.ts';
 import {wrongInput} from '../action.ts';
 
-/** `Key=value` for each field that was given. */
-export function settingsOf(
+/** Returns `Key=value` for each field that was given. Throws the HpchaError `usage` for an invalid value. */
+export function parseSettings(
   action: string,
   input: ActionInput,
-  forms: readonly (readonly [
+  fields: readonly (readonly [
     field: string,
     key: string,
     form: RegExp,
@@ -16,10 +16,10 @@ export function settingsOf(
     word?: (text: string) => string,
   ])[],
 ): readonly string[] {
-  return forms.flatMap(([field, key, form, example, word = String]) => {
+  return fields.flatMap(([field, key, pattern, example, normalize = String]) => {
     const given = String(input[field] ?? '').trim();
     if (given === '') return [];
-    if (form.test(word(given))) return `${key}=${word(given)}`;
+    if (pattern.test(normalize(given))) return `${key}=${normalize(given)}`;
     throw wrongInput(
       action,
       t('--{flag} {value} is not valid. Example: {example}', {flag: field, value: given, example}),
@@ -27,5 +27,5 @@ export function settingsOf(
   });
 }
 
-export const time = /^(\d[\d:-]{0,15}|UNLIMITED|INFINITE)$/i;
-export const names = /^\w[\w.,[\]-]{0,500}$/;
+export const timePattern = /^(\d[\d:-]{0,15}|UNLIMITED|INFINITE)$/i;
+export const nameListPattern = /^\w[\w.,[\]-]{0,500}$/;

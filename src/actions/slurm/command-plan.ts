@@ -14,7 +14,7 @@ import {slurmPaths} from './paths.ts';
 
 export const slurmWorkNeeds: readonly ProbeId[] = ['reach', 'slurm'];
 
-type Work = {
+type SlurmCommand = {
   readonly action: string;
   readonly title: Text;
   readonly danger: Danger;
@@ -25,16 +25,19 @@ type Work = {
   readonly mayLose: Text;
 };
 
-/** An order that slurmctld carries out before it answers, and whose answer is shown. */
-export function reported(argv: Argv, config: ClusterConfig): Pick<Work, 'operation' | 'after'> {
+/** For a command that slurmctld completes before it replies. It runs every time, and its output is shown. */
+export function alwaysRun(argv: Argv, config: ClusterConfig): Pick<SlurmCommand, 'operation' | 'after'> {
   return {
     operation: {kind: 'exec', argv, unless: never, tells: true},
     after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
   };
 }
 
-/** Asked of the controller in control; every state is read back, because Slurm's own "done" only says that it was received. */
-export function work({snapshot, config}: ActionContext<object>, wanted: Work): PlanResult {
+/**
+ * Runs the command on the active controller. The result is checked afterwards, because a successful exit may only mean
+ * that Slurm received the request.
+ */
+export function planSlurmCommand({snapshot, config}: ActionContext<object>, command: SlurmCommand): PlanResult {
   const {inControl} = slurmControl(snapshot, config);
   if (inControl === undefined) {
     const finding: Finding = {
@@ -46,7 +49,7 @@ export function work({snapshot, config}: ActionContext<object>, wanted: Work): P
     };
     return {kind: 'refusal', findings: [finding]};
   }
-  const {action, title, danger, target, operation, undo, mayLose} = wanted;
+  const {action, title, danger, target, operation, undo, mayLose} = command;
   return {
     kind: 'plan',
     plan: {
@@ -62,7 +65,7 @@ export function work({snapshot, config}: ActionContext<object>, wanted: Work): P
           title,
           operation,
           ...(undo === undefined ? {} : {undo}),
-          after: wanted.after ?? [],
+          after: command.after ?? [],
           timeoutMs: 30_000,
         }),
       ],

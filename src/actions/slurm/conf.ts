@@ -1,4 +1,4 @@
-// The contents of slurm.conf: the same text on every machine, from the YAML and from what the machines can do.
+// Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
 import {controllersOf, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
@@ -15,28 +15,28 @@ import {accountingHosts, slurmPaths, stateSaveLocation} from './paths.ts';
 export type Tracking = 'cgroup' | 'linuxproc';
 
 /**
- * How slurmd follows a job's processes. `auto`: by control groups where every compute node that was seen can delegate them,
- * otherwise by the process tree. Nodes that are down have no say; where none was seen, the controllers speak for them.
+ * How slurmd tracks a job's processes. With `auto`, it uses cgroups if every compute node that was read can delegate
+ * them, and the process tree otherwise. Nodes that are down are ignored. If no node was read, the controllers decide.
  */
 export function processTracking(snapshot: Snapshot, config: ClusterConfig): Tracking {
   const wanted = config.slurm.process_tracking;
-  if (wanted === 'linuxproc' || cannotConfine(snapshot, config)) return 'linuxproc';
+  if (wanted === 'linuxproc' || cannotUseCgroups(snapshot, config)) return 'linuxproc';
   if (wanted === 'cgroup') return wanted;
-  const votes = jobHosts(snapshot, config).map((host) => hasUnifiedCgroups(snapshot, host));
-  return votes.length > 0 && votes.every((vote) => vote) ? 'cgroup' : 'linuxproc';
+  const supportsCgroups = jobHosts(snapshot, config).map((host) => hasUnifiedCgroups(snapshot, host));
+  return supportsCgroups.length > 0 && supportsCgroups.every((vote) => vote) ? 'cgroup' : 'linuxproc';
 }
 
-/** Some machine has control groups of version 2, and a Slurm that only knows version 1: its slurmd would not start with them. */
-export function cannotConfine(snapshot: Snapshot, config: ClusterConfig): boolean {
+/** Whether a host has cgroup v2 and a Slurm that supports only v1. Its slurmd would not start with cgroup plugins. */
+export function cannotUseCgroups(snapshot: Snapshot, config: ClusterConfig): boolean {
   const unified = jobHosts(snapshot, config).filter((host) => hasUnifiedCgroups(snapshot, host));
   return !allCan(snapshot, unified, 'unifiedCgroups');
 }
 
 function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  const seen = (hosts: readonly {readonly hostname: HostName}[]) =>
+  const surveyed = (hosts: readonly {readonly hostname: HostName}[]) =>
     hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
-  const nodes = seen(config.nodes.compute_nodes);
-  return nodes.length > 0 ? nodes : seen(controllersOf(config, 'slurm'));
+  const nodes = surveyed(config.nodes.compute_nodes);
+  return nodes.length > 0 ? nodes : surveyed(controllersOf(config, 'slurm'));
 }
 
 function hasUnifiedCgroups(snapshot: Snapshot, host: HostName): boolean {
@@ -48,13 +48,13 @@ const plugins = {
   linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},
 } as const;
 
-/** So that a job can be taken as a template long after its end. */
+/** Stores job scripts in accounting, so that the portal can use a job as a template long after it has finished. */
 export function scriptKeeping(snapshot: Snapshot, config: ClusterConfig): Options {
-  const keeps =
+  const storesScripts =
     config.web.apps !== undefined &&
     accountingHosts(config).length > 0 &&
     allCan(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
-  return {AccountingStoreFlags: keeps ? 'job_script' : undefined};
+  return {AccountingStoreFlags: storesScripts ? 'job_script' : undefined};
 }
 
 export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: Options = {}): Content {
@@ -71,7 +71,8 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
     leased: hasSlurmLease(config),
     stateSaveLocation: stateSaveLocation(config),
     tracking: plugins[tracking],
-    // Elsewhere a node that has less than the YAML says must not get jobs: slurmctld marks it invalid and says why.
+    // Only a lab overrides the hardware. Elsewhere, slurmctld must mark a node that has less than configured as
+    // invalid.
     configOverrides: config.lab,
     accounting: accountingHosts(config).map(({hostname}) => hostname),
     gresTypes: gresTypes(config),
@@ -100,12 +101,12 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
       ),
     ),
   });
-  const last = [
+  const trailingLines = [
     ...lines.filter((line) => !/^Node/i.test(line)),
     ...include.map((path) => `Include ${includedPath(config, path)}`),
   ];
   return [
-    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), byVersion, options), ...last].join('\n')}\n`,
+    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), byVersion, options), ...trailingLines].join('\n')}\n`,
   ];
 }
 
@@ -122,7 +123,10 @@ function impliedOptions(config: ClusterConfig): Options {
   };
 }
 
-/** Undefined where none is needed; and who chooses the plugin keeps the file that goes with it, until `slurm.cgroup` describes that. */
+/**
+ * Returns undefined if no cgroup.conf is needed. A site that sets ProctrackType keeps its own file, unless it also sets
+ * `slurm.cgroup`.
+ */
 export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): Content | undefined {
   const chosenBySite = Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
   if (chosenBySite ? slurm.cgroup === undefined : tracking !== 'cgroup') return undefined;
@@ -132,18 +136,18 @@ export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): C
 
 type Options = Readonly<Record<string, string | number | undefined>>;
 
-/** Each layer after those before it, and instead of their settings of the same name. An empty value only takes those away. */
-export function withOptions(ours: string, between: string, ...layers: readonly (Options | undefined)[]): string {
-  let settings = ours.split(between);
+/** Applies each layer in order. A setting replaces earlier ones of the same name, and an empty value removes them. */
+export function withOptions(defaults: string, separator: string, ...layers: readonly (Options | undefined)[]): string {
+  let settings = defaults.split(separator);
   for (const [key, value] of layers.flatMap((layer) => Object.entries(layer ?? {}))) {
     if (value === undefined) continue;
     settings = settings.filter((setting) => !sameKey(key, setting.split('=', 1)[0] ?? ''));
     if (value !== '') settings.push(slurmSetting(key, String(value)));
   }
-  return settings.join(between);
+  return settings.join(separator);
 }
 
-/** Of a large site, equal nodes of one /24 share a line: a managed file has at most 1 MiB. */
+/** At a large site, identical nodes in one /24 share a line, because a managed file is limited to 1 MiB. */
 function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeConfig[] {
   if (nodes.length <= 1000) return nodes;
   const groups = Map.groupBy(nodes, (node) =>
@@ -164,7 +168,7 @@ function nodeLine(node: ComputeNodeConfig): string {
   return `${identity} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
 }
 
-/** Without sockets or threads in the YAML slurmd reports what it finds and only the number of CPUs has to agree. */
+/** If the configuration has no sockets or threads, slurmd reports what it finds, and only the CPU count must match. */
 function topology(node: ComputeNodeConfig): string {
   if (node.sockets === undefined && node.threads_per_core === undefined) return '';
   const sockets = node.sockets ?? 1;
@@ -175,8 +179,8 @@ function topology(node: ComputeNodeConfig): string {
 
 function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]): string {
   const nodes = partition.nodes === 'ALL' ? 'ALL' : partition.nodes.join(',');
-  const standard = partition.default ? ' Default=YES' : '';
-  return `PartitionName=${partition.name} Nodes=${nodes}${standard} MaxTime=${partition.max_time} State=UP`;
+  const defaultFlag = partition.default ? ' Default=YES' : '';
+  return `PartitionName=${partition.name} Nodes=${nodes}${defaultFlag} MaxTime=${partition.max_time} State=UP`;
 }
 
 /** The names before the first colon of every `gres`: `gpu:a100:4,nic:1` → gpu, nic. */

@@ -1,4 +1,4 @@
-// Who is in control of Slurm, by the heartbeat that all controllers read; and what speaks against a standby taking over.
+// Determines which slurmctld is active, and what prevents a standby from becoming active.
 
 import {hostNamed, isLeaseStandby, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -11,19 +11,22 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
 export type SlurmNode = SlurmHost & {
-  /** Why it was not seen; null: it was. */
+  /** Why Slurm could not be read on this host, or null if it was read. */
   readonly why: Text | null;
 };
 
 export type SlurmControl = {
   readonly nodes: readonly SlurmNode[];
-  /** Whether the deployed cluster runs under the lease, whatever its configuration would get. */
+  /** Whether the deployed cluster uses the lease. The configuration may ask for something else. */
   readonly isLeased: boolean;
-  /** SlurmctldHost in the order of succession, by our names. */
+  /** The SlurmctldHost entries in failover order, as the host names of the configuration. */
   readonly order: readonly HostName[];
-  /** Whom a fresh heartbeat names and whose slurmctld was seen to run; undefined: nobody that could be seen. */
+  /** The active controller, provided that it was read. Undefined if no readable controller is active. */
   readonly inControl: HostName | undefined;
-  /** All whom a fresh heartbeat of this look names, the newest first: more than one for a moment at a takeover, or two in control. */
+  /**
+   * Every controller that a fresh heartbeat names, newest first. There are several briefly during a failover, or if two
+   * are active.
+   */
   readonly writers: readonly HostName[];
 };
 
@@ -45,19 +48,21 @@ function whyUnseen({reading}: SlurmHost): Text | null {
 }
 
 /**
- * The one in control by the heartbeat, where nobody who pings it gets an answer: it takes control just now, or it hangs and writes
- * the heartbeat beside the one that is in control. One look cannot tell these apart (docs/decisions/0023).
+ * The controller that the heartbeat names as active, if it responds to no ping. Either it is taking over right now, or
+ * it hangs and writes the heartbeat alongside the real active one. One probe cannot distinguish these
+ * (docs/decisions/0023).
  */
-export function unresponsiveWriter(control: SlurmControl): HostName | undefined {
+export function unresponsiveActive(control: SlurmControl): HostName | undefined {
   return unresponsiveControllers(control).find((host) => host === control.inControl);
 }
 
 /**
- * Their slurmctld runs as systemd sees it, and everybody who asked it was told nothing. Beside one that is in control and answers
- * it is one that hangs: while it hands control over it goes on writing the heartbeat and what it knows (docs/decisions/0023).
+ * The controllers whose slurmctld runs according to systemd but responds to no ping. If another one is active and
+ * responsive, these hang. A slurmctld that hangs while stepping down keeps writing the heartbeat and its state
+ * (docs/decisions/0023).
  */
 export function unresponsiveControllers(control: SlurmControl): readonly HostName[] {
-  // Standbys under the lease have no slurmctld, and a supervisor stops one that hangs.
+  // With the lease, standbys run no slurmctld, and the supervisor stops one that hangs.
   if (control.isLeased) return [];
   return control.nodes
     .filter(
@@ -67,7 +72,10 @@ export function unresponsiveControllers(control: SlurmControl): readonly HostNam
     .map(({host}) => host);
 }
 
-/** Every unmet condition: answers pings, the same state read there, the same configuration and key, a clock that agrees. */
+/**
+ * Every reason why this standby cannot become active. It must respond, read the same state, have the same configuration
+ * and munge key, and have a synchronized clock.
+ */
 export function standbyBlockers(host: HostName, control: SlurmControl, snapshot: Snapshot): readonly Finding[] {
   const node = control.nodes.find((each) => each.host === host);
   if (node === undefined || !control.order.includes(host))
@@ -75,14 +83,14 @@ export function standbyBlockers(host: HostName, control: SlurmControl, snapshot:
   if (node.facts === null) return [blocker(host, 'SlurmTargetUnseen', {why: node.why ?? '?'})];
   const {facts} = node;
   const active = control.nodes.find((each) => each.host === control.inControl)?.facts ?? null;
-  const skew = Math.abs(seenValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
+  const clockSkewMs = Math.abs(seenValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
   const differs = (a: string | null | undefined, b: string | null | undefined): boolean =>
     a != null && b != null && a !== b;
   return [
-    ...(control.isLeased ? leaseBlockers(node, facts) : backupBlockers(node, facts, control, snapshot)),
+    ...(control.isLeased ? leaseBlockers(node, facts) : nativeBackupBlockers(node, facts, control, snapshot)),
     ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [blocker(host, 'SlurmTargetKey')] : []),
     ...(differs(facts.configDigest, active?.configDigest) ? [blocker(host, 'SlurmTargetConfig')] : []),
-    ...(skew >= 1000 ? [blocker(host, 'SlurmTargetClock', {ms: Math.round(skew)})] : []),
+    ...(clockSkewMs >= 1000 ? [blocker(host, 'SlurmTargetClock', {ms: Math.round(clockSkewMs)})] : []),
   ];
 }
 
@@ -99,7 +107,7 @@ function leaseBlockers(node: SlurmNode, {slurmctld, lease}: SlurmFacts): readonl
   return [blocker(host, 'SlurmTargetNotReady', {why})];
 }
 
-function backupBlockers(
+function nativeBackupBlockers(
   node: SlurmNode,
   facts: SlurmFacts,
   control: SlurmControl,
@@ -107,13 +115,14 @@ function backupBlockers(
 ): readonly Finding[] {
   const {host} = node;
   const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
-  const pinged = pingedUp({hosts: control.nodes}, node) === true;
+  const respondsToPing = pingedUp({hosts: control.nodes}, node) === true;
+  const isStarted = isRunning(facts.slurmctld);
+  // The primary need not be running, because starting it makes it active.
+  const isPrimary = host === control.order[0];
+  const needsSharedState = control.nodes.length > 1;
   return [
-    // The first one takes control by being started.
-    ...(isRunning(facts.slurmctld) || host === control.order[0]
-      ? []
-      : [blocker(host, 'SlurmTargetStopped', {state: facts.slurmctld.active})]),
-    ...(isRunning(facts.slurmctld) && !pinged ? [blocker(host, 'SlurmTargetSilent')] : []),
+    ...(isStarted || isPrimary ? [] : [blocker(host, 'SlurmTargetStopped', {state: facts.slurmctld.active})]),
+    ...(isStarted && !respondsToPing ? [blocker(host, 'SlurmTargetSilent')] : []),
     ...(facts.heartbeat === null
       ? [
           blocker(host, 'SlurmTargetState', {
@@ -121,7 +130,7 @@ function backupBlockers(
           }),
         ]
       : []),
-    ...(facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs' && control.nodes.length > 1
+    ...(needsSharedState && facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs'
       ? [
           blocker(host, 'SlurmTargetState', {
             why: t('the state directory is on {fstype}, not on GlusterFS', {fstype: facts.stateLocation.fstype}),

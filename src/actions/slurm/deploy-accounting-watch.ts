@@ -14,7 +14,7 @@ import {accountingHosts} from './paths.ts';
 const script = '/usr/local/lib/hpcha/slurmdbd-watch';
 const unit = 'hpcha-slurmdbd-watch.service';
 
-/** Only beside the standby. The unit is wanted by slurmdbd's own, so it runs whenever that one does. */
+/** Only for the standby slurmdbd. slurmdbd.service wants the watchdog's unit, so they run together. */
 export function accountingWatchSteps(
   stage: string,
   snapshot: Snapshot,

@@ -15,24 +15,28 @@ import {slurmId} from './paths.ts';
 export {mungeHosts} from './deploy-munge.ts'; // FORWARD
 
 type Account = 'slurm' | 'munge';
-type Numbers = {readonly uid: number; readonly gid: number};
-type Found = {readonly host: HostName; readonly numbers: Numbers};
-
-/** Below it Debian gives system accounts whatever number is free (adduser.conf, LAST_SYSTEM_UID): that means nothing to other machines. */
-const firstChosenId = 1000;
-
-export const usualSlurmAccount = account('slurm', {uid: slurmId, gid: slurmId});
+type Ids = {readonly uid: number; readonly gid: number};
+type HostIds = {readonly host: HostName; readonly numbers: Ids};
 
 /**
- * Accounts that exist before the packages which would make them with other numbers: by the configuration, or by what all machines agree on
- * that have them. Empty where the packages' own numbers are right.
+ * Below this ID, Debian gives a system account any free number (adduser.conf, LAST_SYSTEM_UID), so it differs between
+ * hosts.
+ */
+const firstChosenId = 1000;
+
+export const defaultSlurmAccount = account('slurm', {uid: slurmId, gid: slurmId});
+
+/**
+ * The accounts to create before the packages would create them with other IDs. The IDs come from the configuration, or
+ * from the hosts that already have the account if they all agree. Empty if the packages' own IDs are right.
  */
 export function chosenAccounts(snapshot: Snapshot, config: ClusterConfig): readonly UserOperation[] {
   return (['slurm', 'munge'] as const).flatMap((name) => {
-    const numbers = wantedNumbers(config, name) ?? agreedNumbers(foundNumbers(snapshot, config, name));
+    const numbers = configuredIds(config, name) ?? commonIds(existingIds(snapshot, config, name));
     if (numbers === undefined) return [];
-    const usual = name === 'slurm' ? numbers.uid === slurmId && numbers.gid === slurmId : numbers.uid < firstChosenId;
-    return usual && wantedNumbers(config, name) === undefined ? [] : [account(name, numbers)];
+    const isPackageDefault =
+      name === 'slurm' ? numbers.uid === slurmId && numbers.gid === slurmId : numbers.uid < firstChosenId;
+    return isPackageDefault && configuredIds(config, name) === undefined ? [] : [account(name, numbers)];
   });
 }
 
@@ -41,55 +45,57 @@ export function accountStep(stage: string, on: HostName, operation: UserOperatio
 }
 
 /**
- * Nobody's number is ever changed here: files that belong to the old one would be somebody else's. munge shares no file, so its numbers
- * matter only where the configuration names them.
+ * An existing UID or GID is never changed, because its files would then belong to another account. munge shares no
+ * files, so its IDs matter only if the configuration sets them.
  */
 export function accountRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const base = {level: 'critical', service: 'slurm'} as const;
   return (['slurm', 'munge'] as const).flatMap((name): readonly Finding[] => {
-    const found = foundNumbers(snapshot, config, name);
-    const wanted = wantedNumbers(config, name);
+    const found = existingIds(snapshot, config, name);
+    const wanted = configuredIds(config, name);
     if (wanted !== undefined) {
       return found
-        .filter(({numbers}) => text(numbers) !== text(wanted))
+        .filter(({numbers}) => idsText(numbers) !== idsText(wanted))
         .map(({host, numbers}) => {
-          const params = {account: name, found: text(numbers), wanted: text(wanted)};
+          const params = {account: name, found: idsText(numbers), wanted: idsText(wanted)};
           return {...base, code: 'AccountNumbersTaken', where: host, params};
         });
     }
-    if (name === 'munge' || found.length === 0 || agreedNumbers(found) !== undefined) return [];
-    const numbers = Object.entries(Object.groupBy(found, (each) => text(each.numbers)))
+    if (name === 'munge' || found.length === 0 || commonIds(found) !== undefined) return [];
+    const numbers = Object.entries(Object.groupBy(found, (each) => idsText(each.numbers)))
       .map(([each, hosts = []]) => `${each} on ${hosts.map(({host}) => host).join(' ')}`)
       .join('; ');
     return [{...base, code: 'AccountNumbersDiffer', where: 'cluster', params: {account: name, numbers}}];
   });
 }
 
-function account(name: Account, {uid, gid}: Numbers): UserOperation {
+function account(name: Account, {uid, gid}: Ids): UserOperation {
   return {
     ...{kind: 'user', name, uid, group: name, gid},
     ...{home: '/nonexistent', shell: '/usr/sbin/nologin', system: true},
   };
 }
 
-function wantedNumbers({accounts}: ClusterConfig, name: Account): Numbers | undefined {
+function configuredIds({accounts}: ClusterConfig, name: Account): Ids | undefined {
   const {uid, gid} = accounts?.[name] ?? {};
   const first = uid ?? gid;
   return first === undefined ? undefined : {uid: uid ?? first, gid: gid ?? first};
 }
 
-function foundNumbers(snapshot: Snapshot, config: ClusterConfig, name: Account): readonly Found[] {
+function existingIds(snapshot: Snapshot, config: ClusterConfig, name: Account): readonly HostIds[] {
   return mungeHosts(snapshot, config).flatMap((host) => {
     const numbers = surveyOf(snapshot, host)?.accounts?.[name];
     return numbers === undefined ? [] : [{host, numbers: {uid: numbers.uid, gid: numbers.gid ?? numbers.uid}}];
   });
 }
 
-function agreedNumbers(found: readonly Found[]): Numbers | undefined {
+function commonIds(found: readonly HostIds[]): Ids | undefined {
   const [first] = found;
-  return found.every(({numbers}) => text(numbers) === text(first?.numbers ?? numbers)) ? first?.numbers : undefined;
+  return found.every(({numbers}) => idsText(numbers) === idsText(first?.numbers ?? numbers))
+    ? first?.numbers
+    : undefined;
 }
 
-function text({uid, gid}: Numbers): string {
+function idsText({uid, gid}: Ids): string {
   return `${uid}:${gid}`;
 }

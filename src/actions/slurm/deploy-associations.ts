@@ -7,22 +7,30 @@ import {t} from '../../text/phrases.ts';
 import {converge, step} from '../step.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
-/** Before slurmctld starts: it ends on a partition whose QOS does not exist. */
+/** These run before slurmctld starts, because it exits if a partition's QOS does not exist. */
 export function associationSteps(stage: string, config: ClusterConfig): readonly Step[] {
   const on = accountingHosts(config)[0]?.hostname;
   if (on === undefined) return [];
   const {slurm, users = []} = config;
   const entity = (
     title: Text,
-    which: readonly [kind: string, name: string, account: string],
+    identity: readonly [kind: string, name: string, account: string],
     settings: object = {},
   ): Step => {
-    const words = Object.entries(settings).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
+    const assignments = Object.entries(settings).flatMap(([key, value]) =>
+      value === undefined ? [] : `${key}=${value}`,
+    );
     return step({
       stage,
       on,
       title,
-      operation: converge('slurm/converge-entity', 'set', `${slurmPaths(config).bin}sacctmgr`, ...which, ...words),
+      operation: converge(
+        'slurm/converge-entity',
+        'set',
+        `${slurmPaths(config).bin}sacctmgr`,
+        ...identity,
+        ...assignments,
+      ),
     });
   };
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
@@ -31,7 +39,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
     ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
     ...accounts.flatMap((name) => {
       const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
-      const own = users.filter(({account}) => account === name).map((user) => user.name);
+      const defaultUsers = users.filter(({account}) => account === name).map((user) => user.name);
       return [
         entity(t('configure the Slurm account {name}', {name}), ['account', name, ''], {
           parent,
@@ -39,11 +47,11 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
           'qos+': allowed?.join(),
           ...limits,
         }),
-        ...[...new Set([...own, ...members])].map((user) =>
+        ...[...new Set([...defaultUsers, ...members])].map((user) =>
           entity(
             t('add {user} to the Slurm account {name}', {user, name}),
             ['user', user, name],
-            own.includes(user) ? {DefaultAccount: name} : {},
+            defaultUsers.includes(user) ? {DefaultAccount: name} : {},
           ),
         ),
       ];

@@ -17,10 +17,13 @@ import {accountingHosts, slurmPaths} from './paths.ts';
 
 export {firstController} from './first-controller.ts'; // FORWARD
 
-/** Creating the accounting tables on a slow disk takes a while the first time. */
+/** The first start creates the accounting tables, which takes a while on a slow disk. */
 const accountingTimeoutMs = 180_000;
 
-/** The shared state directory, made once through one mount; refused where the mount is not Gluster's. */
+/**
+ * Creates the shared state directory through one controller's mount. It fails unless every controller has the volume
+ * mounted.
+ */
 export function stateSteps(config: ClusterConfig): readonly Step[] {
   const controllers = controllersOf(config, 'slurm');
   const {state} = slurmPaths(config);
@@ -43,13 +46,14 @@ function mountedOn(config: ClusterConfig, on: HostName): Check {
   return {name: 'mounted', on, args: {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'}};
 }
 
-/** slurmdbd on both hosts, one after the other (the first makes the tables), then the cluster's entry. */
+/** Starts slurmdbd on one host after the other, because the first creates the tables. Then registers the cluster. */
 export function accountingSteps(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const hosts = accountingHosts(config);
   const {bin} = slurmPaths(config);
   const [first] = hosts;
   if (first === undefined) return [];
-  // A slurmdbd that was the backup would go on waiting for its old primary, and never respond.
+  // If the roles have changed, both are stopped first. A former backup slurmdbd would wait for its old primary and
+  // never respond.
   const deployed = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.conf?.accountingHost ?? first.hostname;
   const outdated = deployed === first.hostname ? [] : hosts.map(({hostname}) => hostname);
   return [
@@ -62,7 +66,7 @@ export function accountingSteps(snapshot: Snapshot, config: ClusterConfig): read
       }),
     ),
     ...hosts.map(({hostname}) =>
-      startStep('slurm-accounting', hostname, 'slurmdbd', [dbdGate(bin)], accountingTimeoutMs),
+      startStep('slurm-accounting', hostname, 'slurmdbd', [slurmdbdRuns(bin)], accountingTimeoutMs),
     ),
     registerStep(config, first),
   ];
@@ -86,16 +90,16 @@ function registerStep(config: ClusterConfig, {hostname}: ControllerConfig): Step
   });
 }
 
-function dbdGate(bin: string): Check {
+function slurmdbdRuns(bin: string): Check {
   return check('slurmdbd-runs', {bin});
 }
 
-/** The first controller before the others: it begins a new state directory, the others find it begun. */
+/** The primary starts before the standbys, because it initializes a new state directory. */
 export function controllerSteps(config: ClusterConfig, first: FirstController): readonly Step[] {
   return controllersOf(config, 'slurm').flatMap(({hostname}, index) => {
     if (index === 0 && first === 'away') return [];
     const stage = index === 0 ? 'slurm-primary' : 'slurm-standbys';
-    const start = startStep(stage, hostname, 'slurmctld', controllerGate(config, hostname), 60_000);
+    const start = startStep(stage, hostname, 'slurmctld', controllerChecks(config, hostname), 60_000);
     const unmasked = index === 0 && first === 'needed' ? {masked: false as const} : {};
     const before = hasSlurmLease(config) ? [] : [mountedOn(config, hostname)];
     return [{...start, operation: {...start.operation, ...unmasked}, before}];
@@ -116,8 +120,8 @@ export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig
     );
 }
 
-/** It answers as a controller, and somebody is in control. */
-function controllerGate(config: ClusterConfig, host: HostName): readonly Check[] {
+/** Checks that this controller is ready, and that some controller is active. */
+function controllerChecks(config: ClusterConfig, host: HostName): readonly Check[] {
   const {bin} = slurmPaths(config);
   const isReady = hasSlurmLease(config) ? supervisorIsReady : check('slurmctld-answers', {bin, host});
   return [isReady, check('slurm-in-control', {bin})];
@@ -134,7 +138,7 @@ export function nodeSteps(
     ...nodes.map(({hostname}) =>
       startStep('slurm-nodes', hostname, 'slurmd', [check('unit-active', {unit: 'slurmd.service'})]),
     ),
-    // One question for all of them: with ten thousand nodes, one each would be slurmctld's whole work.
+    // One query covers all nodes. With ten thousand nodes, one query per node would overload slurmctld.
     step({
       stage: 'slurm-nodes-ready',
       on: first.hostname,
@@ -163,21 +167,26 @@ function startStep(
   });
 }
 
-/** Standbys before the one in front, backup before active: each is back before the next goes (docs/services.md#galera-restart). */
+/**
+ * Restarts the standbys before the primary, and the backup slurmdbd before the active one. Each must be up again before
+ * the next one restarts (docs/services.md#galera-restart).
+ */
 export function restartSteps(
   config: ClusterConfig,
   nodes: readonly ComputeNodeConfig[],
   first: FirstController,
 ): readonly Step[] {
   const {bin} = slurmPaths(config);
-  const backwards = controllersOf(config, 'slurm')
+  const reversedControllers = controllersOf(config, 'slurm')
     .slice(first === 'away' ? 1 : 0)
     .reverse();
-  const dbds = [...accountingHosts(config)].reverse();
+  const slurmdbdHosts = [...accountingHosts(config)].reverse();
   return [
-    ...dbds.map(({hostname}) => restartStep('slurm-restart-accounting', hostname, 'slurmdbd', [dbdGate(bin)])),
-    ...backwards.map(({hostname}) =>
-      restartStep('slurm-restart', hostname, 'slurmctld', controllerGate(config, hostname)),
+    ...slurmdbdHosts.map(({hostname}) =>
+      restartStep('slurm-restart-accounting', hostname, 'slurmdbd', [slurmdbdRuns(bin)]),
+    ),
+    ...reversedControllers.map(({hostname}) =>
+      restartStep('slurm-restart', hostname, 'slurmctld', controllerChecks(config, hostname)),
     ),
     ...nodes.map(({hostname}) =>
       restartStep('slurm-restart-nodes', hostname, 'slurmd', [check('unit-active', {unit: 'slurmd.service'})]),

@@ -18,8 +18,13 @@ import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 
-/** Logs and, for an installation of the site's own, the directories that packages bring otherwise. */
-export function groundSteps(stage: string, on: HostName, config: ClusterConfig, compute: boolean): readonly Step[] {
+/** Creates the log directory. With slurm.prefix, it also creates the directories that the packages would provide. */
+export function directorySteps(
+  stage: string,
+  on: HostName,
+  config: ClusterConfig,
+  isComputeNode: boolean,
+): readonly Step[] {
   const paths = slurmPaths(config);
   const directory = (path: string, owner: string): Step =>
     step({
@@ -31,11 +36,13 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig, 
   return [
     directory(paths.logs, 'slurm'),
     ...(paths.prefix === null ? [] : [directory(paths.etc, 'root')]),
-    ...(paths.prefix !== null && compute ? [directory('/var/lib/slurm', 'slurm'), directory(paths.spool, 'root')] : []),
+    ...(paths.prefix !== null && isComputeNode
+      ? [directory('/var/lib/slurm', 'slurm'), directory(paths.spool, 'root')]
+      : []),
   ];
 }
 
-/** slurm.conf and, where jobs are confined by control groups, cgroup.conf; both restart the daemons that read them. */
+/** Writes slurm.conf, and cgroup.conf if jobs run in cgroups. A change to either restarts the daemons that read it. */
 export function configurationSteps(
   stage: string,
   on: HostName,
@@ -47,8 +54,8 @@ export function configurationSteps(
   return [write('slurm.conf', texts.slurm), ...(texts.cgroup ? [write('cgroup.conf', texts.cgroup)] : [])];
 }
 
-/** slurmdbd.conf: readable by its own account alone, or slurmdbd refuses to start. */
-export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): Step {
+/** slurmdbd refuses to start unless slurmdbd.conf is readable only by its own account. */
+export function slurmdbdConfStep(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): Step {
   const paths = slurmPaths(config);
   const content = render('slurm/slurmdbd.conf', {
     hosts: accountingHosts(config).map(({hostname}) => hostname),
@@ -67,8 +74,8 @@ export function accountingFile(stage: string, on: HostName, snapshot: Snapshot, 
 }
 
 /**
- * Other tools mask slurmd on controllers and slurmctld on compute nodes for good: on a machine that is both, both have to start. A mask
- * until the next boot is a takeover's or a maintenance's, and stays.
+ * Other tools permanently mask slurmd on controllers and slurmctld on compute nodes, but a host with both roles needs
+ * both. A runtime mask belongs to a switchover or to maintenance, and is kept.
  */
 export function unmaskSteps(stage: string, on: HostName): readonly Step[] {
   return (['slurmctld', 'slurmd'] as const).map((daemon) =>
@@ -94,7 +101,7 @@ export function unmaskSteps(stage: string, on: HostName): readonly Step[] {
   );
 }
 
-/** The daemon's drop-in and, for an installation of the site's own, its unit. */
+/** Writes the daemon's drop-in and, with slurm.prefix, its unit. */
 export function unitSteps(
   stage: string,
   on: HostName,
@@ -104,35 +111,36 @@ export function unitSteps(
 ): readonly Step[] {
   const paths = slurmPaths(config);
   const system = '/etc/systemd/system';
-  const own = paths.prefix === null ? [] : ownUnitSteps(stage, on, paths, daemon);
+  const prefixSteps = paths.prefix === null ? [] : prefixUnitSteps(stage, on, paths, daemon);
   const path = `${system}/${daemon}.service.d/hpcha.conf`;
   const dropIn = writeStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
   if (daemon === 'slurmd' && hasSlurmLease(config))
-    return [...own, writeStep(stage, on, leasePaths.fenceRules, fenceRules(config), [daemon]), dropIn];
-  if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...own, dropIn];
+    return [...prefixSteps, writeStep(stage, on, leasePaths.fenceRules, fenceRules(config), [daemon]), dropIn];
+  if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...prefixSteps, dropIn];
   const retry = writeStep(stage, on, `${system}/${retryUnit}`, render('slurm/slurmctld-retry.service', {}), []);
-  return [...own, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
+  return [...prefixSteps, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
 }
 
 /**
- * Where packages of the site's own belong, because a mask until the next boot lies in /run: that hides whatever is under a lib
- * directory, and nothing under /etc (systemd.unit(5), the unit load path). Without the mask no takeover would last.
+ * The unit goes under /usr/local/lib, and a unit in /etc is renamed. A runtime mask is in /run, which overrides units
+ * under a lib directory but not those in /etc (systemd.unit(5), unit load path). A switchover lasts only if the mask
+ * works.
  */
-function ownUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon: Daemon): readonly Step[] {
+function prefixUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon: Daemon): readonly Step[] {
   const name = `${daemon}.service`;
-  const hiding = `/etc/systemd/system/${name}`;
-  const aside = 'mv -f "$1" "$1.replaced" && systemctl daemon-reload';
+  const etcUnit = `/etc/systemd/system/${name}`;
+  const renameScript = 'mv -f "$1" "$1.replaced" && systemctl daemon-reload';
   return [
     writeStep(stage, on, `/usr/local/lib/systemd/system/${name}`, prefixUnit(paths, daemon), [daemon]),
     step({
       stage,
       on,
-      title: t('rename {path} to *.replaced', {path: hiding}),
+      title: t('rename {path} to *.replaced', {path: etcUnit}),
       operation: {
         kind: 'exec',
-        argv: ['sh', '-c', aside, 'hpcha-unit-aside', hiding],
-        // A mask of the administrator is no regular file, and stays.
-        unless: {argv: ['test', '-f', hiding], expect: {kind: 'exit', codes: [1]}},
+        argv: ['sh', '-c', renameScript, 'hpcha-unit-aside', etcUnit],
+        // An administrator's mask is a symbolic link, not a regular file, so it is kept.
+        unless: {argv: ['test', '-f', etcUnit], expect: {kind: 'exit', codes: [1]}},
       },
     }),
   ];

@@ -12,11 +12,11 @@ import {converge, step, writeStep} from '../step.ts';
 import type {Tracking} from './conf.ts';
 import {slurmPaths} from './paths.ts';
 
-function ownFile(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
+function hasSiteGresConf(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
   return surveyOf(snapshot, hostname)?.edited?.some(({path}) => path.endsWith('/gres.conf')) === true;
 }
 
-/** Undefined where the node has too few device files: slurmd would end on one that is missing. */
+/** Returns undefined if the node has too few device files. slurmd would exit if a listed file were missing. */
 function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string[] | undefined {
   const named = node.gpu_devices;
   if (named !== undefined && !named.startsWith('/')) return [`AutoDetect=${named}`];
@@ -30,24 +30,24 @@ function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string
   );
 }
 
-/** It stays INVAL, and nobody waits for it. */
+/** Such a node stays in the INVAL state, so the plan does not wait for it. */
 export function lacksGpus(snapshot: Snapshot, node: ComputeNodeConfig): boolean {
-  return hasGpus(node) && !ownFile(snapshot, node) && gresLines(snapshot, node) === undefined;
+  return hasGpus(node) && !hasSiteGresConf(snapshot, node) && gresLines(snapshot, node) === undefined;
 }
 
-/** A gres.conf that somebody wrote or changed stays as it is. */
+/** A gres.conf that an administrator wrote or changed is left unchanged. */
 export function gpuSteps(
   snapshot: Snapshot,
   config: ClusterConfig,
   nodes: readonly ComputeNodeConfig[],
 ): readonly Step[] {
   const {etc, bin} = slurmPaths(config);
-  const able = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
+  const gpuNodes = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
   const on = controllersOf(config, 'slurm')[0]?.hostname;
-  if (able.length === 0 || on === undefined) return [];
+  if (gpuNodes.length === 0 || on === undefined) return [];
   return [
-    ...able
-      .filter((node) => !ownFile(snapshot, node))
+    ...gpuNodes
+      .filter((node) => !hasSiteGresConf(snapshot, node))
       .map((node) =>
         writeStep(
           'slurm-ground',
@@ -61,7 +61,7 @@ export function gpuSteps(
       stage: 'slurm-nodes-ready',
       on,
       title: t('resume nodes drained for missing GPUs'),
-      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(able.map(({hostname}) => hostname))),
+      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(gpuNodes.map(({hostname}) => hostname))),
     }),
   ];
 }
@@ -71,19 +71,19 @@ export function gpuNotes(
   nodes: readonly ComputeNodeConfig[],
   tracking: Tracking,
 ): readonly Finding[] {
-  const about = (
+  const noteFor = (
     code: CodeWith<'nodes'>,
     level: Finding['level'],
-    is: (node: ComputeNodeConfig) => boolean,
+    applies: (node: ComputeNodeConfig) => boolean,
   ): readonly Finding[] => {
-    const names = nodes.filter((node) => hasGpus(node) && is(node)).map(({hostname}) => hostname);
+    const names = nodes.filter((node) => hasGpus(node) && applies(node)).map(({hostname}) => hostname);
     return names.length === 0
       ? []
       : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}})];
   };
   return [
-    ...about('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),
-    ...about('GpuFileKept', 'info', (node) => ownFile(snapshot, node)),
-    ...about('GpusNotConfined', 'warning', () => tracking !== 'cgroup'),
+    ...noteFor('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),
+    ...noteFor('GpuFileKept', 'info', (node) => hasSiteGresConf(snapshot, node)),
+    ...noteFor('GpusNotConfined', 'warning', () => tracking !== 'cgroup'),
   ];
 }

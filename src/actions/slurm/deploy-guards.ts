@@ -17,15 +17,16 @@ const scripts = '/usr/local/lib/hpcha';
 const watchUnit = 'hpcha-slurmctld-watch.service';
 export const retryUnit = 'hpcha-slurmctld-retry.service';
 
-/** Without standbys nobody takes over, and neither is needed. */
+/** A single controller has no failover and needs no guards. Neither does a cluster with the lease. */
 export function isGuarded(config: ClusterConfig): boolean {
   return controllersOf(config, 'slurm').length > 1 && !hasSlurmLease(config);
 }
 
 /**
- * The command that lets slurmctld start there; empty where none is needed. Only the first of SlurmctldHost takes control by being
- * started (docs/services.md#slurm-takeover). A standby that is taking over is deaf for some seconds: a first one that starts then asks it in
- * vain to hand over and takes control beside it (seen in the lab, 22.05.8: docs/decisions/0023).
+ * The command that must succeed before slurmctld starts on this host, or empty if none is needed. Only the first
+ * SlurmctldHost becomes active just by starting (docs/services.md#slurm-takeover). A standby that is taking over is
+ * unresponsive for a few seconds. If the primary starts then, its request to step down is lost and both become active
+ * (observed in the lab with 22.05.8; docs/decisions/0023).
  */
 export function gateCommand(on: HostName, config: ClusterConfig): readonly (string | number)[] {
   const [first, ...others] = controllersOf(config, 'slurm');
@@ -35,12 +36,12 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
   return ['/bin/sh', `${scripts}/slurmctld-gate`, state, config.slurm.controller_timeout, ...named];
 }
 
-/** Before the drop-in that calls for them. */
+/** These must run before the drop-in that refers to the guards is written. */
 export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   if (!isGuarded(config)) return [];
   const controllers = controllersOf(config, 'slurm');
   const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
-  const askedAlone = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
+  const pingedIndividually = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
   const index = controllers.findIndex(({hostname}) => hostname === on);
   const {state} = slurmPaths(config);
   const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
@@ -53,9 +54,9 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
         ...{owner: 'root', group: 'root', marks},
       },
     });
-  // The gate is read anew at each start; the watch is restarted together with slurmctld.
+  // The gate is read at each start. The watchdog restarts together with slurmctld.
   return [
-    ...askedAlone.map(({hostname: name, ip_address: address}) =>
+    ...pingedIndividually.map(({hostname: name, ip_address: address}) =>
       write(pingConfPath(address), 'slurm/ping.conf', '0644', [], {
         name,
         address,
@@ -75,7 +76,7 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
   ];
 }
 
-/** After the move to the lease. They stopped together with the slurmctld that they guarded. */
+/** Runs after the migration to the lease. The guards have already stopped with the slurmctld that they guarded. */
 export function removeGuardsStep(stage: string, on: HostName): Step {
   const files = [
     ...[watchUnit, retryUnit].map((unit) => `/etc/systemd/system/${unit}`),

@@ -17,15 +17,15 @@ export const mungeUnit = 'munge.service';
 const keyFile = '/etc/munge/munge.key';
 
 /**
- * Installing the package makes a random key on each machine, so a key alone says nothing; one that two machines share, or
- * one beside Slurm's state, is in use.
+ * Installing the package generates a random key on each host, so the presence of a key proves nothing. A key is in use
+ * if two hosts share it, or if its controller has Slurm state.
  */
 export type MungeSituation =
-  /** No key is in use yet: the cluster's own is written everywhere. */
+  /** No key is in use yet. The cluster's generated key is written on every host. */
   | {readonly kind: 'fresh'}
-  /** The same key everywhere: nothing to write, whoever made it. */
+  /** Every host has the same key, so nothing is written, wherever that key came from. */
   | {readonly kind: 'complete'}
-  /** `holder` has the key in use; these hosts lack it (a machine that is new or was reinstalled). */
+  /** `holder` has the key in use. `hosts` lack it, because they are new or were reinstalled. */
   | {readonly kind: 'missing'; readonly holder: HostName; readonly hosts: readonly HostName[]}
   | {readonly kind: 'contradiction'; readonly findings: readonly Finding[]};
 
@@ -33,17 +33,20 @@ export function mungeSituation(snapshot: Snapshot, config: ClusterConfig): Munge
   const hosts = mungeHosts(snapshot, config);
   const digest = new Map(hosts.map((host) => [host, surveyOf(snapshot, host)?.mungeKeyDigest ?? null]));
   const controllers = controllersOf(config, 'slurm').map(({hostname}) => hostname);
-  const users = controllers.filter((host) => usesSlurm(snapshot, host) && digest.get(host) !== null);
-  const used = new Set(users.map((host) => digest.get(host)));
-  if (used.size > 1)
-    return {kind: 'contradiction', findings: users.map((host) => differs(host, digest.get(host) ?? ''))};
-  const holder = users[0] ?? sharedBy(hosts, digest);
+  const activeControllers = controllers.filter((host) => usesSlurm(snapshot, host) && digest.get(host) !== null);
+  const keysInUse = new Set(activeControllers.map((host) => digest.get(host)));
+  if (keysInUse.size > 1)
+    return {
+      kind: 'contradiction',
+      findings: activeControllers.map((host) => keysDifferFinding(host, digest.get(host) ?? '')),
+    };
+  const holder = activeControllers[0] ?? hostWithSharedKey(hosts, digest);
   if (holder === undefined) return {kind: 'fresh'};
   const missing = hosts.filter((host) => digest.get(host) !== digest.get(holder));
   return missing.length === 0 ? {kind: 'complete'} : {kind: 'missing', holder, hosts: missing};
 }
 
-/** Controllers with Slurm, then the compute nodes that can be worked on now. */
+/** The Slurm controllers, followed by the compute nodes that this plan can reach. */
 export function mungeHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const hosts = [...controllersOf(config, 'slurm'), ...plannedComputeNodes(snapshot, config)];
   return [...new Set(hosts.map(({hostname}) => hostname))];
@@ -54,13 +57,16 @@ function usesSlurm(snapshot: Snapshot, host: HostName): boolean {
   return surveyOf(snapshot, host)?.slurmClusterName != null || isRunning(facts?.slurmctld);
 }
 
-function sharedBy(hosts: readonly HostName[], digest: ReadonlyMap<HostName, string | null>): HostName | undefined {
+function hostWithSharedKey(
+  hosts: readonly HostName[],
+  digest: ReadonlyMap<HostName, string | null>,
+): HostName | undefined {
   return [...Map.groupBy(hosts, (host) => digest.get(host) ?? null)].find(
     ([own, same]) => own !== null && same.length > 1,
   )?.[1][0];
 }
 
-function differs(host: HostName, digest: string): Finding {
+function keysDifferFinding(host: HostName, digest: string): Finding {
   return {
     code: 'MungeKeysDiffer',
     level: 'critical',
@@ -70,7 +76,7 @@ function differs(host: HostName, digest: string): Finding {
   };
 }
 
-/** Writes the key where it is missing and lets munged run with it. */
+/** Writes the key where it is missing, and starts or restarts munged with it. */
 export function mungeSteps(stage: string, situation: MungeSituation, hosts: readonly HostName[]): readonly Step[] {
   return hosts.flatMap((on) => [...keySteps(stage, situation, on), ...unitSteps(stage, on)]);
 }
@@ -78,7 +84,7 @@ export function mungeSteps(stage: string, situation: MungeSituation, hosts: read
 function keySteps(stage: string, situation: MungeSituation, on: HostName): readonly Step[] {
   if (situation.kind === 'complete' || situation.kind === 'contradiction') return [];
   if (situation.kind === 'missing' && !situation.hosts.includes(on)) return [];
-  // The key in use may be one that this program did not make: then it has to be brought over by hand.
+  // If hpcha-tui did not generate the key in use, this check fails, and the operator must copy the key by hand.
   const guard: readonly Check[] =
     situation.kind === 'missing' ? [{name: 'munge-key-is-ours', on: situation.holder, args: {file: keyFile}}] : [];
   return [

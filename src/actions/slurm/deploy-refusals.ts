@@ -14,21 +14,21 @@ import {mungeSituation} from './deploy-munge.ts';
 import {siteRefusals} from './deploy-site.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
-/** Every reason on every controller; empty when there is none. */
+/** Every reason to refuse, on every controller. */
 export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const munge = mungeSituation(snapshot, config);
   return [
-    ...controllersOf(config, 'slurm').flatMap(({hostname}) => onController(snapshot, config, hostname)),
+    ...controllersOf(config, 'slurm').flatMap(({hostname}) => controllerRefusals(snapshot, config, hostname)),
     ...(munge.kind === 'contradiction' ? munge.findings : []),
     ...withoutNodes(config),
     ...withoutGluster(config),
-    ...unquotablePassword(config),
+    ...passwordRefusals(config),
     ...accountRefusals(snapshot, config),
     ...siteRefusals(snapshot, config),
   ];
 }
 
-function onController(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
+function controllerRefusals(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
   const base = {level: 'critical', where: host, service: 'slurm'} as const;
   const findings: Finding[] = [];
   const conf = seenValue(readingOf(snapshot, 'slurm', host))?.conf;
@@ -42,7 +42,7 @@ function onController(snapshot: Snapshot, config: ClusterConfig, host: string): 
   }
   const {state, prefix} = slurmPaths(config);
   if (savedAt !== null && savedAt !== state && !isLeased) {
-    // Jobs live there: a controller that starts on an empty directory forgets them all (L06).
+    // The queue is stored there. A controller that started with an empty directory would lose all jobs (L06).
     findings.push({...base, code: 'SlurmStateElsewhere', params: {found: savedAt, wanted: state}});
   }
   if (prefix !== null && (surveyOf(snapshot, host)?.slurmPrefixVersion ?? null) === null) {
@@ -51,13 +51,15 @@ function onController(snapshot: Snapshot, config: ClusterConfig, host: string): 
   return findings;
 }
 
-/** slurmctld ends at once where its configuration names no node (seen in the lab, 22.05). */
+/** slurmctld exits immediately if its configuration has no node (observed in the lab with 22.05). */
 function withoutNodes(config: ClusterConfig): readonly Finding[] {
   if (config.nodes.compute_nodes.length > 0 || controllersOf(config, 'slurm').length === 0) return [];
   return [{code: 'SlurmWithoutNodes', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
 }
 
-/** The state must lie on the shared mount: a controller without it could only keep a private, diverging copy (L06). */
+/**
+ * The state must be on the shared mount. A controller without it could only keep a private state that diverges (L06).
+ */
 function withoutGluster(config: ClusterConfig): readonly Finding[] {
   return controllersOf(config, 'slurm')
     .filter(({services}) => !services.glusterfs)
@@ -70,8 +72,8 @@ function withoutGluster(config: ClusterConfig): readonly Finding[] {
     }));
 }
 
-/** Without slurmdbd nobody reads it. */
-function unquotablePassword(config: ClusterConfig): readonly Finding[] {
+/** Only slurmdbd reads this password, so it does not matter without accounting. */
+function passwordRefusals(config: ClusterConfig): readonly Finding[] {
   if (accountingHosts(config).length === 0) return [];
   if (!isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) return [];
   return [{code: 'SlurmPasswordUnquotable', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];

@@ -19,14 +19,14 @@ import {slurmPaths} from './paths.ts';
 
 export {lacksGpus} from './deploy-gpus.ts'; // FORWARD
 
-function ownLines(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
+function siteSettings(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
   return slurmGlobals([...lines, ...include.map((path) => siteText(snapshot, path))].join('\n'));
 }
 
-/** Settings that a Slurm of that version would end on. */
+/** Finds settings that this version of Slurm has removed. Its daemons would exit on them. */
 export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version: string): readonly Finding[] {
   const settings = [
-    ...ownLines(snapshot, config),
+    ...siteSettings(snapshot, config),
     ...Object.entries({...config.slurm.options, ...config.slurm.cgroup}),
   ];
   const list = goneSlurmKeys(settings.flat().map(String), version).join(', ');
@@ -45,7 +45,7 @@ export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version:
 
 export function siteRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
-  const list = slurmLineText(ownLines(snapshot, config).filter(([key, value]) => !isSlurmOption(key, value)));
+  const list = slurmLineText(siteSettings(snapshot, config).filter(([key, value]) => !isSlurmOption(key, value)));
   const versions = new Set(
     controllersOf(config, 'slurm').flatMap(({hostname}) => distributionOn(snapshot, hostname)?.versions.slurm ?? []),
   );
@@ -58,27 +58,25 @@ export function siteRefusals(snapshot: Snapshot, config: ClusterConfig): readonl
   ];
 }
 
-/** On one controller, where the site has any setting of its own. */
-export function trySteps(stage: string, conf: Content, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+/** Validates slurm.conf on one controller, if the site has any settings of its own. */
+export function validateConfSteps(
+  stage: string,
+  conf: Content,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+): readonly Step[] {
   const {options, lines, include = [], partitions, prefix} = config.slurm;
   const on = controllersOf(config, 'slurm')[0]?.hostname;
-  if (
-    on === undefined ||
-    !(
-      options ||
-      lines ||
-      include.length > 0 ||
-      [...partitions, ...config.nodes.compute_nodes].some((each) => each.options)
-    )
-  )
-    return [];
-  const whole = include.reduce(
+  const hasGlobalSettings = options !== undefined || lines !== undefined || include.length > 0;
+  const hasNodeOrPartitionSettings = [...partitions, ...config.nodes.compute_nodes].some((each) => each.options);
+  if (on === undefined || !(hasGlobalSettings || hasNodeOrPartitionSettings)) return [];
+  const withIncludes = include.reduce(
     (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteText(snapshot, path)),
     maskContent(conf),
   );
   const {bin, etc} = slurmPaths(config);
-  // The file that is tried lies elsewhere.
-  const stdin = whole.replaceAll(/^(Include\s+)(?=\w)/gim, `$1${etc}/`);
+  // The validated file is a temporary one, so relative Include paths must be made absolute.
+  const stdin = withIncludes.replaceAll(/^(Include\s+)(?=\w)/gim, `$1${etc}/`);
   return [
     ...chosenAccounts(snapshot, config).map((each) => accountStep(stage, on, each)),
     packageStep(
@@ -95,7 +93,7 @@ export function trySteps(stage: string, conf: Content, snapshot: Snapshot, confi
   ];
 }
 
-/** Scripts are read anew for each job; the other files when the daemons start. */
+/** Scripts are read for each job and need no restart. The other files are read when the daemons start. */
 export function siteFileSteps(
   stage: string,
   on: HostName,

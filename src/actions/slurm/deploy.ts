@@ -13,9 +13,9 @@ import type {Phase, PhasePart} from '../action.ts';
 import {hostnames, inOrder, insertBefore, type Part} from '../compose.ts';
 import {distributionOn, plannedComputeNodes} from '../platform.ts';
 import {packageStep} from '../step.ts';
-import {cannotConfine, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
+import {cannotUseCgroups, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
-import {accountStep, chosenAccounts, usualSlurmAccount} from './deploy-accounts.ts';
+import {accountStep, chosenAccounts, defaultSlurmAccount} from './deploy-accounts.ts';
 import {associationSteps} from './deploy-associations.ts';
 import {
   accountingSteps,
@@ -25,15 +25,22 @@ import {
   restartSteps,
   stateSteps,
 } from './deploy-daemons.ts';
-import {accountingFile, configurationSteps, type Daemon, groundSteps, unitSteps, unmaskSteps} from './deploy-files.ts';
+import {
+  configurationSteps,
+  type Daemon,
+  directorySteps,
+  slurmdbdConfStep,
+  unitSteps,
+  unmaskSteps,
+} from './deploy-files.ts';
 import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
 import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
-import {siteFileSteps, trySteps} from './deploy-site.ts';
-import {firstController, staysAway} from './first-controller.ts';
+import {siteFileSteps, validateConfSteps} from './deploy-site.ts';
+import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
-import {forgetTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
+import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
 const stages: readonly Stage[] = [
@@ -98,15 +105,19 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   return {
     kind: 'part',
     ...insertBefore(withState, /^slurm-ground/, stateOutOfStores(snapshot, config)),
-    notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...staysAway(snapshot, config)],
+    notes: [
+      ...notes(snapshot, config),
+      ...gpuNotes(snapshot, nodes, tracking),
+      ...primaryStaysMaskedNotes(snapshot, config),
+    ],
     decidedBy: {munge: munge.kind, tracking, nodes: foldHosts(hostnames(nodes))},
   };
 }
 
-/** Where the state lives: in the state stores under the lease, and else in a directory on the volume. */
+/** With the lease, the state is in the state stores. Otherwise it is in a directory on the volume. */
 function statePart(snapshot: Snapshot, config: ClusterConfig): Part {
   if (hasSlurmLease(config))
-    return inOrder(leaseServices(config), stateIntoStores(config), forgetTerms(snapshot, config));
+    return inOrder(leaseServices(config), stateIntoStores(config), resetFenceTerms(snapshot, config));
   return {stages: [{id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'}], steps: stateSteps(config)};
 }
 
@@ -118,65 +129,65 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     cgroup: cgroupConf(config, tracking),
   };
   const paths = slurmPaths(config);
-  const own = paths.prefix !== null;
+  const usesPrefix = paths.prefix !== null;
   const packages = (host: string, set: PackageSet) =>
-    packageStep(stage, host, distributionOn(snapshot, host)?.packages[own ? 'munge' : set] ?? []);
-  const dbds = accountingHosts(config);
+    packageStep(stage, host, distributionOn(snapshot, host)?.packages[usesPrefix ? 'munge' : set] ?? []);
+  const slurmdbdHosts = accountingHosts(config);
   const controllers = controllersOf(config, 'slurm');
-  // Numbers of the site's own have to be there before the packages, which bring the usual ones.
+  // Accounts with the site's own IDs must exist before the packages create them with the default IDs.
   const chosen = chosenAccounts(snapshot, config);
-  const before = (host: string) => chosen.map((each) => accountStep(stage, host, each));
-  const usual = chosen.some(({name}) => name === 'slurm') ? [] : [usualSlurmAccount];
-  const ground = (host: string, compute: boolean) => [
-    ...usual.map((each) => accountStep(stage, host, each)),
-    ...groundSteps(stage, host, config, compute),
+  const earlyAccountSteps = (host: string) => chosen.map((each) => accountStep(stage, host, each));
+  const defaultAccounts = chosen.some(({name}) => name === 'slurm') ? [] : [defaultSlurmAccount];
+  const accountAndDirectorySteps = (host: string, isComputeNode: boolean) => [
+    ...defaultAccounts.map((each) => accountStep(stage, host, each)),
+    ...directorySteps(stage, host, config, isComputeNode),
   ];
-  const daemons = (host: string, names: readonly Daemon[]) => [
+  const daemonSteps = (host: string, names: readonly Daemon[]) => [
     ...siteFileSteps(stage, host, snapshot, config, names),
     ...configurationSteps(stage, host, paths, texts, names),
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
   ];
   return [
-    ...trySteps('slurm-try', texts.slurm, snapshot, config),
-    // Before the units that run the supervisor.
+    ...validateConfSteps('slurm-try', texts.slurm, snapshot, config),
+    // These come before the units that run the supervisor.
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
-      const both = nodes.some((node) => isSameMachine(node, controller));
+      const isAlsoComputeNode = nodes.some((node) => isSameMachine(node, controller));
       return [
-        ...before(host),
+        ...earlyAccountSteps(host),
         packages(host, 'slurmController'),
-        ...(both ? [packages(host, 'slurmCompute')] : []),
-        ...ground(host, both),
-        ...daemons(host, both ? ['slurmctld', 'slurmd'] : ['slurmctld']),
-        ...(both ? unmaskSteps(stage, host) : []),
-        ...(dbds.includes(controller) ? accountingFiles(stage, host, snapshot, config) : []),
+        ...(isAlsoComputeNode ? [packages(host, 'slurmCompute')] : []),
+        ...accountAndDirectorySteps(host, isAlsoComputeNode),
+        ...daemonSteps(host, isAlsoComputeNode ? ['slurmctld', 'slurmd'] : ['slurmctld']),
+        ...(isAlsoComputeNode ? unmaskSteps(stage, host) : []),
+        ...(slurmdbdHosts.includes(controller) ? slurmdbdFileSteps(stage, host, snapshot, config) : []),
         ...accountingWatchSteps(stage, snapshot, host, config),
       ];
     }),
     ...nodes
       .filter((node) => !controllers.some((each) => isSameMachine(each, node)))
       .flatMap(({hostname}) => [
-        ...before(hostname),
+        ...earlyAccountSteps(hostname),
         packages(hostname, 'slurmCompute'),
-        ...ground(hostname, true),
-        ...daemons(hostname, ['slurmd']),
+        ...accountAndDirectorySteps(hostname, true),
+        ...daemonSteps(hostname, ['slurmd']),
       ]),
   ];
 }
 
-function accountingFiles(stage: string, host: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
-  return [accountingFile(stage, host, snapshot, config), ...unitSteps(stage, host, snapshot, config, 'slurmdbd')];
+function slurmdbdFileSteps(stage: string, host: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  return [slurmdbdConfStep(stage, host, snapshot, config), ...unitSteps(stage, host, snapshot, config, 'slurmdbd')];
 }
 
 function notes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const base = {level: 'warning', where: 'cluster', service: 'slurm', params: {}} as const;
   const found: Finding[] = [];
-  const dbds = accountingHosts(config).length;
-  if (config.slurm.accounting && dbds === 0) found.push({...base, code: 'SlurmNoAccounting'});
+  const slurmdbdCount = accountingHosts(config).length;
+  if (config.slurm.accounting && slurmdbdCount === 0) found.push({...base, code: 'SlurmNoAccounting'});
   if (isGuarded(config)) found.push({...base, code: 'SlurmTwoControllers'});
-  if (dbds === 1) found.push({...base, code: 'SlurmOneAccountingHost'});
-  if (config.slurm.process_tracking === 'cgroup' && cannotConfine(snapshot, config))
+  if (slurmdbdCount === 1) found.push({...base, code: 'SlurmOneAccountingHost'});
+  if (config.slurm.process_tracking === 'cgroup' && cannotUseCgroups(snapshot, config))
     found.push({...base, code: 'SlurmJobsNotConfined'});
   return found;
 }

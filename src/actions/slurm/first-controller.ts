@@ -9,8 +9,9 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {slurmControl} from './control.ts';
 
 /**
- * `free`: nothing keeps it. `away`: another has control, which it would take back by being started. `needed`: it is masked and
- * nobody else has control, as after a full stop or a takeover that failed: the mask has lost its reason.
+ * The state of the primary controller. `free`: no switchover has masked it. `away`: it is masked and another controller
+ * is active, so starting it would fail back. `needed`: it is masked but no other controller is active, as after a full
+ * stop or a failed switchover, so the mask must be removed.
  */
 export type FirstController = 'free' | 'away' | 'needed';
 
@@ -18,17 +19,17 @@ export function firstController(snapshot: Snapshot, config: ClusterConfig): Firs
   const [first] = controllersOf(config, 'slurm');
   if (first === undefined) return 'free';
   const unit = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.slurmctld;
-  // A takeover masks until the next boot; a lasting mask is somebody's own decision.
+  // A switchover masks the unit only until the next boot. A permanent mask is an administrator's own decision.
   if (unit?.enabled !== 'masked-runtime') return 'free';
   const {inControl, isLeased} = slurmControl(snapshot, config);
-  // Under the lease no takeover masks anything, and the mask of one from before the lease has lost its reason.
+  // With the lease, a switchover masks nothing, and a mask from before the lease is obsolete.
   if (isLeased) return 'free';
   if (hasSlurmLease(config)) return 'needed';
   return inControl === undefined || inControl === first.hostname ? 'needed' : 'away';
 }
 
-/** Said in the plan, because it names the way back. */
-export function staysAway(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+/** The plan shows this warning because it explains how to fail back. */
+export function primaryStaysMaskedNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const [first] = controllersOf(config, 'slurm');
   if (first === undefined || firstController(snapshot, config) !== 'away') return [];
   const to = slurmControl(snapshot, config).inControl ?? '?';

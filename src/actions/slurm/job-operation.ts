@@ -6,63 +6,65 @@ import type {Argv} from '../../core/argv.ts';
 import type {Operation} from '../../core/operation.ts';
 import {jobToOrder, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
 
-export type JobOrder = 'hold' | 'release' | 'cancel';
+export type JobCommand = 'hold' | 'release' | 'cancel';
 
-/** States in which slurmctld has done with a job (squeue(1), JOB STATE CODES). */
-const over = 'CANCELLED|COMPLETED|COMPLETING|FAILED|TIMEOUT|NODE_FAIL|PREEMPTED|BOOT_FAIL|DEADLINE|OUT_OF_MEMORY';
+/** The states of a job that has finished (squeue(1), JOB STATE CODES). */
+const finishedStates =
+  'CANCELLED|COMPLETED|COMPLETING|FAILED|TIMEOUT|NODE_FAIL|PREEMPTED|BOOT_FAIL|DEADLINE|OUT_OF_MEMORY';
 
-/** What the look must print when nothing is left to do: `STATE PRIORITY;` of each task that counts, each of them so. */
-const settled = {
+/** The query prints `STATE PRIORITY;` for each selected task. If all of them match, there is nothing left to do. */
+const donePatterns = {
   hold: '^((PENDING|RUNNING|SUSPENDED) 0;)+$',
-  release: `^(((PENDING|RUNNING|SUSPENDED|CONFIGURING) [1-9][0-9]*|(${over}) [0-9]+);)+$`,
-  // No longer known: it ended long ago. Silence and any other error are not that.
-  cancel: `^(gone|((${over}) [0-9]+;)+)$`,
+  release: `^(((PENDING|RUNNING|SUSPENDED|CONFIGURING) [1-9][0-9]*|(${finishedStates}) [0-9]+);)+$`,
+  // `gone` means that Slurm no longer knows the job, which finished long ago. Empty output and other errors do not
+  // count.
+  cancel: `^(gone|((${finishedStates}) [0-9]+;)+)$`,
 } as const;
 
-const jobCommand = programText('slurm/read-job.sh');
+const jobQueryScript = programText('slurm/read-job.sh');
 
-const stepQuery = programText('slurm/read-step.sh');
+const stepQueryScript = programText('slurm/read-step.sh');
 
-const orderWaiting = programText('slurm/order-waiting.sh');
+const pendingTasksScript = programText('slurm/order-waiting.sh');
 
-const cancelComponent = programText('slurm/cancel-component.sh');
+const cancelComponentScript = programText('slurm/cancel-component.sh');
 
-/** `bin` ends in a slash or is empty; `job` is any id that squeue prints. Throws TypeError for what is none. */
-export function jobOperation(bin: string, job: string, mode: JobOrder): Operation {
+/** `bin` ends in a slash or is empty. `job` is any job ID that squeue prints; anything else throws a TypeError. */
+export function jobOperation(bin: string, job: string, mode: JobCommand): Operation {
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
   if (id.step !== null) {
-    const unless = ['sh', '-c', stepQuery, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
+    const unless = ['sh', '-c', stepQueryScript, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
     return {
       kind: 'exec',
-      argv: orderArgs(bin, id, mode),
+      argv: commandArguments(bin, id, mode),
       unless: {argv: unless, expect: {kind: 'stdout-is', text: 'gone'}},
     };
   }
   return {
     kind: 'exec',
-    argv: orderArgs(bin, id, mode),
+    argv: commandArguments(bin, id, mode),
     unless: {
-      argv: ['sh', '-c', jobCommand, 'hpcha-job', `${bin}squeue`, tasksToQuery(id), partOf(id), mode],
-      expect: {kind: 'stdout-matches', pattern: settled[mode]},
+      argv: ['sh', '-c', jobQueryScript, 'hpcha-job', `${bin}squeue`, tasksToQuery(id), taskSelection(id), mode],
+      expect: {kind: 'stdout-matches', pattern: donePatterns[mode]},
     },
   };
 }
 
-function orderArgs(bin: string, id: SlurmJobId, mode: JobOrder): Argv {
+function commandArguments(bin: string, id: SlurmJobId, mode: JobCommand): Argv {
   const {part, job} = id;
   const exact = jobToOrder(id);
   const isExact = exact !== null && (part.kind === 'task' || part.kind === 'tasks');
   if (mode === 'cancel') {
     if (part.kind === 'component' && id.step === null)
-      return ['sh', '-c', cancelComponent, 'hpcha-job', `${bin}squeue`, `${bin}scancel`, job, `+${part.offset}`];
+      return ['sh', '-c', cancelComponentScript, 'hpcha-job', `${bin}squeue`, `${bin}scancel`, job, `+${part.offset}`];
     return exact === null ? [`${bin}scancel`, '--state=PENDING', job] : [`${bin}scancel`, exact];
   }
   if (isExact) return [`${bin}scontrol`, mode, exact];
-  return ['sh', '-c', orderWaiting, 'hpcha-job', `${bin}squeue`, job, `${bin}scontrol`, mode];
+  return ['sh', '-c', pendingTasksScript, 'hpcha-job', `${bin}squeue`, job, `${bin}scontrol`, mode];
 }
 
-function partOf({part}: SlurmJobId): string {
+function taskSelection({part}: SlurmJobId): string {
   switch (part.kind) {
     case 'whole':
       return '';

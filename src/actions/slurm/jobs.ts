@@ -6,14 +6,15 @@ import {jobToOrder, memoryWord, parseJobId, tasksToQuery, timeWord} from '../../
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from '../action.ts';
 import {shellProgram} from '../step.ts';
-import {names, settingsOf, time} from './command-input.ts';
-import {reported, work} from './command-plan.ts';
-import {type JobOrder, jobOperation} from './job-operation.ts';
+import {nameListPattern, parseSettings, timePattern} from './command-input.ts';
+import {alwaysRun, planSlurmCommand} from './command-plan.ts';
+import {type JobCommand, jobOperation} from './job-operation.ts';
 import {slurmPaths} from './paths.ts';
 
+/** `job` is any job ID that squeue prints. */
 export type JobInput = {
   readonly job: string;
-  readonly mode: JobOrder | 'requeue' | 'limit';
+  readonly mode: JobCommand | 'requeue' | 'limit';
   readonly limits?: readonly string[];
 };
 
@@ -21,16 +22,16 @@ export function planJob(context: ActionContext<JobInput>): PlanResult {
   const {job, mode} = context.input;
   if (mode === 'requeue' || mode === 'limit') return planJobChange(context);
   const cancel = mode === 'cancel';
-  const back = {hold: 'release', release: 'hold', cancel: null} as const;
-  const way = back[mode];
+  const opposites = {hold: 'release', release: 'hold', cancel: null} as const;
+  const undoMode = opposites[mode];
   const {bin} = slurmPaths(context.config);
-  return work(context, {
+  return planSlurmCommand(context, {
     action: 'slurm-job',
     title: t(`${mode} job {job}`, {job}),
     danger: cancel ? 'disruptive' : 'safe',
     target: job,
     operation: jobOperation(bin, job, mode),
-    ...(way === null ? {} : {undo: jobOperation(bin, job, way)}),
+    ...(undoMode === null ? {} : {undo: jobOperation(bin, job, undoMode)}),
     mayLose: {
       hold: t('Nothing. A running job keeps running, and is held if it is requeued.'),
       release: t('Nothing.'),
@@ -44,7 +45,7 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
   const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
-  return work(context, {
+  return planSlurmCommand(context, {
     action: 'slurm-job',
     title:
       mode === 'requeue'
@@ -52,7 +53,7 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
         : t('change the limits of job {job}: {limits}', {job, limits: limits.join(' ')}),
     danger: 'disruptive',
     target: job,
-    ...reported(
+    ...alwaysRun(
       shellProgram('slurm/change-job', slurmPaths(context.config).bin, tasksToQuery(id), ...args),
       context.config,
     ),
@@ -81,19 +82,19 @@ export function readJob({job, mode, ...rest}: ActionInput): JobInput {
   );
 }
 
-/** scontrol takes megabytes. */
+/** scontrol expects memory in megabytes. */
 function megabytes(text: string): string {
   const [, amount, unit] = /^(\d+)([KMGT])$/.exec(memoryWord(text)) ?? [];
   return unit === undefined ? text : String(Math.ceil(Number(amount) * 1024 ** ('KMGT'.indexOf(unit) - 1)));
 }
 
 function readLimits(input: ActionInput): readonly string[] {
-  const limits = settingsOf('slurm-job', input, [
-    ['time', 'TimeLimit', time, '2h', timeWord],
+  const limits = parseSettings('slurm-job', input, [
+    ['time', 'TimeLimit', timePattern, '2h', timeWord],
     ['cpus', 'NumCPUs', /^[1-9]\d*$/, '4'],
     ['memory', 'MinMemoryNode', /^\d+$/, '8G', megabytes],
-    ['partition', 'Partition', names, 'normal'],
-    ['qos', 'QOS', names, 'normal'],
+    ['partition', 'Partition', nameListPattern, 'normal'],
+    ['qos', 'QOS', nameListPattern, 'normal'],
   ]);
   if (limits.length > 0) return limits;
   throw wrongInput(

@@ -19,20 +19,19 @@ export const leaveNodeStage: Stage = {
   mode: 'rolling',
 };
 
-/** Seconds; who has longer jobs drains the node beforehand. */
+/** If jobs run longer than this, the operator must drain the node beforehand. */
 const jobWaitSeconds = 600;
 
-/** The command that prints the ids of the jobs there. One that fails has not said that there are none. */
-const untilNone = withConstants(programText('slurm/await-no-jobs.sh'), {jobWaitSeconds});
+const awaitNoJobsScript = withConstants(programText('slurm/await-no-jobs.sh'), {jobWaitSeconds});
 
-/** Empty for a controller that is no compute node. Jobs would lose the volume and their daemon with the rest. */
+/** Empty unless the controller is also a compute node. Its jobs would otherwise lose the volume and slurmd. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
   return isComputeNode(config, on)
     ? [...drainSteps(on, on, 'maintenance of the controller', config), down(leaveNodeStage.id, on, 'slurmd.service')]
     : [];
 }
 
-/** Asked of the controller `on`. */
+/** The commands run on the controller `on`. */
 export function drainSteps(on: HostName, nodes: string, reason: string, config: ClusterConfig): readonly Step[] {
   const stage = leaveNodeStage.id;
   const states = '--states=running,suspended,completing';
@@ -47,7 +46,7 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
       ...{stage, on, title: t('wait for running jobs to finish')},
       operation: {
         kind: 'exec',
-        argv: ['sh', '-c', untilNone, 'hpcha-jobs', ...jobs],
+        argv: ['sh', '-c', awaitNoJobsScript, 'hpcha-jobs', ...jobs],
         unless: {argv: jobs, expect: {kind: 'stdout-is', text: ''}},
       },
       timeoutMs: (jobWaitSeconds + 60) * 1000,

@@ -7,7 +7,7 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {Drain, Make} from '../action.ts';
-import {databasePeer, type Peer} from '../mariadb/leave.ts';
+import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn} from '../step.ts';
 import {back, down, others} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
@@ -20,40 +20,46 @@ export {stopSlurm} from './stop.ts'; // FORWARD
 
 function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
   const control = slurmControl(snapshot, config);
-  const others = control.order.filter(
+  const runningOthers = control.order.filter(
     (each) => each !== host && isRunning(control.nodes.find((node) => node.host === each)?.facts?.slurmctld),
   );
-  const spare = others.length === 1 ? [make('slurm', 'PartNoSpare', 'warning', {service: 'Slurm'})] : [];
-  if (control.inControl !== host) return spare;
+  const noSpareWarning =
+    runningOthers.length === 1 ? [make('slurm', 'PartNoSpare', 'warning', {service: 'Slurm'})] : [];
+  if (control.inControl !== host) return noSpareWarning;
   const to = nextStandby(control, snapshot, [host]);
   return to === undefined
     ? [make('slurm', 'PartSlurm', 'critical')]
-    : [make('slurm', 'PartMovesSlurm', 'info', {to}), ...spare];
+    : [make('slurm', 'PartMovesSlurm', 'info', {to}), ...noSpareWarning];
 }
 
 function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
   const {bin} = slurmPaths(config);
   const [other] = others(config, 'slurm', on);
-  const held = other === undefined ? [] : [checkOn(other, 'slurm-in-control', {bin})];
-  const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
+  const slurmIsActive = other === undefined ? [] : [checkOn(other, 'slurm-in-control', {bin})];
+  const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
   return [
-    down('leave-slurm', on, 'slurmctld.service', {before: held, after: held}),
-    ...(dbd ? [down('leave-slurm', on, 'slurmdbd.service')] : []),
+    down('leave-slurm', on, 'slurmctld.service', {before: slurmIsActive, after: slurmIsActive}),
+    ...(hasSlurmdbd ? [down('leave-slurm', on, 'slurmdbd.service')] : []),
   ];
 }
 
-export function returnSlurm(on: HostName, config: ClusterConfig, peer: Peer, isLeased = false): readonly Step[] {
+export function returnSlurm(
+  on: HostName,
+  config: ClusterConfig,
+  peer: DatabasePeer,
+  isLeased = false,
+): readonly Step[] {
   const {bin} = slurmPaths(config);
-  const dbd = accountingHosts(config).some(({hostname}) => hostname === on);
-  // Without its database slurmdbd goes on trying and answers nobody yet.
-  const runs = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
+  const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
+  // Without its database, slurmdbd keeps retrying and does not respond yet.
+  const slurmdbdChecks = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
   const controller = back('return-slurm', on, 'slurmctld.service', [
     isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
     check('slurm-in-control', {bin}),
   ]);
   const mounted = check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
   return [
-    ...(dbd ? [back('return-accounting', on, 'slurmdbd.service', runs)] : []),
+    ...(hasSlurmdbd ? [back('return-accounting', on, 'slurmdbd.service', slurmdbdChecks)] : []),
     {...controller, before: isLeased ? [] : [mounted]},
   ];
 }

@@ -10,17 +10,17 @@ import {expandHosts} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from '../action.ts';
 import {shellProgram, succeeds} from '../step.ts';
-import {reported, work} from './command-plan.ts';
+import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
 
-/** `nodes` as Slurm writes them: node001, or a list node[001-064]. `job`: any id that squeue prints. */
+/** `nodes` is in Slurm's notation: node001, or a list such as node[001-064]. */
 export type NodeInput = {readonly nodes: string; readonly mode: 'drain' | 'resume' | 'reboot'; readonly why: string};
 
 export function planNodes(context: ActionContext<NodeInput>): PlanResult {
   const {nodes, mode, why} = context.input;
   if (mode === 'reboot') return planReboot(context);
   const drain = mode === 'drain';
-  return work(context, {
+  return planSlurmCommand(context, {
     action: 'slurm-node',
     title: drain ? t('drain {nodes}: {why}', {nodes, why}) : t('resume {nodes}', {nodes}),
     danger: 'safe',
@@ -33,7 +33,7 @@ export function planNodes(context: ActionContext<NodeInput>): PlanResult {
   });
 }
 
-/** Drains nodes or lets them take jobs again; nothing to do where all of them are there already. */
+/** Drains or resumes nodes. It does nothing if all of them are already in that state. */
 export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeInput['mode'], why: string): Operation {
   const {bin} = slurmPaths(config);
   const drain = mode === 'drain';
@@ -45,7 +45,7 @@ export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeIn
   };
 }
 
-/** Each node when its jobs have ended; it takes no new ones until then, and again afterwards. */
+/** Each node reboots when its jobs have finished. It is drained until then, and resumed afterwards. */
 function planReboot(context: ActionContext<NodeInput>): PlanResult {
   const {
     config,
@@ -63,12 +63,12 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
       : [{...base, code: 'SlurmNoRebootProgram', where: 'cluster'} as const]),
   ];
   if (findings.length > 0) return {kind: 'refusal', findings};
-  return work(context, {
+  return planSlurmCommand(context, {
     action: 'slurm-node',
     title: t('reboot {nodes} after running jobs finish', {nodes}),
     danger: 'disruptive',
     target: nodes,
-    ...reported(
+    ...alwaysRun(
       [`${slurmPaths(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
       config,
     ),
@@ -76,7 +76,7 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
   });
 }
 
-/** Slurm's own form of node names and lists; nothing else reaches its command line. */
+/** Accepts only Slurm's notation for node names and lists, so nothing else reaches its command line. */
 export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
   const names = textOf('slurm-node', 'nodes', nodes);
   if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))

@@ -5,17 +5,17 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {slurmFolder} from '../../core/written-files.ts';
 
-/** Debian's and Ubuntu's packages make `slurm` with this number, so that it is the same on all machines; ours does too. */
+/** Debian's and Ubuntu's packages create `slurm` with this UID and GID on every host. We use the same. */
 export const slurmId = 64030;
 
 export type SlurmPaths = {
   readonly prefix: string | null;
   /** Directory of slurm.conf, slurmdbd.conf and cgroup.conf. */
   readonly etc: string;
-  /** With a trailing slash, or '' where the search path has them. */
+  /** Ends with a slash, or is empty if the programs are on the search path. */
   readonly bin: string;
   readonly sbin: string;
-  /** The state directory on the volume. Under the lease it is only the place through which a state is imported and exported. */
+  /** The state directory on the volume. With the lease, it is used only to import and export the state. */
   readonly state: string;
   readonly spool: string;
   readonly logs: string;
@@ -39,9 +39,9 @@ export function stateSaveLocation(config: ClusterConfig): string {
 }
 
 /**
- * Hosts of slurmdbd, active first: the first two controllers that have Slurm and a database of their own (one writer at a time, on the
- * local database). The active one is the second of them: losing the controller that is in control does not take accounting away at the same
- * moment, for which the standby would wait. Empty: no accounting.
+ * The slurmdbd hosts, active first, or none without accounting. They are the first two controllers that have both Slurm
+ * and a database, and the active one writes to its local database. The second controller is the active one, so that
+ * losing the primary slurmctld does not also interrupt accounting, which the standby would have to wait for.
  */
 export function accountingHosts(config: ClusterConfig): readonly ControllerConfig[] {
   if (!config.slurm.accounting) return [];

@@ -5,25 +5,25 @@ import type {PlanResult} from '../../core/plan.ts';
 import {timeWord} from '../../core/slurm-job.ts';
 import {t} from '../../text/phrases.ts';
 import {type ActionContext, textOf, wrongInput} from '../action.ts';
-import {names, settingsOf, time} from './command-input.ts';
-import {reported, work} from './command-plan.ts';
+import {nameListPattern, parseSettings, timePattern} from './command-input.ts';
+import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
 
-/** Without settings it is deleted. */
+/** Without settings, the reservation is deleted. */
 export type ReservationInput = {readonly name: string; readonly settings: readonly string[]};
 
 export function planReservation(context: ActionContext<ReservationInput>): PlanResult {
   const {name, settings} = context.input;
   const scontrol = `${slurmPaths(context.config).bin}scontrol`;
   const creates = settings.length > 0;
-  return work(context, {
+  return planSlurmCommand(context, {
     action: 'slurm-reservation',
     title: creates
       ? t('create reservation {name}: {settings}', {name, settings: settings.join(' ')})
       : t('delete reservation {name}', {name}),
     danger: 'safe',
     target: name,
-    ...reported([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
+    ...alwaysRun([scontrol, creates ? 'create' : 'delete', `ReservationName=${name}`, ...settings], context.config),
     mayLose: t('Nothing.'),
   });
 }
@@ -37,14 +37,14 @@ export function readReservation(input: ActionInput): ReservationInput {
       t('--{flag} {value} is not valid. Example: {example}', {flag: 'name', value: name, example: 'course'}),
     );
   if (input['mode'] === 'delete') return {name, settings: []};
-  const whole = {
+  const withDefaults = {
     nodes: textOf(action, 'nodes', input['nodes']),
     time: textOf(action, 'time', input['time']),
     start: input['start'] || 'now',
     users: input['users'] || 'root',
   };
-  const settings = settingsOf(action, whole, [
-    ['nodes', 'Nodes', names, 'node[001-004]'],
+  const settings = parseSettings(action, withDefaults, [
+    ['nodes', 'Nodes', nameListPattern, 'node[001-004]'],
     [
       'start',
       'StartTime',
@@ -52,8 +52,8 @@ export function readReservation(input: ActionInput): ReservationInput {
       '2027-01-09T08:00',
       (text) => text.replace(' ', 'T'),
     ],
-    ['time', 'Duration', time, '2h', timeWord],
-    ['users', 'Users', names, 'kim,lee'],
+    ['time', 'Duration', timePattern, '2h', timeWord],
+    ['users', 'Users', nameListPattern, 'kim,lee'],
   ]);
   return {name, settings: input['users'] ? settings : [...settings, 'Flags=MAINT,IGNORE_JOBS']};
 }

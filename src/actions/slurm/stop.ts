@@ -8,9 +8,9 @@ import type {ActionContext} from '../action.ts';
 import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
 
-const controllers: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm controllers'), mode: 'rolling'};
-const nodes: Stage = {id: 'stop-slurmd', title: t('stop slurmd on controllers that run jobs'), mode: 'rolling'};
-const accounting: Stage = {id: 'stop-slurmdbd', title: t('stop accounting'), mode: 'rolling'};
+const controllersStage: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm controllers'), mode: 'rolling'};
+const nodesStage: Stage = {id: 'stop-slurmd', title: t('stop slurmd on controllers that run jobs'), mode: 'rolling'};
+const accountingStage: Stage = {id: 'stop-slurmdbd', title: t('stop accounting'), mode: 'rolling'};
 
 export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPart {
   const {isLeased, inControl} = slurmControl(snapshot, config);
@@ -20,17 +20,17 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
     .map(({hostname}) => hostname)
     .toReversed()
     .toSorted((a, b) => stopsLast(a) - stopsLast(b));
-  const computing = config.nodes.controllers
+  const computeControllers = config.nodes.controllers
     .map(({hostname}) => hostname)
     .filter((host) => isComputeNode(config, host));
   return {
-    stages: [controllers, nodes, accounting],
+    stages: [controllersStage, nodesStage, accountingStage],
     steps: [
-      ...(isLeased ? [] : unitStops({stage: controllers, unit: 'hpcha-slurmctld-retry.service', hosts})),
-      ...unitStops({stage: controllers, unit: 'slurmctld.service', hosts}),
-      // Their jobs go on: only the daemon ends, so that the volume can be unmounted where none of them uses it.
-      ...unitStops({stage: nodes, unit: 'slurmd.service', hosts: computing}),
-      ...unitStops({stage: accounting, unit: 'slurmdbd.service', hosts}),
+      ...(isLeased ? [] : unitStops({stage: controllersStage, unit: 'hpcha-slurmctld-retry.service', hosts})),
+      ...unitStops({stage: controllersStage, unit: 'slurmctld.service', hosts}),
+      // Running jobs continue. Only slurmd stops, so that the volume can be unmounted if no job uses it.
+      ...unitStops({stage: nodesStage, unit: 'slurmd.service', hosts: computeControllers}),
+      ...unitStops({stage: accountingStage, unit: 'slurmdbd.service', hosts}),
     ],
     blockers: [],
     decidedBy: {},

@@ -14,14 +14,14 @@ import {
   type SlurmControl,
   slurmControl,
   standbyBlockers,
+  unresponsiveActive,
   unresponsiveControllers,
-  unresponsiveWriter,
 } from './control.ts';
 import {takeoverStages, takeoverSteps} from './takeover-steps.ts';
 
 export {takeoverStages, takeoverSteps} from './takeover-steps.ts'; // FORWARD
 
-/** Without a host: the next in the order of succession that could. */
+/** Without `to`, the target is the next eligible standby in failover order. */
 export type TakeoverInput = {readonly to?: HostName};
 
 export const takeoverNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'glusterVolume', 'slurm'];
@@ -29,70 +29,76 @@ export const takeoverNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 
 export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult {
   const {snapshot, config, input} = context;
   const control = slurmControl(snapshot, config);
-  const evidence = tableOf(control, snapshot);
-  const ends = endsBeside(control);
-  const to = input.to ?? (ends.length > 0 ? control.inControl : successorOf(control, snapshot));
+  const evidence = controllerTable(control, snapshot);
+  const hungHosts = hungStandbys(control);
+  const to = input.to ?? (hungHosts.length > 0 ? control.inControl : chooseTarget(control, snapshot));
   const blockers = [
     ...controlBlockers(control),
     ...(control.isLeased ? [] : splitBrainBlockers(context)),
-    ...targetBlockers(to, control, snapshot, ends),
+    ...targetBlockers(to, control, snapshot, hungHosts),
   ];
   if (to === undefined || blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence};
   const steps = takeoverSteps(to, control, config);
-  const used = new Set(steps.map(({stage}) => stage));
+  const usedStages = new Set(steps.map(({stage}) => stage));
   const plan: Plan = {
     action: 'takeover-slurm',
-    title: titleOf(to, control, ends),
+    title: titleOf(to, control, hungHosts),
     danger: 'disruptive',
     target: to,
-    stages: takeoverStages.filter(({id}) => used.has(id)),
+    stages: takeoverStages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose: t('No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.'),
-    notes: notesOf(to, control),
+    notes: takeoverNotes(to, control),
     evidence,
     decidedBy: {
-      ...{from: control.inControl ?? 'none', to, order: control.order.join(' '), ends: ends.join(' ')},
-      silent: unresponsiveWriter(control) ?? '',
+      ...{from: control.inControl ?? 'none', to, order: control.order.join(' '), ends: hungHosts.join(' ')},
+      silent: unresponsiveActive(control) ?? '',
     },
   };
   return {kind: 'plan', plan};
 }
 
-/** Beside a writer that answers nobody, whoever wrote the heartbeat as well is in control already; else the next in the succession. */
-function successorOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']): HostName | undefined {
-  const also = unresponsiveWriter(control) === undefined ? [] : control.writers;
-  const inControlToo = also.find(
+/**
+ * If the active controller is unresponsive, another one that also wrote the heartbeat is already active, and is
+ * preferred. Otherwise the target is the next eligible standby.
+ */
+function chooseTarget(control: SlurmControl, snapshot: TakeoverContext['snapshot']): HostName | undefined {
+  const heartbeatWriters = unresponsiveActive(control) === undefined ? [] : control.writers;
+  const alsoActive = heartbeatWriters.find(
     (host) => host !== control.inControl && standbyBlockers(host, control, snapshot).length === 0,
   );
-  return inControlToo ?? nextStandby(control, snapshot);
+  return alsoActive ?? nextStandby(control, snapshot);
 }
 
-function notesOf(to: HostName, control: SlurmControl): readonly Finding[] {
-  const unresponsive = unresponsiveWriter(control);
+function takeoverNotes(to: HostName, control: SlurmControl): readonly Finding[] {
+  const unresponsive = unresponsiveActive(control);
   const {inControl, order, writers} = control;
+  const primaryIsActive = inControl !== undefined && inControl === order[0];
+  const masksPrimary = !control.isLeased && primaryIsActive && to !== inControl;
   return [
-    ...(unresponsive === undefined ? [] : [writesUnresponsive(unresponsive, writers)]),
-    ...(!control.isLeased && inControl !== undefined && inControl === order[0] && to !== inControl
-      ? [staysAway(inControl, to)]
-      : []),
+    ...(unresponsive === undefined ? [] : [unresponsiveActiveNote(unresponsive, writers)]),
+    ...(masksPrimary ? [primaryStaysMaskedNote(inControl, to)] : []),
   ];
 }
 
-function titleOf(to: HostName, control: SlurmControl, ends: readonly HostName[]): Text {
+function titleOf(to: HostName, control: SlurmControl, hungHosts: readonly HostName[]): Text {
   const {inControl} = control;
   const unresponsive = (hosts: Text): Text => t('{hosts} (unresponsive)', {hosts});
-  const ended = unresponsive(allOf(ends));
+  const ended = unresponsive(allOf(hungHosts));
   if (to === inControl) return t('kill slurmctld on {ended} and keep {to} active', {ended, to});
   const from = inControl ?? '?';
   const given = t('switch the active slurmctld from {from} to {to}', {
-    from: unresponsiveWriter(control) === undefined ? from : unresponsive(from),
+    from: unresponsiveActive(control) === undefined ? from : unresponsive(from),
     to,
   });
-  return ends.length === 0 ? given : t('kill slurmctld on {ended} and {given}', {ended, given});
+  return hungHosts.length === 0 ? given : t('kill slurmctld on {ended} and {given}', {ended, given});
 }
 
-/** Those who hang beside the one in control. One that is in control itself may just be taking over: it is left alone. */
-function endsBeside(control: SlurmControl): readonly HostName[] {
+/**
+ * The unresponsive controllers other than the active one. An unresponsive active one may be taking over, so it is not
+ * included.
+ */
+function hungStandbys(control: SlurmControl): readonly HostName[] {
   return unresponsiveControllers(control).filter((host) => host !== control.inControl);
 }
 
@@ -113,19 +119,22 @@ function targetBlockers(
   to: HostName | undefined,
   control: SlurmControl,
   snapshot: TakeoverContext['snapshot'],
-  ends: readonly HostName[],
+  hungHosts: readonly HostName[],
 ): readonly Finding[] {
   if (to === undefined)
     return control.order
       .filter((host) => host !== control.inControl)
       .flatMap((host) => standbyBlockers(host, control, snapshot));
-  if (to === control.inControl && ends.length > 0) return [];
+  if (to === control.inControl && hungHosts.length > 0) return [];
   if (to === control.inControl)
     return [{code: 'SlurmTargetInControl', level: 'critical', where: to, service: 'slurm', params: {}}];
   return standbyBlockers(to, control, snapshot);
 }
 
-/** Nobody in control is a failure to look at, not a reason for a takeover: the standbys take over by themselves in time. */
+/**
+ * If no controller is active, that is a failure to investigate, not a case for a switchover. A standby takes over
+ * automatically.
+ */
 function controlBlockers({inControl, order}: SlurmControl): readonly Finding[] {
   if (order.length < 2)
     return [{code: 'SlurmNoStandby', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
@@ -134,7 +143,7 @@ function controlBlockers({inControl, order}: SlurmControl): readonly Finding[] {
     : [];
 }
 
-/** The state directory must be one and whole before another reads it. */
+/** The state directory must be free of split brain before another controller reads it. */
 function splitBrainBlockers({snapshot, config}: TakeoverContext): readonly Finding[] {
   if (controllersOf(config, 'glusterfs').length === 0) return [];
   const split =
@@ -153,7 +162,7 @@ function splitBrainBlockers({snapshot, config}: TakeoverContext): readonly Findi
   ];
 }
 
-function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
+function controllerTable(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
   return {
     head: [
       '',
@@ -184,14 +193,17 @@ function tableOf(control: SlurmControl, snapshot: TakeoverContext['snapshot']) {
   };
 }
 
-/** Said before anybody confirms: where it is just taking control, the takeover is better left until it has. */
-function writesUnresponsive(host: HostName, writers: readonly HostName[]): Finding {
+/**
+ * Shown before the confirmation: if that controller is taking over right now, the switchover should wait until it is
+ * done.
+ */
+function unresponsiveActiveNote(host: HostName, writers: readonly HostName[]): Finding {
   const others = writers.filter((each) => each !== host).join(', ');
   const code = others === '' ? 'SlurmWriterSilent' : 'SlurmWriterSilentBeside';
   return {code, level: 'warning', where: host, service: 'slurm', params: {others}};
 }
 
-/** Said before anybody confirms, because one controller less stands by until it is called back. */
-function staysAway(first: HostName, to: HostName): Finding {
+/** Shown before the confirmation, because the cluster has one standby fewer until the operator fails back. */
+function primaryStaysMaskedNote(first: HostName, to: HostName): Finding {
   return {code: 'SlurmFirstStaysAway', level: 'warning', where: first, service: 'slurm', params: {to}};
 }

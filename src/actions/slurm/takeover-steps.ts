@@ -9,7 +9,7 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, shellProgram, step} from '../step.ts';
-import {type SlurmControl, unresponsiveControllers, unresponsiveWriter} from './control.ts';
+import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';
 import {supervisorIsActive} from './lease/command.ts';
 import {switchoverStep} from './lease/switchover.ts';
 import {slurmPaths} from './paths.ts';
@@ -28,7 +28,7 @@ const jobsFile = '/run/hpcha/slurm-jobs-before';
 export function takeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
   const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
-  const count = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
+  const recordJobs = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
   const queueSurvives = [
     `${bin}squeue --noheader --all --states=all --array --format=%i | sort > ${jobsFile}.now || exit 1`,
     `gone=$(comm -23 ${jobsFile} ${jobsFile}.now | wc -l)`,
@@ -42,11 +42,11 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       stage: 'slurm-count',
       on: to,
       title: t('record the jobs in the queue'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', count, 'hpcha-slurm-count']}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', recordJobs, 'hpcha-slurm-count']}},
     }),
     ...(control.isLeased
       ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
-      : backupTakeoverSteps(to, control, config)),
+      : nativeTakeoverSteps(to, control, config)),
     step({
       stage: 'slurm-kept',
       on: to,
@@ -60,23 +60,26 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
   ];
 }
 
-/** With Slurm's own backup controllers. */
-function backupTakeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
+/** The switchover with Slurm's own backup controllers, for a cluster without the lease. */
+function nativeTakeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
   const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
-  const [first] = control.order;
-  const yields = control.inControl === first && first !== undefined && to !== first ? [first] : [];
-  const others = control.nodes.filter(
-    ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !yields.includes(host),
+  const [primary] = control.order;
+  const primaryIsActive = primary !== undefined && control.inControl === primary;
+  const maskedHosts = primaryIsActive && to !== primary ? [primary] : [];
+  const standbys = control.nodes.filter(
+    ({host, facts}) => host !== to && isRunning(facts?.slurmctld) && !maskedHosts.includes(host),
   );
   return [
     ...unresponsiveControllers(control)
       .filter((host) => host !== control.inControl && host !== to)
-      .map((host) => endStep(host, config)),
-    ...yields.map((each) => yieldStep(each, to, config)),
-    ...(to === control.inControl ? [] : [to === first ? takeBackStep(to, config) : takeStep(to, index, config)]),
-    ...yields.filter((host) => host === unresponsiveWriter(control)).map(endMaskedStep),
-    ...yields.map((on) =>
+      .map((host) => killUnresponsiveStep(host, config)),
+    ...maskedHosts.map((each) => maskPrimaryStep(each, to, config)),
+    ...(to === control.inControl
+      ? []
+      : [to === primary ? failbackStep(to, config) : scontrolTakeoverStep(to, index, config)]),
+    ...maskedHosts.filter((host) => host === unresponsiveActive(control)).map(killMaskedPrimaryStep),
+    ...maskedHosts.map((on) =>
       step({
         stage: 'slurm-back',
         on,
@@ -86,8 +89,8 @@ function backupTakeoverSteps(to: HostName, control: SlurmControl, config: Cluste
         timeoutMs: 30_000,
       }),
     ),
-    ...others.filter(({host}) => host === control.inControl).map(({host}) => endStuckStep(host, bin)),
-    ...others.map(({host}) =>
+    ...standbys.filter(({host}) => host === control.inControl).map(({host}) => killIfStuckStep(host, bin)),
+    ...standbys.map(({host}) =>
       step({
         stage: 'slurm-back',
         on: host,
@@ -105,8 +108,8 @@ function backupTakeoverSteps(to: HostName, control: SlurmControl, config: Cluste
 
 const unit = 'slurmctld.service';
 
-/** It does not hear a request to end: killed, it is started again below and stands by. */
-function endStep(on: HostName, config: ClusterConfig): Step {
+/** A hung slurmctld ignores a request to stop, so it is killed. A later step starts it again as a standby. */
+function killUnresponsiveStep(on: HostName, config: ClusterConfig): Step {
   return step({
     stage: 'slurm-end',
     on,
@@ -128,10 +131,11 @@ function endStep(on: HostName, config: ClusterConfig): Step {
 }
 
 /**
- * When control is taken from it, slurmctld ends, systemd starts it again, and the first of SlurmctldHost takes control back as
- * soon as it runs (seen in the lab, 22.05.8): the takeover would last five seconds. Masked, it stays away until it is called.
+ * After a takeover, the primary's slurmctld exits and systemd restarts it. The first SlurmctldHost becomes active as
+ * soon as it runs, so the switchover would last five seconds (observed in the lab with 22.05.8). The mask keeps it
+ * stopped until the operator fails back.
  */
-function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
+function maskPrimaryStep(on: HostName, to: HostName, config: ClusterConfig): Step {
   const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-yield',
@@ -148,22 +152,23 @@ function yieldStep(on: HostName, to: HostName, config: ClusterConfig): Step {
 }
 
 /**
- * Asked to give control back, slurmctld sometimes saves its state and then hangs for good: it answers nobody and goes on writing
- * the heartbeat beside its successor (seen in the lab under load, 22.05.8: "backup not completely done relinquishing control").
- * What it had to save is saved by then; a signal that it can wait upon no longer helps. systemd starts it again as a standby.
+ * When asked to step down, slurmctld sometimes saves its state and then hangs permanently. It stops responding but
+ * keeps writing the heartbeat alongside its successor (observed in the lab under load with 22.05.8: "backup not
+ * completely done relinquishing control"). Its state is saved by then, and only SIGKILL stops it. systemd restarts it
+ * as a standby.
  */
-function endStuckStep(on: HostName, bin: string): Step {
-  const answers = programText('slurm/await-ping.sh');
-  const end = withConstants(programText('slurm/kill-and-await.sh'), {unit});
+function killIfStuckStep(on: HostName, bin: string): Step {
+  const awaitPing = programText('slurm/await-ping.sh');
+  const killAndAwait = withConstants(programText('slurm/kill-and-await.sh'), {unit});
   return step({
     stage: 'slurm-back',
     on,
     title: t('kill slurmctld if it hangs while stepping down'),
     operation: {
       kind: 'exec',
-      argv: ['sh', '-c', end, 'hpcha-slurm-end', `${bin}scontrol`, on],
+      argv: ['sh', '-c', killAndAwait, 'hpcha-slurm-end', `${bin}scontrol`, on],
       unless: {
-        argv: ['sh', '-c', answers, 'hpcha-slurm-answers', `${bin}scontrol`, on],
+        argv: ['sh', '-c', awaitPing, 'hpcha-slurm-answers', `${bin}scontrol`, on],
         expect: {kind: 'exit', codes: [0]},
       },
     },
@@ -171,9 +176,9 @@ function endStuckStep(on: HostName, bin: string): Step {
   });
 }
 
-/** The one that was in control and answered nobody need not hear that it should end; masked, it is not started again. */
-function endMaskedStep(on: HostName): Step {
-  const noProcess = withConstants(programText('slurm/await-end.sh'), {unit});
+/** An unresponsive primary may never receive the request to exit. It is masked, so systemd does not restart it. */
+function killMaskedPrimaryStep(on: HostName): Step {
+  const awaitExit = withConstants(programText('slurm/await-end.sh'), {unit});
   return step({
     stage: 'slurm-back',
     on,
@@ -181,13 +186,13 @@ function endMaskedStep(on: HostName): Step {
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
-      unless: {argv: ['sh', '-c', noProcess, 'hpcha-slurm-ended'], expect: {kind: 'exit', codes: [0]}},
+      unless: {argv: ['sh', '-c', awaitExit, 'hpcha-slurm-ended'], expect: {kind: 'exit', codes: [0]}},
     },
     timeoutMs: 60_000,
   });
 }
 
-function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
+function scontrolTakeoverStep(on: HostName, index: number, config: ClusterConfig): Step {
   const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-takeover',
@@ -207,8 +212,8 @@ function takeStep(on: HostName, index: number, config: ClusterConfig): Step {
   });
 }
 
-/** The first of SlurmctldHost takes control by being started: no takeover is needed, nor would one be obeyed. */
-function takeBackStep(on: HostName, config: ClusterConfig): Step {
+/** The first SlurmctldHost becomes active just by starting. `scontrol takeover` is neither needed nor obeyed for it. */
+function failbackStep(on: HostName, config: ClusterConfig): Step {
   const {bin, state} = slurmPaths(config);
   return step({
     stage: 'slurm-takeover',
@@ -220,5 +225,8 @@ function takeBackStep(on: HostName, config: ClusterConfig): Step {
   });
 }
 
-/** 16 bytes, big-endian: time and index (Slurm's heartbeat.c). 0: that index wrote it. */
+/**
+ * Succeeds if the controller with index $2 wrote the heartbeat file $1. The file has 16 bytes: the time and the index,
+ * both big-endian (Slurm's heartbeat.c).
+ */
 const heartbeatCommand = '[ "$(od -An -v -tu1 -j15 -N1 "$1" | tr -d " ")" = "$2" ]';

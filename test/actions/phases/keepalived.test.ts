@@ -2,7 +2,7 @@
 
 import {expect, test} from 'vitest';
 import {keepalivedPhase} from '../../../src/actions/keepalived/deploy.ts';
-import {interfaceOf} from '../../../src/actions/keepalived/settings.ts';
+import {vipInterface} from '../../../src/actions/keepalived/settings.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {fileOn, partOf, refusedCodes} from '../support/parts.ts';
 
@@ -78,9 +78,9 @@ test('an interface that a machine does not have gives way to the one that holds 
   const snapshot = bareSnapshot(config);
   const [controller] = config.nodes.controllers;
   if (controller === undefined) throw new Error('no controller');
-  const own = interfaceOf(snapshot, configOf(), controller);
+  const own = vipInterface(snapshot, configOf(), controller);
   expect(own).toBeDefined();
-  expect(interfaceOf(snapshot, config, controller)).toBe(own);
+  expect(vipInterface(snapshot, config, controller)).toBe(own);
 });
 
 test('one controller alone is told that nobody takes over', () => {

@@ -1,4 +1,5 @@
-// acknowledge-lost-jobs: records that an operator has seen which jobs were lost, which ends their findings.
+// The plan of `acknowledge-lost-jobs`: records that an operator has seen which jobs were lost, which clears their
+// findings.
 
 import {slurmView} from '../../../cluster/slurm.ts';
 import {timeText} from '../../../core/facts/slurm-lease.ts';

@@ -27,7 +27,7 @@ export const leaseUnitData = {
   command: leaseCommand().join(' '),
 } as const;
 
-function settingsOf(config: ClusterConfig, {hostname}: ControllerConfig): SupervisorSettings {
+function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig): SupervisorSettings {
   const {etc, sbin, bin, logs} = slurmPaths(config);
   return {
     host: hostname,
@@ -46,7 +46,7 @@ function settingsOf(config: ClusterConfig, {hostname}: ControllerConfig): Superv
 
 export function leaseFileSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const nodeAddresses = config.nodes.compute_nodes.map(({ip_address}) => `${ip_address}\n`).join('');
-  const authority = `${leasePaths.settingsDirectory}/ca.pem`;
+  const caFile = `${leasePaths.settingsDirectory}/ca.pem`;
   return leaseVoters(config).flatMap((voter) => {
     const {hostname: on, ip_address: address} = voter;
     const readers = [marks.store, ...(voter.services.slurm ? ['slurmctld'] : [])];
@@ -56,7 +56,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
       mode: '0644',
       marks: [mark],
     });
-    const settings = `${JSON.stringify(settingsOf(config, voter), null, 2)}\n`;
+    const settings = `${JSON.stringify(supervisorSettings(config, voter), null, 2)}\n`;
     return [
       packageStep(stage, on, [...(distributionOn(snapshot, on)?.packages.slurmLease ?? [])]),
       programStep(stage, on, config),
@@ -64,7 +64,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
       filesStep(stage, on, t('write the settings and units of the Slurm lease'), [
         {path: leasePaths.settings, content: [settings], mode: '0644', marks: readers},
         {path: leasePaths.nodeAddresses, content: [nodeAddresses], mode: '0644', marks: []},
-        {path: authority, content: [{secret: 'generated.slurm_ca'}, '\n'], mode: '0600', marks: []},
+        {path: caFile, content: [{secret: 'generated.slurm_ca'}, '\n'], mode: '0600', marks: []},
         unit(leaseUnits.etcd, 'slurm/etcd.service', marks.etcd),
         unit(leaseUnits.store, 'slurm/store.service', marks.store),
       ]),
@@ -73,7 +73,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
         on,
         title: t('issue the certificate for the Slurm lease'),
         operation: {
-          ...converge('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, authority),
+          ...converge('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, caFile),
           marks: [marks.etcd, ...readers],
         },
       }),
@@ -81,7 +81,10 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
   });
 }
 
-/** etcd and the stores on all voters. Members that have data start first, so that a new voter joins them and founds nothing. */
+/**
+ * Starts etcd and the stores on all voters. Members that have data start first, so that a new voter joins them instead
+ * of creating a second cluster.
+ */
 export function leaseServices(config: ClusterConfig): Part {
   const voters = leaseVoters(config);
   const onEach = (spec: (voter: ControllerConfig) => Omit<StepSpec, 'stage' | 'on'>) =>

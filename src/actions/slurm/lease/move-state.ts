@@ -23,8 +23,9 @@ function volumeIsMounted(config: ClusterConfig, on: string): Check {
 }
 
 /**
- * Until etcd names a state no supervisor starts a slurmctld, so one that runs then is a native one. It saves its state when it stops,
- * and the running jobs do not notice. On a new cluster the shared directory does not exist, and the first state is empty.
+ * No supervisor starts a slurmctld until etcd names a state, so any slurmctld that runs before that is a native one. It
+ * saves its state when it stops, and running jobs are not affected. On a new cluster the shared directory does not
+ * exist, and the first state is empty.
  */
 export function stateIntoStores(config: ClusterConfig): Part {
   const hosts = hostnames(controllersOf(config, 'slurm'));
@@ -39,7 +40,7 @@ export function stateIntoStores(config: ClusterConfig): Part {
         title: t('stop a slurmctld that runs without the lease'),
         operation: {
           kind: 'exec',
-          // Fails with 70 where etcd does not respond: that is no proof that this slurmctld is a native one.
+          // has-state exits with 70 if etcd does not respond. That does not prove that this slurmctld is a native one.
           argv: script('hpcha-native-slurmctld', '"$@"; [ $? -eq 1 ] && systemctl stop slurmctld.service', ...hasState),
           unless: succeeds(isDone),
         },
@@ -64,7 +65,10 @@ export function stateIntoStores(config: ClusterConfig): Part {
   );
 }
 
-/** For an upgrade to a Slurm that cannot read the old state. `hosts`: the one that does it, or none where it is done. */
+/**
+ * For an upgrade to a Slurm that cannot read the old state. `hosts` is the one host that does it, or empty if it is
+ * done.
+ */
 export function emptyStores(hosts: readonly string[]): Part {
   const title = t('start Slurm with an empty queue');
   const operation = once('slurm-empty-queue', leaseCommand('empty-queue'));
@@ -75,8 +79,11 @@ export function emptyStores(hosts: readonly string[]): Part {
   );
 }
 
-/** Controllers that were rebuilt count their terms from the start, and compute nodes that kept running would drop them. */
-export function forgetTerms(snapshot: Snapshot, config: ClusterConfig): Part {
+/**
+ * Rebuilt controllers number their lease terms from the start again. Compute nodes that kept running would reject those
+ * terms.
+ */
+export function resetFenceTerms(snapshot: Snapshot, config: ClusterConfig): Part {
   const isNewLease = slurmView({snapshot, config}).lease === null;
   const hasNoTerms = script('hpcha-fence', '! nft list table inet hpcha_fence | grep -q elements');
   return part(

@@ -1,4 +1,5 @@
-// restore-slurm-state: continues from an older generation where the last saved one is damaged, or where etcd has forgotten it.
+// The plan of `restore-slurm-state`: continues from an older generation if the last saved one is damaged, or if etcd
+// has lost its record.
 
 import {slurmView} from '../../../cluster/slurm.ts';
 import {generationsOnDisks} from '../../../cluster/slurm-lease.ts';
@@ -12,14 +13,14 @@ import {check} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
 import {leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
-/** Without a name: the newest generation that is not the save which fails. */
+/** Without a name, the newest generation other than the current, failing one is restored. */
 export type RestoreStateInput = {readonly generation?: string};
 
 export function planRestoreState({snapshot, config, input}: ActionContext<RestoreStateInput>): PlanResult {
   const {lease, inControl} = slurmView({snapshot, config});
   if (lease === null) return {kind: 'refusal', findings: [objection('SlurmWithoutLease', {})]};
   const {head} = lease;
-  // The empty state of a new cluster was never saved by a slurmctld, and is nothing to go back to.
+  // The empty state of a new cluster was never saved by a slurmctld, so it cannot be restored.
   const generations = generationsOnDisks(lease).filter(({savedAt}) => savedAt > 0);
   const evidence = {
     head: [t('generation'), t('saved at'), t('next job ID'), t('stored on')],
@@ -34,9 +35,10 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
     input.generation === undefined ? savedAt !== head?.savedAt : name === input.generation,
   );
   const on = chosen?.hosts[0];
+  const isGenerationNamed = input.generation !== undefined;
   const blockers: readonly Finding[] = [
     ...(lease.hasQuorum ? [] : [objection('SlurmLeaseNoQuorum', lease.votes)]),
-    ...(inControl !== null && input.generation === undefined ? [objection('SlurmStateInUse', {}, inControl.host)] : []),
+    ...(inControl !== null && !isGenerationNamed ? [objection('SlurmStateInUse', {}, inControl.host)] : []),
     ...(chosen === undefined ? [objection('SlurmNoSuchGeneration', {name: input.generation ?? '-'})] : []),
   ];
   if (chosen === undefined || on === undefined || blockers.length > 0)
