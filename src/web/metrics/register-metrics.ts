@@ -25,6 +25,7 @@ import {askHistory, historyQuery, historyQuestion} from './ask-history.ts';
 import {type AskPeerJournal, serveInside} from './logs.ts';
 import {metrics} from './metric-table.ts';
 import {type AskPeerRun, serveActions, serveRuns} from './runs.ts';
+import {createTtlCache} from './ttl-cache.ts';
 import {metricsText} from './write-metrics.ts';
 
 // Answers that are made of one snapshot: written once for all who ask while it is the newest, not once a request.
@@ -40,33 +41,6 @@ export function madeOnce<From extends object, Made>(): (from: From, key: string,
     const fresh = make();
     made.set(key, fresh);
     return fresh;
-  };
-}
-
-// Remembers answers for some seconds, so that many who look at the same thing ask for it once.
-
-/**
- * `now` in milliseconds. Questions under one key that come while one is under way wait for it. A failure is not remembered. No more than
- * `most` keys are kept: the oldest go.
- */
-export function briefly(
-  forMs: number,
-  now: () => number,
-  most: number,
-): <T>(key: string, ask: () => Promise<T>) => Promise<T> {
-  const known = new Map<string, {readonly at: number; readonly answer: Promise<unknown>}>();
-  return async <T>(key: string, ask: () => Promise<T>): Promise<T> => {
-    const found = known.get(key);
-    if (found !== undefined && now() - found.at < forMs) return found.answer as Promise<T>;
-    const answer = ask();
-    known.delete(key);
-    known.set(key, {at: now(), answer});
-    answer.catch(() => {
-      if (known.get(key)?.answer === answer) known.delete(key);
-    });
-    const [oldest] = known.keys();
-    if (known.size > most && oldest !== undefined) known.delete(oldest);
-    return answer;
   };
 }
 
@@ -119,12 +93,12 @@ const mostCharts = 16;
 const chartMs = 5_000;
 
 function serveHistory(app: WebApp, {gate, settings, now}: Pick<WebContext, 'gate' | 'settings' | 'now'>): void {
-  const remembered = briefly(chartMs, now, mostCharts);
+  const cachedChart = createTtlCache<Buffer>({ttlMs: chartMs, maxEntries: mostCharts, now});
   app.get('/history', {onRequest: gate.requireUser, schema: {querystring: historyQuery}}, async (request, reply) => {
     if (settings.prometheus === null) throw new WebRefusal('history-off');
     const {url} = settings.prometheus;
     const question = historyQuestion(request.query);
-    const answer = await remembered(JSON.stringify(question), async () =>
+    const answer = await cachedChart(JSON.stringify(question), async () =>
       jsonBytes(await askHistory(question, {url, node: settings.node})),
     );
     return sendJson(reply, answer);
@@ -177,8 +151,8 @@ export type AskRealtime = () => Promise<InternalSnapshot>;
 
 /** Rejects with `live-away` where it does not answer; an old answer is never given for a new one. */
 export function realtimeAsker(node: string, port: number, now: () => number): AskRealtime {
-  const remembered = briefly(trustMs, now, 1);
-  return () => remembered('snapshot', () => fetchSnapshot(node, port));
+  const cachedSnapshot = createTtlCache<InternalSnapshot>({ttlMs: trustMs, maxEntries: 1, now});
+  return () => cachedSnapshot('snapshot', () => fetchSnapshot(node, port));
 }
 
 async function fetchSnapshot(node: string, port: number): Promise<InternalSnapshot> {

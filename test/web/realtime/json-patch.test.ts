@@ -1,9 +1,12 @@
-// Deltas: whoever has the old status and applies the patch has exactly the new one.
+// The realtime service computes JSON Patches and the browser applies them. The result must equal the new status.
 
+import jsonPatch from 'fast-json-patch';
 import {describe, expect, it} from 'vitest';
-import {applyPatch, diffJson} from '../../../src/web/realtime/status-channel.ts';
+import {applyPatch} from '../../../web/shared/live/json-patch.ts';
 
-const pairs: readonly (readonly [string, unknown, unknown])[] = [
+const diffJson = jsonPatch.compare;
+
+const pairs: readonly (readonly [string, object, object])[] = [
   ['nothing changed', {a: [1, {b: null}]}, {a: [1, {b: null}]}],
   ['a value changed deep inside', {a: {b: {c: 1, d: 2}}}, {a: {b: {c: 1, d: 3}}}],
   ['a member came and one went', {a: 1, gone: 2}, {a: 1, came: {x: []}}],
@@ -13,7 +16,7 @@ const pairs: readonly (readonly [string, unknown, unknown])[] = [
   ['an object became a list', {x: {a: 1}}, {x: [1]}],
   ['null became an object', {x: null}, {x: {a: 1}}],
   ['names that have to be escaped', {'a/b': 1, 'c~d': {'~1': 2}}, {'a/b': 2, 'c~d': {'~1': 3, '/': 4}}],
-  ['the whole is another', 'text', {a: 1}],
+  ['a text became an object', {x: 'text'}, {x: {a: 1}}],
 ];
 
 describe('a delta', () => {
@@ -33,10 +36,20 @@ describe('a delta', () => {
 
   it('refuses a base that it was not made for', () => {
     const patch = diffJson({a: {b: 1}}, {a: {b: 2}});
-    expect(() => applyPatch({}, patch)).toThrow(TypeError);
-    expect(() => applyPatch({list: []}, [{op: 'replace', path: '/list/0', value: 1}])).toThrow(TypeError);
-    expect(() => applyPatch({a: 1}, [{op: 'remove', path: '/b'}])).toThrow(TypeError);
+    expect(() => applyPatch({}, patch)).toThrow(jsonPatch.JsonPatchError);
+    expect(() => applyPatch({list: []}, [{op: 'replace', path: '/list/0', value: 1}])).toThrow(
+      jsonPatch.JsonPatchError,
+    );
+    expect(() => applyPatch({a: 1}, [{op: 'remove', path: '/b'}])).toThrow(jsonPatch.JsonPatchError);
   });
+
+  it.each(['/__proto__/polluted', '/constructor/prototype/polluted', '/a/__proto__/polluted'])(
+    'is refused if its path is %s',
+    (path) => {
+      expect(() => applyPatch({a: {}}, [{op: 'add', path, value: true}])).toThrow();
+      expect({}).not.toHaveProperty('polluted');
+    },
+  );
 
   it('holds for a thousand random changes in a row', () => {
     let seed = 7;
@@ -52,10 +65,10 @@ describe('a delta', () => {
       if (kind === 2) return Array.from({length: size}, () => make(depth - 1));
       return Object.fromEntries(Array.from({length: size}, () => [`k${random(5)}`, make(depth - 1)]));
     };
-    let value = make(4);
+    let value: unknown = {status: make(4)};
     for (let round = 0; round < 1000; round += 1) {
-      const next = make(4);
-      const sent: ReturnType<typeof diffJson> = JSON.parse(JSON.stringify(diffJson(value, next)));
+      const next = {status: make(4)};
+      const sent: ReturnType<typeof diffJson> = JSON.parse(JSON.stringify(diffJson(Object(value), next)));
       value = applyPatch(value, sent);
       expect(value).toEqual(next);
     }

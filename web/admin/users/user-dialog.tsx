@@ -7,7 +7,7 @@ import type {Question} from '../../shared/api/ask.ts';
 import {ask} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
-import {role as roleShape} from '../../shared/api/session.ts';
+import {role as roleSchema} from '../../shared/api/session.ts';
 import type {MadeUser} from '../../shared/api/users.ts';
 import {addUser, changeUser} from '../../shared/api/users.ts';
 import {Dialog} from '../../shared/kit/dialog.tsx';
@@ -97,7 +97,7 @@ function questionOf(user: Account | null, fields: FormData): Question<MadeUser |
   const text = (name: string): string => String(fields.get(name) ?? '').trim();
   const values = {
     displayName: text('displayName'),
-    role: roleShape(text('role'), 'role'),
+    role: roleSchema.parse(text('role')),
     unix: text('unix') === '' ? null : text('unix'),
   };
   return user === null ? addUser({...values, name: text('name').toLowerCase()}) : changeUser(user.id, values);

@@ -1,44 +1,37 @@
 // Apps, templates and sessions as the Job API shows them, and the questions about them.
 
+import * as z from 'zod/mini';
 import type {Message} from '../../../src/core/message.ts';
 import {fieldTypes, sessionStates} from '../../../src/core/web/services.ts';
 import type {Question} from './ask.ts';
 import {job} from './jobs.ts';
-import {
-  boolean,
-  fact,
-  list,
-  maybe,
-  number,
-  type Of,
-  object,
-  oneOf,
-  orElse,
-  record,
-  type Shape,
-  string,
-} from './shape.ts';
+import {fact, ignoredBody, maybe, object, record, type Schema, string} from './schema.ts';
 
-const message: Shape<Message> = (value, where) =>
-  typeof value === 'string' ? {en: value, ko: value} : object({en: string, ko: string})(value, where);
-const text: Shape<string> = (value, where) => String(fact(value, where));
-const serve = oneOf('terminal', 'vnc', 'http');
+const message: Schema<Message> = z.union([
+  z.pipe(
+    z.string(),
+    z.transform((value) => ({en: value, ko: value})),
+  ),
+  object({en: string, ko: string}),
+]);
+const scalar: Schema<string> = z.pipe(fact, z.transform(String));
+const serve = z.enum(['terminal', 'vnc', 'http']);
 
 const field = object({
-  label: orElse(message, undefined),
-  type: oneOf(...fieldTypes),
-  default: orElse(text, undefined),
-  optional: boolean,
-  min: orElse(number, undefined),
-  max: orElse(number, undefined),
-  choices: orElse(list(text), undefined),
+  label: z.optional(message),
+  type: z.enum(fieldTypes),
+  default: z.optional(scalar),
+  optional: z.boolean(),
+  min: z.optional(z.number()),
+  max: z.optional(z.number()),
+  choices: z.optional(z.array(scalar)),
 });
 const template = {
   title: message,
-  fields: orElse(record(field), {}),
-  slurm: record(text),
+  fields: z._default(record(field), {}),
+  slurm: record(scalar),
   script: string,
-  needs: orElse(list(string), []),
+  needs: z._default(z.array(string), []),
 };
 const app = object({
   ...template,
@@ -48,13 +41,13 @@ const app = object({
   serve: maybe(serve),
   owner: maybe(string),
   group: maybe(string),
-  partitions: list(object({name: string, lacks: list(string)})),
+  partitions: z.array(object({name: string, lacks: z.array(string)})),
 });
 const catalogue = object({
-  apps: list(app),
-  broken: list(object({file: string, fault: string})),
-  images: list(string),
-  groups: list(string),
+  apps: z.array(app),
+  broken: z.array(object({file: string, fault: string})),
+  images: z.array(string),
+  groups: z.array(string),
   home: string,
 });
 const session = object({
@@ -64,60 +57,60 @@ const session = object({
   serve,
   values: record(string),
   partition: maybe(string),
-  state: oneOf(...sessionStates),
+  state: z.enum(sessionStates),
   host: maybe(string),
   job: maybe(job),
   log: string,
-  port: number,
+  port: z.number(),
 });
 const launched = object({session: maybe(string), job: maybe(string)});
 
-export type Field = Of<typeof field>;
-export type App = Of<typeof app>;
+export type Field = z.infer<typeof field>;
+export type App = z.infer<typeof app>;
 export type Template = Pick<App, keyof typeof template>;
-export type Catalogue = Of<typeof catalogue>;
-export type AppSession = Of<typeof session>;
+export type Catalogue = z.infer<typeof catalogue>;
+export type AppSession = z.infer<typeof session>;
 export type Choices = Pick<AppSession, 'values' | 'partition'>;
 
 /** null: apps are not switched on. */
 export function askApps(): Question<Catalogue | null> {
-  return {path: '/api/jobs/apps', shape: maybe(catalogue)};
+  return {path: '/api/jobs/apps', schema: maybe(catalogue)};
 }
 
 export function askSessions(): Question<readonly AppSession[]> {
-  return {path: '/api/jobs/sessions', shape: list(session)};
+  return {path: '/api/jobs/sessions', schema: z.array(session)};
 }
 
 export function launchApp(
   {id, version}: App,
   {values, partition}: Choices,
   dryRun = false,
-): Question<Of<typeof launched>> {
+): Question<z.infer<typeof launched>> {
   return {
     path: `/api/jobs/apps/${id}`,
     method: 'POST',
     body: {version, values, partition: partition || undefined, dryRun},
-    shape: launched,
+    schema: launched,
     seconds: 60,
   };
 }
 
 export function endSession(id: string): Question<null> {
-  return {path: `/api/jobs/sessions/${id}`, method: 'DELETE', shape: () => null, seconds: 60};
+  return {path: `/api/jobs/sessions/${id}`, method: 'DELETE', schema: ignoredBody, seconds: 60};
 }
 
 export function extendSession(id: string, minutes: number): Question<null> {
-  return {path: `/api/jobs/sessions/${id}/extend`, method: 'POST', body: {minutes}, shape: () => null};
+  return {path: `/api/jobs/sessions/${id}/extend`, method: 'POST', body: {minutes}, schema: ignoredBody};
 }
 
 export function saveTemplate(id: string, saved: Template, group: string | null): Question<null> {
-  return {path: `/api/jobs/templates/${id}`, method: 'PUT', body: {template: saved, group}, shape: () => null};
+  return {path: `/api/jobs/templates/${id}`, method: 'PUT', body: {template: saved, group}, schema: ignoredBody};
 }
 
 export function removeTemplate(id: string): Question<null> {
-  return {path: `/api/jobs/templates/${id}`, method: 'DELETE', shape: () => null};
+  return {path: `/api/jobs/templates/${id}`, method: 'DELETE', schema: ignoredBody};
 }
 
 export function askJobTemplate(id: string): Question<Template> {
-  return {path: `/api/jobs/${encodeURIComponent(id)}/template`, shape: object(template)};
+  return {path: `/api/jobs/${encodeURIComponent(id)}/template`, schema: object(template)};
 }

@@ -2,13 +2,12 @@
 
 import type {Answer, Failure} from './failure.ts';
 import {codeOf, statusOf, toldFailure} from './failure.ts';
+import {ignoredBody, parseResponse, type Schema, UnexpectedResponse} from './schema.ts';
 import {accountHeaders, sessionMark} from './session-account.ts';
-import type {Shape} from './shape.ts';
-import {Misfit} from './shape.ts';
 
 export type Question<T> = {
   readonly path: string;
-  readonly shape: Shape<T>;
+  readonly schema: Schema<T>;
   /** Added to `path` where it is asked again because something has changed: an answer from before is of no use then. */
   readonly whenChanged?: string;
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -61,7 +60,7 @@ let renewal: Promise<Renewal> | null = null;
 
 /** A rotating token must not be used twice: all that wait share one renewal. */
 export function renewSession(asAnybody = false): Promise<Renewal> {
-  renewal ??= send({path: '/api/auth/refresh', method: 'POST', shape: () => true as const, asAnybody})
+  renewal ??= send({path: '/api/auth/refresh', method: 'POST', schema: ignoredBody, asAnybody})
     .then(renewalOf)
     .finally(() => {
       renewal = null;
@@ -69,7 +68,7 @@ export function renewSession(asAnybody = false): Promise<Renewal> {
   return renewal;
 }
 
-function renewalOf(answer: Answer<true>): Renewal {
+function renewalOf(answer: Answer<null>): Renewal {
   if (answer.kind === 'ok') return {kind: 'renewed'};
   const {failure} = answer;
   // 403: the token of the page no longer belongs to the session.
@@ -117,7 +116,7 @@ function requestOf({method = 'GET', body, headers, asAnybody}: Question<unknown>
   };
 }
 
-async function read<T>({path, shape}: Question<T>, response: Response): Promise<Answer<T>> {
+async function read<T>({path, schema}: Question<T>, response: Response): Promise<Answer<T>> {
   const text = await response.text();
   const body = text === '' ? null : parsed(text);
   if (!response.ok) {
@@ -125,7 +124,7 @@ async function read<T>({path, shape}: Question<T>, response: Response): Promise<
     if (codeOf(failure) === 'account-changed') tellEnd('changed');
     return {kind: 'failed', failure};
   }
-  return {kind: 'ok', value: shape(body, path)};
+  return {kind: 'ok', value: parseResponse(schema, body, path)};
 }
 
 function parsed(text: string): unknown {
@@ -138,7 +137,7 @@ function parsed(text: string): unknown {
 }
 
 function failureOf(thrown: unknown, late: boolean, seconds: number): Failure {
-  if (thrown instanceof Misfit) return {kind: 'shape', where: thrown.message};
+  if (thrown instanceof UnexpectedResponse) return {kind: 'shape', where: thrown.message};
   return late ? {kind: 'timeout', seconds} : {kind: 'network'};
 }
 

@@ -1,12 +1,13 @@
 // The configuration as the controllers know it, secrets masked; which keys there are is the configuration's own business.
 
+import * as z from 'zod/mini';
+import {isRecord} from '../../../src/core/json.ts';
 import type {Question} from './ask.ts';
-import {anything, isRecord} from './shape.ts';
 
 export function askConfig(): Question<unknown> {
   return {
     path: '/api/monitoring/config',
-    shape: (value) => (isRecord(value) && 'config' in value ? value['config'] : anything(value, '')),
+    schema: z.transform((value) => (isRecord(value) && 'config' in value ? value['config'] : value)),
   };
 }
 

@@ -1,7 +1,7 @@
 // Why an answer could not be had, as plain data: what the services say in their one error shape, or what went wrong on the way.
 
+import {isRecord} from '../../../src/core/json.ts';
 import type {TextId} from '../words/catalogue.ts';
-import {isRecord} from './shape.ts';
 
 export type Failure =
   /** The service itself says so (docs/architecture.md#errors). */

@@ -1,26 +1,23 @@
 // History of a metric, as Prometheus on the controllers kept it.
 
+import * as z from 'zod/mini';
 import type {Question} from './ask.ts';
-import type {Of, Shape} from './shape.ts';
-import {list, Misfit, nullable, number, object, orElse, record, string} from './shape.ts';
+import {object, record, type Schema, string} from './schema.ts';
 
 /** Seconds since 1970, and the value; null: no number. */
 type Point = readonly [number, number | null];
 
-const point: Shape<Point> = (value, where) => {
-  if (!Array.isArray(value) || value.length !== 2) throw new Misfit(where, 'a point');
-  return [number(value[0], where), nullable(number)(value[1], where)];
-};
+const point: Schema<Point> = z.tuple([z.number(), z.nullable(z.number())]);
 
 const history = object({
   metric: string,
   /** Seconds between two points. */
-  step: number,
-  series: list(object({labels: record(string), points: list(point)})),
-  leftOut: orElse(number, 0),
+  step: z.number(),
+  series: z.array(object({labels: record(string), points: z.array(point)})),
+  leftOut: z._default(z.number(), 0),
 });
 
-export type History = Of<typeof history>;
+export type History = z.infer<typeof history>;
 
 export type HistoryAsked = {
   readonly metric: string;
@@ -33,5 +30,5 @@ export type HistoryAsked = {
 export function askHistory({metric, where, from, to}: HistoryAsked): Question<History> {
   const query = new URLSearchParams({metric, from: String(from), to: String(to), points: '240'});
   if (where !== null) query.set('where', where);
-  return {path: `/api/monitoring/history?${query}`, shape: history};
+  return {path: `/api/monitoring/history?${query}`, schema: history};
 }

@@ -1,9 +1,9 @@
 // Jobs as the Job API shows them, and the questions about them.
 
+import * as z from 'zod/mini';
 import {parseJobId} from '../../../src/core/slurm-job.ts';
 import type {Question} from './ask.ts';
-import type {Of} from './shape.ts';
-import {boolean, list, maybe, moment, number, object, oneOf, orElse, record, string} from './shape.ts';
+import {ignoredBody, maybe, object, record, string, timestamp} from './schema.ts';
 
 export const phases = ['waiting', 'running', 'ended'] as const;
 export type JobPhase = (typeof phases)[number];
@@ -17,26 +17,26 @@ export const job = object({
   qos: maybe(string),
   /** Slurm's own word: PENDING, RUNNING, COMPLETED … */
   state: string,
-  phase: oneOf<JobPhase>(...phases),
+  phase: z.enum(phases),
   reason: maybe(string),
-  nodes: maybe(number),
-  cpus: maybe(number),
+  nodes: maybe(z.number()),
+  cpus: maybe(z.number()),
   memory: maybe(string),
   nodeList: maybe(string),
-  timeLimitSeconds: maybe(number),
-  elapsedSeconds: maybe(number),
-  submittedAt: maybe(moment),
-  startedAt: maybe(moment),
-  endedAt: maybe(moment),
-  exitCode: maybe(number),
-  signal: maybe(number),
+  timeLimitSeconds: maybe(z.number()),
+  elapsedSeconds: maybe(z.number()),
+  submittedAt: maybe(timestamp),
+  startedAt: maybe(timestamp),
+  endedAt: maybe(timestamp),
+  exitCode: maybe(z.number()),
+  signal: maybe(z.number()),
   workDir: maybe(string),
   stdout: maybe(string),
   stderr: maybe(string),
   comment: maybe(string),
 });
 
-export type Job = Of<typeof job>;
+export type Job = z.infer<typeof job>;
 
 /** The number of a heterogeneous job that waits: until it runs, its components are held, released and cancelled together. Else null. */
 export function waitsAsOne({id, phase}: Job): string | null {
@@ -45,39 +45,39 @@ export function waitsAsOne({id, phase}: Job): string | null {
 }
 
 const jobPage = object({
-  jobs: list(job),
-  total: number,
+  jobs: z.array(job),
+  total: z.number(),
   /** `accounting`: ended jobs could not be asked for; `queue`: there are more jobs than Slurm can tell at once, and the oldest are missing. */
   missing: maybe(string),
   /** So far back the ended jobs reach. */
-  days: orElse(number, 7),
+  days: z._default(z.number(), 7),
 });
 
-export type JobPage = Of<typeof jobPage>;
+export type JobPage = z.infer<typeof jobPage>;
 
-const counts = object({waiting: number, running: number, ended: number});
+const counts = object({waiting: z.number(), running: z.number(), ended: z.number()});
 
 const statistics = object({
   mine: counts,
   cluster: counts,
-  cpus: object({mine: number, cluster: number}),
-  byState: record(number),
+  cpus: object({mine: z.number(), cluster: z.number()}),
+  byState: record(z.number()),
 });
 
 const partition = object({
   name: string,
-  isDefault: orElse(boolean, false),
-  up: orElse(boolean, true),
-  timeLimitSeconds: maybe(number),
-  cpus: object({allocated: number, idle: number, other: number, total: number}),
+  isDefault: z._default(z.boolean(), false),
+  up: z._default(z.boolean(), true),
+  timeLimitSeconds: maybe(z.number()),
+  cpus: object({allocated: z.number(), idle: z.number(), other: z.number(), total: z.number()}),
 });
 
 const outputTail = object({
   path: string,
   text: string,
-  from: number,
-  to: number,
-  size: number,
+  from: z.number(),
+  to: z.number(),
+  size: z.number(),
   state: string,
 });
 
@@ -101,19 +101,19 @@ export function askJobs(filter: JobFilter): Question<JobPage> {
   if (filter.phase !== 'all') query.set('phase', filter.phase);
   if (filter.name !== '') query.set('name', filter.name);
   if (filter.user !== 'me') query.set('user', filter.user);
-  return {path: `/api/jobs?${query}`, whenChanged: '&fresh=true', shape: jobPage, seconds: 30};
+  return {path: `/api/jobs?${query}`, whenChanged: '&fresh=true', schema: jobPage, seconds: 30};
 }
 
 export function askJob(id: string): Question<Job> {
-  return {path: `/api/jobs/${encodeURIComponent(id)}`, whenChanged: '?fresh=true', shape: job};
+  return {path: `/api/jobs/${encodeURIComponent(id)}`, whenChanged: '?fresh=true', schema: job};
 }
 
-export function askStatistics(): Question<Of<typeof statistics>> {
-  return {path: '/api/jobs/stats', shape: statistics};
+export function askStatistics(): Question<z.infer<typeof statistics>> {
+  return {path: '/api/jobs/stats', schema: statistics};
 }
 
-export function askPartitions(): Question<readonly Of<typeof partition>[]> {
-  return {path: '/api/jobs/partitions', shape: list(partition)};
+export function askPartitions(): Question<readonly z.infer<typeof partition>[]> {
+  return {path: '/api/jobs/partitions', schema: z.array(partition)};
 }
 
 export type JobOrder = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
@@ -123,19 +123,19 @@ export function orderJob(id: string, order: JobOrder, body: object = {}): Questi
     path: `/api/jobs/${encodeURIComponent(id)}/${order}`,
     method: 'POST',
     body,
-    shape: () => null,
+    schema: ignoredBody,
     seconds: 30,
   };
 }
 
 export type OutputStream = 'stdout' | 'stderr';
-export type OutputTail = Of<typeof outputTail>;
+export type OutputTail = z.infer<typeof outputTail>;
 
 /** The last `bytes`, or what came since `from`, with what moves the cursor: `terminalText` draws it. */
 export function askOutput(id: string, stream: OutputStream, from: number | null, bytes: number): Question<OutputTail> {
   const query = new URLSearchParams({stream, bytes: String(bytes), motions: 'true'});
   if (from !== null) query.set('from', String(from));
-  return {path: `/api/jobs/${encodeURIComponent(id)}/output?${query}`, shape: outputTail};
+  return {path: `/api/jobs/${encodeURIComponent(id)}/output?${query}`, schema: outputTail};
 }
 
 export type SubmitOptions = {
@@ -149,12 +149,12 @@ export type SubmitOptions = {
 };
 
 export function submitJob(script: string, options: SubmitOptions): Question<{readonly id: string}> {
-  return {path: '/api/jobs', method: 'POST', body: {script, options}, shape: object({id: string}), seconds: 60};
+  return {path: '/api/jobs', method: 'POST', body: {script, options}, schema: object({id: string}), seconds: 60};
 }
 
-const usage = object({user: string, jobs: number, cpus: number, gpus: number});
+const usage = object({user: string, jobs: z.number(), cpus: z.number(), gpus: z.number()});
 
 /** null: Slurm hides the jobs of others. */
-export function askUsage(): Question<readonly Of<typeof usage>[] | null> {
-  return {path: '/api/jobs/usage', shape: maybe(list(usage))};
+export function askUsage(): Question<readonly z.infer<typeof usage>[] | null> {
+  return {path: '/api/jobs/usage', schema: maybe(z.array(usage))};
 }

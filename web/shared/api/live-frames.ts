@@ -1,69 +1,49 @@
 // The frames of the WebSocket (docs/architecture.md#live-view), read from text.
 
+import * as z from 'zod/mini';
 import type {Patch} from '../live/json-patch.ts';
-import type {Of, Shape} from './shape.ts';
-import {
-  anything,
-  fact,
-  isRecord,
-  list,
-  Misfit,
-  maybe,
-  moment,
-  nullable,
-  number,
-  object,
-  oneOf,
-  orElse,
-  record,
-  string,
-  text,
-} from './shape.ts';
+import {fact, maybe, object, parseResponse, record, type Schema, string, text, timestamp} from './schema.ts';
 
-const level = oneOf('ok', 'warning', 'critical', 'unknown', 'info');
+const level = z.enum(['ok', 'warning', 'critical', 'unknown', 'info']);
 
 const jobEvent = object({
-  kind: oneOf('job'),
+  kind: z.enum(['job']),
   job: string,
   user: string,
   name: string,
   state: string,
   was: maybe(string),
-  at: moment,
+  at: timestamp,
 });
 const alertEvent = object({
-  kind: oneOf('alert'),
+  kind: z.enum(['alert']),
   code: string,
   where: string,
   /** null: it is over. */
-  level: nullable(level),
-  was: nullable(level),
+  level: z.nullable(level),
+  was: z.nullable(level),
   what: string,
   params: record(fact),
-  at: moment,
+  at: timestamp,
 });
 const runEvent = object({
-  kind: oneOf('run'),
+  kind: z.enum(['run']),
   runId: string,
   action: string,
   title: text,
   operator: string,
   state: string,
-  at: moment,
+  at: timestamp,
 });
 
-export type JobEvent = Of<typeof jobEvent>;
-export type AlertEvent = Of<typeof alertEvent>;
-export type RunEvent = Of<typeof runEvent>;
+export type JobEvent = z.infer<typeof jobEvent>;
+export type AlertEvent = z.infer<typeof alertEvent>;
+export type RunEvent = z.infer<typeof runEvent>;
 
 /** What is told beside the snapshots (src/web/realtime/derive-events.ts). */
 export type EventBody = JobEvent | AlertEvent | RunEvent;
 
-const eventBody: Shape<EventBody> = (value, where) => {
-  const kind = isRecord(value) ? value['kind'] : undefined;
-  if (kind === 'job') return jobEvent(value, where);
-  return kind === 'run' ? runEvent(value, where) : alertEvent(value, where);
-};
+const eventBody: Schema<EventBody> = z.union([jobEvent, runEvent, alertEvent]);
 
 export type LiveEvent = {readonly id: string; readonly event: EventBody};
 
@@ -78,33 +58,33 @@ export type Frame =
   /** Something newer than this page: a sign of life and nothing else. */
   | {readonly type: 'other'};
 
-const step = object({
-  op: oneOf('add', 'replace', 'remove', 'move', 'copy', 'test'),
-  path: string,
-  from: orElse(string, ''),
-  value: anything,
-});
+const operation = z.discriminatedUnion('op', [
+  z.object({op: z.enum(['add', 'replace', 'test']), path: z.string(), value: z.unknown()}),
+  z.object({op: z.literal('remove'), path: z.string()}),
+  z.object({op: z.enum(['move', 'copy']), path: z.string(), from: z.string()}),
+]);
 
-const shapes: Readonly<Record<string, Shape<Frame>>> = {
-  hello: tagged('hello', object({node: string, cluster: string, last: maybe(string)})),
-  snapshot: tagged('snapshot', object({seq: number, at: maybe(moment), status: anything})),
-  delta: tagged('delta', object({seq: number, from: number, patch: list(step) as Shape<Patch>})),
-  event: tagged('event', object({id: string, event: eventBody})),
-  gap: tagged('gap', object({reason: string, last: maybe(string)})),
-  error: (value, where) => {
-    const {error} = object({error: object({what: string})})(value, where);
-    return {type: 'error', what: error.what};
-  },
-};
+const frameSchemas = new Map<string, Schema<Frame>>([
+  ['hello', object({type: z.literal('hello'), node: string, cluster: string, last: maybe(string)})],
+  ['snapshot', object({type: z.literal('snapshot'), seq: z.number(), at: maybe(timestamp), status: z.unknown()})],
+  ['delta', object({type: z.literal('delta'), seq: z.number(), from: z.number(), patch: z.array(operation)})],
+  ['event', object({type: z.literal('event'), id: string, event: eventBody})],
+  ['gap', object({type: z.literal('gap'), reason: string, last: maybe(string)})],
+  [
+    'error',
+    z.pipe(
+      object({error: object({what: string})}),
+      z.transform(({error}) => ({type: 'error' as const, what: error.what})),
+    ),
+  ],
+]);
 
-function tagged<const T extends string, F extends object>(type: T, shape: Shape<F>): Shape<F & {readonly type: T}> {
-  return (value, where) => ({...shape(value, where), type});
-}
+const typedFrame = z.object({type: z.string()});
 
-/** Throws a Misfit for what is no frame; a frame of a type that nobody here knows is `other`. */
-export function readFrame(text: string): Frame {
-  const value: unknown = JSON.parse(text);
-  if (!isRecord(value) || typeof value['type'] !== 'string') throw new Misfit('frame', 'a type');
-  const {type} = value;
-  return shapes[type]?.(value, `frame ${type}`) ?? {type: 'other'};
+/** Throws UnexpectedResponse for an invalid frame. A frame of an unknown type is returned as `other`. */
+export function readFrame(json: string): Frame {
+  const value: unknown = JSON.parse(json);
+  const {type} = parseResponse(typedFrame, value, 'frame');
+  const schema = frameSchemas.get(type);
+  return schema === undefined ? {type: 'other'} : parseResponse(schema, value, `frame ${type}`);
 }

@@ -1,18 +1,18 @@
 // Lines of the controllers' journals, and whose could not be read.
 
+import * as z from 'zod/mini';
 import type {Question} from './ask.ts';
-import type {Of} from './shape.ts';
-import {boolean, list, maybe, moment, number, object, orElse, string} from './shape.ts';
+import {maybe, object, string, timestamp} from './schema.ts';
 
-const line = object({at: moment, host: string, unit: string, priority: number, text: string});
+const line = object({at: timestamp, host: string, unit: string, priority: z.number(), text: string});
 
 /** `why`: that one's journal could not be read. */
 const heard = object({host: string, why: maybe(string)});
 
-const logs = object({host: string, lines: list(line), cut: orElse(boolean, false), hosts: list(heard)});
+const logs = object({host: string, lines: z.array(line), cut: z._default(z.boolean(), false), hosts: z.array(heard)});
 
-export type LogLine = Of<typeof line>;
-export type Logs = Of<typeof logs>;
+export type LogLine = z.infer<typeof line>;
+export type Logs = z.infer<typeof logs>;
 
 export const logSpans = ['recent', '10min', '1h', '6h', '1d'] as const;
 
@@ -21,7 +21,7 @@ export type LogFilter = {readonly span: (typeof logSpans)[number]; readonly prio
 export function askLogs({span, priority, host}: LogFilter): Question<Logs> {
   return {
     path: `/api/monitoring/logs?${new URLSearchParams({host, span, priority: String(priority)})}`,
-    shape: logs,
+    schema: logs,
     seconds: 30,
   };
 }

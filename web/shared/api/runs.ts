@@ -1,24 +1,21 @@
 // Runs: their list, and one with its steps as the journal tells of it.
 
+import * as z from 'zod/mini';
 import type {Question} from './ask.ts';
-import type {Of} from './shape.ts';
-import {anything, list, maybe, moment, number, object, oneOf, orElse, string, text} from './shape.ts';
-
-const noNames: readonly string[] = [];
-const noEntries: readonly never[] = [];
+import {ignoredBody, maybe, object, string, text, timestamp} from './schema.ts';
 
 const listed = object({
   runId: string,
   action: string,
   title: text,
-  user: orElse(string, ''),
-  console: orElse(string, ''),
+  user: z._default(string, ''),
+  console: z._default(string, ''),
   reason: maybe(string),
-  startedAt: moment,
-  endedAt: maybe(moment),
+  startedAt: timestamp,
+  endedAt: maybe(timestamp),
   result: maybe(string),
   /** `gone`: its Runner is no more, and left no end. */
-  state: oneOf('running', 'ended', 'gone'),
+  state: z.enum(['running', 'ended', 'gone']),
 });
 
 const runStep = object({
@@ -26,9 +23,9 @@ const runStep = object({
   on: string,
   title: text,
   stage: string,
-  operation: anything,
+  operation: z.optional(z.unknown()),
   result: string,
-  tookMs: maybe(number),
+  tookMs: maybe(z.number()),
   diff: maybe(string),
   saw: maybe(text),
 });
@@ -39,60 +36,60 @@ const shown = object({
   title: maybe(text),
   result: maybe(string),
   counts: object({
-    changed: number,
-    unchanged: number,
-    failed: number,
-    unknown: orElse(number, 0),
-    skipped: orElse(number, 0),
+    changed: z.number(),
+    unchanged: z.number(),
+    failed: z.number(),
+    unknown: z._default(z.number(), 0),
+    skipped: z._default(z.number(), 0),
   }),
-  steps: list(runStep),
+  steps: z.array(runStep),
   account: maybe(text),
   stop: maybe(object({what: text, hint: maybe(text)})),
-  state: oneOf('running', 'ended', 'gone'),
+  state: z.enum(['running', 'ended', 'gone']),
   meta: object({
-    user: orElse(string, ''),
-    console: orElse(string, ''),
+    user: z._default(string, ''),
+    console: z._default(string, ''),
     reason: maybe(string),
-    startedAt: moment,
-    endedAt: maybe(moment),
+    startedAt: timestamp,
+    endedAt: maybe(timestamp),
   }),
 });
 
-export type ListedRun = Of<typeof listed>;
-export type ShownRun = Of<typeof shown>;
-export type RunStep = Of<typeof runStep>;
+export type ListedRun = z.infer<typeof listed>;
+export type ShownRun = z.infer<typeof shown>;
+export type RunStep = z.infer<typeof runStep>;
 
 const audited = object({
-  at: moment,
+  at: timestamp,
   runId: string,
   operator: string,
   reason: maybe(string),
   title: text,
   danger: maybe(string),
-  targets: orElse(list(string), noNames),
+  targets: z._default(z.array(string), []),
   result: string,
-  tookMs: maybe(number),
+  tookMs: maybe(z.number()),
 });
 
 const runs = object({
   /** Begun on the pages of this controller. */
-  runs: list(listed),
+  runs: z.array(listed),
   /** What the audit journal has of all consoles and pages, newest first. */
-  audit: orElse(list(audited), noEntries),
+  audit: z._default(z.array(audited), []),
 });
 
-export type Audited = Of<typeof audited>;
-export type Runs = Of<typeof runs>;
+export type Audited = z.infer<typeof audited>;
+export type Runs = z.infer<typeof runs>;
 
 export function askRuns(): Question<Runs> {
-  return {path: '/api/monitoring/runs', shape: runs};
+  return {path: '/api/monitoring/runs', schema: runs};
 }
 
 export function askRun(id: string): Question<ShownRun> {
-  return {path: `/api/monitoring/runs/${encodeURIComponent(id)}`, shape: shown};
+  return {path: `/api/monitoring/runs/${encodeURIComponent(id)}`, schema: shown};
 }
 
 export function cancelRun(id: string): Question<null> {
   const path = `/api/monitoring/runs/${encodeURIComponent(id)}/cancel`;
-  return {path, method: 'POST', body: {}, shape: () => null};
+  return {path, method: 'POST', body: {}, schema: ignoredBody};
 }

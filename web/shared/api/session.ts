@@ -1,27 +1,27 @@
 // Who is signed in, and what Auth is told: login, logout, passwords.
 
-import type {Of} from './shape.ts';
-import {boolean, maybe, moment, object, oneOf, orElse, string} from './shape.ts';
+import * as z from 'zod/mini';
+import {maybe, object, string, timestamp} from './schema.ts';
 
 export type Role = 'user' | 'operator' | 'admin';
 
-export const role = oneOf<Role>('user', 'operator', 'admin');
+export const role = z.enum(['user', 'operator', 'admin'] satisfies Role[]);
 
 export const account = object({
   id: string,
   name: string,
-  displayName: orElse(string, ''),
+  displayName: z._default(string, ''),
   unix: maybe(string),
   role,
-  mustChange: orElse(boolean, false),
-  disabled: orElse(boolean, false),
+  mustChange: z._default(z.boolean(), false),
+  disabled: z._default(z.boolean(), false),
   /** Signed in at the outside provider at least once. */
-  outside: orElse(boolean, false),
-  createdAt: maybe(moment),
-  lastLoginAt: maybe(moment),
+  outside: z._default(z.boolean(), false),
+  createdAt: maybe(timestamp),
+  lastLoginAt: maybe(timestamp),
 });
 
-export type Account = Of<typeof account>;
+export type Account = z.infer<typeof account>;
 
 const rank: Readonly<Record<Role, number>> = {user: 0, operator: 1, admin: 2};
 

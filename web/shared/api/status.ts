@@ -1,46 +1,30 @@
 // What `status --json` tells (schema 1), as the live connection sends it: the cluster, judged.
 
+import * as z from 'zod/mini';
 import type {CellLevel, FindingLevel, Level} from '../../../src/core/finding.ts';
-import type {Of, Shape} from './shape.ts';
-import {
-  boolean,
-  fact,
-  list,
-  maybe,
-  moment,
-  nullable,
-  number,
-  object,
-  oneOf,
-  orElse,
-  param,
-  record,
-  string,
-  text,
-} from './shape.ts';
+import {fact, maybe, object, param, record, type Schema, string, text, timestamp} from './schema.ts';
 
-const level = oneOf<Level>('ok', 'warning', 'critical', 'unknown');
-const cellLevel = oneOf<CellLevel>('ok', 'warning', 'critical', 'unknown', 'none');
-const findingLevel = oneOf<FindingLevel>('ok', 'warning', 'critical', 'unknown', 'info');
-const readingKind = oneOf('none', 'seen', 'lost');
+const level = z.enum(['ok', 'warning', 'critical', 'unknown'] satisfies Level[]);
+const cellLevel = z.enum(['ok', 'warning', 'critical', 'unknown', 'none'] satisfies CellLevel[]);
+const findingLevel = z.enum(['ok', 'warning', 'critical', 'unknown', 'info'] satisfies FindingLevel[]);
+const readingKind = z.enum(['none', 'seen', 'lost']);
 
 type Facts = Readonly<Record<string, string | number | boolean | null>>;
 
-const noFacts: Facts = {};
-const facts: Shape<Facts> = orElse(record(fact), noFacts);
+const facts: Schema<Facts> = z._default(record(fact), {});
 
 const cell = object({
   reading: readingKind,
   verdict: cellLevel,
   word: text,
-  at: nullable(moment),
+  at: z.nullable(timestamp),
   facts: record(fact),
 });
 
 const service = object({
   verdict: cellLevel,
   line: text,
-  facts: facts,
+  facts,
   controllers: record(cell),
 });
 
@@ -50,9 +34,9 @@ export const finding = object({
   where: string,
   service: maybe(string),
   what: string,
-  evidence: orElse(string, ''),
+  evidence: z._default(string, ''),
   remedy: maybe(string),
-  params: orElse(record(param), {}),
+  params: z._default(record(param), {}),
   heads: maybe(string),
   follows: maybe(string),
   story: maybe(object({en: string, ko: string})),
@@ -60,16 +44,16 @@ export const finding = object({
 
 export const status = object({
   cluster: string,
-  at: moment,
+  at: timestamp,
   verdict: level,
-  tolerance: record(nullable(number)),
-  vip: object({address: string, owners: list(string)}),
-  controllers: record(object({address: string, reach: readingKind, confirmed_lost: orElse(boolean, false)})),
+  tolerance: record(z.nullable(z.number())),
+  vip: object({address: string, owners: z.array(string)}),
+  controllers: record(object({address: string, reach: readingKind, confirmed_lost: z._default(z.boolean(), false)})),
   services: record(service),
-  findings: list(finding),
+  findings: z.array(finding),
 });
 
-export type Status = Of<typeof status>;
-export type ServiceStatus = Of<typeof service>;
-export type CellStatus = Of<typeof cell>;
-export type FindingStatus = Of<typeof finding>;
+export type Status = z.infer<typeof status>;
+export type ServiceStatus = z.infer<typeof service>;
+export type CellStatus = z.infer<typeof cell>;
+export type FindingStatus = z.infer<typeof finding>;

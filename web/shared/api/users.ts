@@ -1,19 +1,19 @@
 // Users, as Auth shows and changes them for administrators.
 
+import * as z from 'zod/mini';
 import type {Question} from './ask.ts';
+import {ignoredBody, maybe, object, string} from './schema.ts';
 import type {Account, Role} from './session.ts';
 import {account} from './session.ts';
-import type {Of} from './shape.ts';
-import {list, maybe, object, string} from './shape.ts';
 
-const userPage = object({users: list(account), next: maybe(string)});
+const userPage = object({users: z.array(account), next: maybe(string)});
 const made = object({user: account, oneTimePassword: string});
 
-export type UserPage = Of<typeof userPage>;
-export type MadeUser = Of<typeof made>;
+export type UserPage = z.infer<typeof userPage>;
+export type MadeUser = z.infer<typeof made>;
 
 export function askUsers(query: string, limit: number): Question<UserPage> {
-  return {path: `/api/auth/users?${new URLSearchParams({query, limit: String(limit)})}`, shape: userPage};
+  return {path: `/api/auth/users?${new URLSearchParams({query, limit: String(limit)})}`, schema: userPage};
 }
 
 export type NewUser = {
@@ -24,26 +24,26 @@ export type NewUser = {
 };
 
 export function addUser(user: NewUser): Question<MadeUser> {
-  return {path: '/api/auth/users', method: 'POST', body: user, shape: made};
+  return {path: '/api/auth/users', method: 'POST', body: user, schema: made};
 }
 
 export function changeUser(
   id: string,
   change: Partial<Omit<NewUser, 'name'>> & {readonly disabled?: boolean},
 ): Question<Account> {
-  return {path: userPath(id), method: 'PATCH', body: change, shape: account};
+  return {path: userPath(id), method: 'PATCH', body: change, schema: account};
 }
 
 export function removeUser(id: string): Question<null> {
-  return {path: userPath(id), method: 'DELETE', shape: () => null};
+  return {path: userPath(id), method: 'DELETE', schema: ignoredBody};
 }
 
 export function resetPassword(id: string): Question<MadeUser> {
-  return {path: `${userPath(id)}/password`, method: 'POST', shape: made};
+  return {path: `${userPath(id)}/password`, method: 'POST', schema: made};
 }
 
 export function userOrder(id: string, order: 'sign-out' | 'unlock'): Question<null> {
-  return {path: `${userPath(id)}/${order}`, method: 'POST', shape: () => null};
+  return {path: `${userPath(id)}/${order}`, method: 'POST', schema: ignoredBody};
 }
 
 function userPath(id: string): string {

@@ -1,9 +1,9 @@
 // Keeps one WebSocket to the cluster: opens it, hears it, asks a quiet one, gives a silent one up, and tries again with patience.
 
+import * as z from 'zod/mini';
 import type {ClientMessage} from '../../../src/web/realtime/serve-socket.ts';
 import {ask, renewSession} from '../api/ask.ts';
 import {withAccount} from '../api/session-account.ts';
-import {anything} from '../api/shape.ts';
 import {type LiveView, noView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
 
 export type LiveConnection = {
@@ -102,7 +102,7 @@ class KeptSocket {
       if (this.#socket !== opened) return;
       this.#drop();
       // Refused before a word was said: perhaps the access token is over. `ask` renews it, or ends the session.
-      if (!heard) void ask({path: '/api/auth/me', shape: anything});
+      if (!heard) void ask({path: '/api/auth/me', schema: z.unknown()});
     };
   }
 

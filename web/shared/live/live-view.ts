@@ -1,8 +1,9 @@
 // Folds the frames of the live connection into what a page may show. Pure; silence never becomes health here.
 
 import {type Frame, type LiveEvent, readFrame} from '../api/live-frames.ts';
+import {parseResponse} from '../api/schema.ts';
 import type {Status} from '../api/status.ts';
-import {status as statusShape} from '../api/status.ts';
+import {status as statusSchema} from '../api/status.ts';
 import {applyPatch} from './json-patch.ts';
 
 /** Milliseconds on the page's own monotonic clock: the clock of the cluster may be another. */
@@ -65,7 +66,7 @@ export function withLink(view: LiveView, link: LiveView['link'], now: PageTime):
   return {...view, link: shown, linkSince: shown === view.link ? view.linkSince : now, attempts, seq};
 }
 
-/** Throws a Misfit or PatchMisfit when the frame does not fit: the connection is made anew then. */
+/** Throws if the frame is invalid or its patch does not apply. The caller then reconnects. */
 export function withFrame(view: LiveView, text: string, now: PageTime): LiveView {
   return fold({...view, heardAt: now}, readFrame(text), now);
 }
@@ -95,7 +96,7 @@ function fold(view: LiveView, frame: Frame, now: PageTime): LiveView {
 }
 
 function withStatus(view: LiveView, raw: unknown, seq: number, now: PageTime): LiveView {
-  const status = statusShape(raw, 'status');
+  const status = parseResponse(statusSchema, raw, 'status');
   const newer = view.status === null || status.at !== view.status.at;
   return {...view, raw, seq, status, lookedAt: newer ? now : view.lookedAt};
 }

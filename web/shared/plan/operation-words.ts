@@ -1,6 +1,6 @@
 // An operation in one line: its kind and what it is about. The whole of it stands beside as it is.
 
-import {isRecord} from '../api/shape.ts';
+import {isRecord} from '../../../src/core/json.ts';
 
 export function operationLine(operation: unknown): string {
   if (!isRecord(operation)) return '';

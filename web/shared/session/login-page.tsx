@@ -7,9 +7,9 @@ import {formatDuration} from '../../../src/core/quantity.ts';
 import {ask} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';
+import {object} from '../api/schema.ts';
 import type {Account} from '../api/session.ts';
 import {account} from '../api/session.ts';
-import {object} from '../api/shape.ts';
 import {Note} from '../kit/failure-note.tsx';
 import type {Say} from '../words/use-words.tsx';
 import {useSay} from '../words/use-words.tsx';
@@ -67,7 +67,7 @@ const begun = object({user: account});
 /** null: signed in. */
 async function signIn(name: string, password: string, entered: (account: Account) => void): Promise<Failure | null> {
   const body = {name, password};
-  const login = await ask({path: '/api/auth/login', method: 'POST', body, shape: begun, asAnybody: true});
+  const login = await ask({path: '/api/auth/login', method: 'POST', body, schema: begun, asAnybody: true});
   if (login.kind === 'failed') return login.failure;
   entered(login.value.user);
   return null;

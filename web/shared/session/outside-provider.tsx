@@ -2,12 +2,13 @@
 
 import {Button, Divider} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {boolean, object, orElse} from '../api/shape.ts';
+import * as z from 'zod/mini';
+import {object} from '../api/schema.ts';
 import {Note} from '../kit/failure-note.tsx';
 import {useResource} from '../resource/use-resource.ts';
 import {useSay} from '../words/use-words.tsx';
 
-const provider = object({enabled: boolean, ready: orElse(boolean, true)});
+const provider = object({enabled: z.boolean(), ready: z._default(z.boolean(), true)});
 
 /** What Auth takes as the place to go on to; anything else begins at the front. */
 const place = /^\/(?:[\w.-]+\/?)*$/;
@@ -15,7 +16,7 @@ const place = /^\/(?:[\w.-]+\/?)*$/;
 /** Nothing while nobody knows: name and password are there in any case. */
 export function OutsideProvider(): ReactNode {
   const say = useSay();
-  const {value} = useResource({path: '/api/auth/oidc', shape: provider});
+  const {value} = useResource({path: '/api/auth/oidc', schema: provider});
   if (value === null || !value.enabled) return null;
   if (!value.ready) return <Note level="warning">{say('login.oidc-not-ready')}</Note>;
   const here = place.test(location.pathname) ? location.pathname : '/';

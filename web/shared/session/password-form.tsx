@@ -5,6 +5,7 @@ import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import {ask} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
+import {ignoredBody} from '../api/schema.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {fieldFaults} from '../kit/field-faults.ts';
 import type {Say} from '../words/use-words.tsx';
@@ -35,7 +36,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
       path: '/api/auth/password',
       method: 'POST',
       body: {current: of('old'), next: of('new')},
-      shape: () => null,
+      schema: ignoredBody,
     });
     setBusy(false);
     if (answer.kind === 'failed') return setFailure(answer.failure);

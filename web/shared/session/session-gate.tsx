@@ -6,7 +6,7 @@ import {ask, onSessionEnd} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {statusOf} from '../api/failure.ts';
 import type {Account} from '../api/session.ts';
-import {account as accountShape} from '../api/session.ts';
+import {account as accountSchema} from '../api/session.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useRoute} from '../route/router.tsx';
 import {useSay} from '../words/use-words.tsx';
@@ -82,7 +82,7 @@ function useGate() {
     [front],
   );
   const lookAgain = useCallback(async () => {
-    const answer = await ask({path: '/api/auth/me', shape: accountShape, asAnybody: true});
+    const answer = await ask({path: '/api/auth/me', schema: accountSchema, asAnybody: true});
     if (answer.kind === 'ok') {
       const isOther = shown.current !== null && shown.current.id !== answer.value.id;
       if (isOther) setGate({kind: 'other', account: answer.value});

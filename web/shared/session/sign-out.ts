@@ -2,6 +2,7 @@
 
 import {ask} from '../api/ask.ts';
 import {codeOf, type Failure} from '../api/failure.ts';
+import {ignoredBody} from '../api/schema.ts';
 import {sessionMark} from '../api/session-account.ts';
 
 const key = 'hpcha:leaving';
@@ -23,7 +24,7 @@ export function wasLeft(mark: string | null): boolean {
 
 /** `changed`: it is another user's session by now, which is left alone. */
 export async function endSession(): Promise<'ended' | 'changed' | Failure> {
-  const answer = await ask({path: '/api/auth/logout', method: 'POST', shape: () => null});
+  const answer = await ask({path: '/api/auth/logout', method: 'POST', schema: ignoredBody});
   const isChanged = answer.kind === 'failed' && codeOf(answer.failure) === 'account-changed';
   if (answer.kind === 'failed' && !isChanged) return answer.failure;
   return isChanged ? 'changed' : 'ended';
