@@ -1,4 +1,4 @@
-// Writes docs/metrics.md and the Grafana dashboard from the table of metrics.
+// Generates docs/reference/metrics.md and the Grafana dashboard from the table of metrics.
 
 import {mkdirSync, writeFileSync} from 'node:fs';
 import {grafanaDashboard, metricDocs, metricsPage} from '../src/web/metrics/write-metrics.ts';
@@ -6,7 +6,7 @@ import {grafanaDashboard, metricDocs, metricsPage} from '../src/web/metrics/writ
 const root = new URL('..', import.meta.url);
 writeFileSync(new URL(metricsPage, root), metricDocs());
 mkdirSync(new URL('templates/web/', root), {recursive: true});
-// Grafana's own language has {{…}} alone; eta's tags do not occur in it.
+// Grafana's templates use only {{…}}, so they cannot collide with Eta's tags.
 writeFileSync(
   new URL('templates/web/grafana-dashboard.json.eta', root),
   `${JSON.stringify(grafanaDashboard('<%= it.cluster %>'), null, 1)}\n`,

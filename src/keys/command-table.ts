@@ -1,39 +1,38 @@
-// The one table of commands: which keys, where they count, whether they can change the cluster. Help and hints read it.
+// The table of key bindings: the keys of each command, the pages on which they work, and whether the command can change
+// the cluster. Input handling, the help and the hints line all read it.
 
 import type {CommandId, Scope} from '../core/command.ts';
 import type {KeyPress} from './key-press.ts';
 
 export type CommandEntry = {
   readonly id: CommandId;
-  /** `global` counts on every layer that is no text field and has no entry of its own for the key. */
+  /** `global` applies on every layer that is not a text input and does not bind the key itself. */
   readonly scopes: readonly Scope[];
-  /** Names as in KeyPress; the first is the one that hints and help show. */
+  /** Key names as in KeyPress. The hints line shows the first one. */
   readonly keys: readonly string[];
-  /** May lead to a change: only taken from a key that arrived alone, never out of a chunk. */
+  /** Can lead to a change in the cluster, so the key is accepted only if it arrived alone, not in a burst of input. */
   readonly danger?: true;
-  /** Place in the hints line, lower first; absent: not there. */
+  /** The position in the hints line, lowest first. Without one, the command has no hint. */
   readonly hint?: number;
 };
 
 const lists: readonly Scope[] = ['global'];
-/** Where characters are typed. */
-const typing: readonly Scope[] = ['confirm', 'field', 'acknowledge', 'command', 'filter', 'log-filter'];
+/** Text inputs. */
+const textInputs: readonly Scope[] = ['confirm', 'field', 'acknowledge', 'command', 'filter', 'log-filter'];
 /** Lists that `/` filters. */
-const filtered: readonly Scope[] = [
-  ...([
-    'overview',
-    'service',
-    'controller',
-    'runs',
-    'run',
-    'events',
-    'incidents',
-    'sites',
-    'actions',
-    'choose',
-    'plan',
-    'help',
-  ] as const),
+const filterableLists: readonly Scope[] = [
+  'overview',
+  'service',
+  'controller',
+  'runs',
+  'run',
+  'events',
+  'incidents',
+  'sites',
+  'actions',
+  'choose',
+  'plan',
+  'help',
 ];
 
 export const commandTable: readonly CommandEntry[] = [
@@ -66,15 +65,15 @@ export const commandTable: readonly CommandEntry[] = [
   {id: 'complete', scopes: ['command'], keys: ['tab'], hint: 2},
   {id: 'older', scopes: ['command'], keys: ['up'], hint: 3},
   {id: 'newer', scopes: ['command'], keys: ['down']},
-  {id: 'erase', scopes: typing, keys: ['backspace']},
-  {id: 'erase-word', scopes: typing, keys: ['ctrl+w']},
-  {id: 'erase-all', scopes: typing, keys: ['ctrl+u']},
-  {id: 'caret-left', scopes: typing, keys: ['left']},
-  {id: 'caret-right', scopes: typing, keys: ['right']},
-  {id: 'caret-start', scopes: typing, keys: ['home', 'ctrl+a']},
-  {id: 'caret-end', scopes: typing, keys: ['end', 'ctrl+e']},
+  {id: 'erase', scopes: textInputs, keys: ['backspace']},
+  {id: 'erase-word', scopes: textInputs, keys: ['ctrl+w']},
+  {id: 'erase-all', scopes: textInputs, keys: ['ctrl+u']},
+  {id: 'caret-left', scopes: textInputs, keys: ['left']},
+  {id: 'caret-right', scopes: textInputs, keys: ['right']},
+  {id: 'caret-start', scopes: textInputs, keys: ['home', 'ctrl+a']},
+  {id: 'caret-end', scopes: textInputs, keys: ['end', 'ctrl+e']},
   {id: 'no', scopes: ['operate', 'plan', 'cancel', 'quit', 'attach'], keys: ['n']},
-  {id: 'back', scopes: ['global', ...typing], keys: ['esc'], hint: 4},
+  {id: 'back', scopes: ['global', ...textInputs], keys: ['esc'], hint: 4},
   {
     id: 'back',
     scopes: [
@@ -115,7 +114,7 @@ export const commandTable: readonly CommandEntry[] = [
   {id: 'incidents', scopes: ['global'], keys: ['i']},
   {id: 'sites', scopes: ['global'], keys: ['0']},
   {id: 'command', scopes: ['global'], keys: [':'], hint: 6},
-  {id: 'filter', scopes: filtered, keys: ['/'], hint: 9},
+  {id: 'filter', scopes: filterableLists, keys: ['/'], hint: 9},
   {id: 'sort', scopes: ['overview', 'service', 'controller', 'runs', 'events', 'sites'], keys: ['s'], hint: 19},
   {id: 'refresh', scopes: ['global'], keys: ['ctrl+r']},
   {id: 'logs', scopes: ['global'], keys: ['L'], hint: 15},
@@ -137,8 +136,8 @@ export const commandTable: readonly CommandEntry[] = [
   {id: 'save-ticket', scopes: ['global'], keys: ['ctrl+s']},
   {id: 'help', scopes: ['global'], keys: ['?'], hint: 30},
   {id: 'quit', scopes: ['global'], keys: ['q', 'ctrl+c'], hint: 31},
-  {id: 'quit', scopes: typing, keys: ['ctrl+c']},
-  {id: 'redraw', scopes: ['global', ...typing], keys: ['ctrl+l']},
+  {id: 'quit', scopes: textInputs, keys: ['ctrl+c']},
+  {id: 'redraw', scopes: ['global', ...textInputs], keys: ['ctrl+l']},
   {id: 'down', scopes: lists, keys: ['j', 'down'], hint: 9},
   {id: 'up', scopes: lists, keys: ['k', 'up']},
   {id: 'page-down', scopes: lists, keys: ['pagedown', 'ctrl+f', 'ctrl+d']},
@@ -147,27 +146,25 @@ export const commandTable: readonly CommandEntry[] = [
   {id: 'bottom', scopes: lists, keys: ['G', 'end']},
 ];
 
-// From a key press to the command it means on the layer that is on top.
+/** In these scopes only their own bindings apply, and every printable character is text. */
+const textScopes: ReadonlySet<Scope> = new Set(textInputs);
 
-/** Layers in which characters are typed: there only their own entries count, everything printable is text. */
-const textScopes: ReadonlySet<Scope> = new Set(['confirm', 'field', 'acknowledge', 'command', 'filter', 'log-filter']);
-
-/** Layers that ask a question: keys that lead elsewhere are not taken there. */
+/** Yes/no dialogs, in which navigation keys are disabled. */
 const questionScopes: ReadonlySet<Scope> = new Set(['operate', 'cancel', 'quit', 'attach']);
-const inQuestions: ReadonlySet<string> = new Set(['back', 'quit', 'redraw', 'yes', 'no']);
+const questionCommands: ReadonlySet<string> = new Set(['back', 'quit', 'redraw', 'yes', 'no']);
 
 export function takesText(scope: Scope): boolean {
   return textScopes.has(scope);
 }
 
-/** The entry for this press on this layer; undefined where it means nothing, or is dangerous and did not come alone. */
+/** The binding for this key in this scope. Undefined if there is none, or if a dangerous key did not arrive alone. */
 export function findCommand(scope: Scope, press: KeyPress): CommandEntry | undefined {
   const entry = commandsIn(scope).find((candidate) => candidate.keys.includes(press.name));
   if (entry === undefined || (entry.danger === true && !press.alone)) return undefined;
   return entry;
 }
 
-/** Everything that works on this layer: its own entries first, then the global ones whose keys are still free. */
+/** All bindings that work in this scope: its own first, then the global ones whose keys it does not use. */
 export function commandsIn(scope: Scope): readonly CommandEntry[] {
   const own = commandTable.filter((entry) => entry.scopes.includes(scope));
   if (textScopes.has(scope)) return own;
@@ -176,6 +173,6 @@ export function commandsIn(scope: Scope): readonly CommandEntry[] {
     .filter((entry) => entry.scopes.includes('global') && !own.includes(entry))
     .map((entry) => ({...entry, keys: entry.keys.filter((key) => !taken.has(key))}))
     .filter((entry) => entry.keys.length > 0)
-    .filter((entry) => !questionScopes.has(scope) || inQuestions.has(entry.id));
+    .filter((entry) => !questionScopes.has(scope) || questionCommands.has(entry.id));
   return [...own, ...global];
 }

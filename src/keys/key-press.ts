@@ -1,18 +1,20 @@
-// One key press, as the rest of the program names it; and how the terminal's input chunks become presses.
+// Converts chunks of terminal input into named key presses, and formats key names for display.
 
-/** `name` is what the key table lists: `j`, `G`, `enter`, `esc`, `ctrl+l`, `shift+tab`, `pageup`. */
+/** `name` is the name used in the command table: `j`, `G`, `enter`, `esc`, `ctrl+l`, `shift+tab`, `pageup`. */
 export type KeyPress = {
   readonly name: string;
-  /** What it types into a field; empty for keys that are no characters. */
+  /** The text that the key types into a field. Empty for keys that are not characters. */
   readonly text: string;
   /**
-   * Arrived alone in its packet. Fast typing over a slow line comes in chunks; those navigate and
-   * type, but a command that changes something is only taken from a key that came alone.
+   * True if the key was the only one in its chunk of input. Fast typing over a slow connection arrives in chunks. Such
+   * keys navigate and type normally, but a command that changes the cluster needs a key that arrived alone.
    */
   readonly alone: boolean;
 };
 
-/** The flags of Ink's key that are read here; written down so that this file needs nothing of Ink. */
+/**
+ * The flags of Ink's key object that are used here. They are declared locally so that this file does not import Ink.
+ */
 export type TerminalKey = {
   readonly [flag in (typeof namedFlags)[number][0]]?: boolean;
 } & {readonly ctrl?: boolean; readonly shift?: boolean; readonly meta?: boolean; readonly eventType?: string};
@@ -35,18 +37,18 @@ const namedFlags = [
 
 const segmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
-/** Nobody types so much between two packets; a line over a slow ssh, typed ahead with its Enter, is well below it. */
-const longestTyping = 48;
+/** A longer chunk is a paste. A command typed ahead over a slow SSH connection, with its Enter, is well below this. */
+const maxTypedChunkLength = 48;
 
 /**
- * Whether an input event is a paste that the terminal did not mark as one (bracketed paste is off or not known there): more
- * than anybody types at once, or lines in it. Pasted text must never be taken for keys.
+ * Detects a paste in a terminal without bracketed paste: the input is longer than fast typing, or has several lines.
+ * Pasted text must never be interpreted as keys.
  */
 export function isUnmarkedPaste(input: string): boolean {
-  return input.length > longestTyping || /[\r\n][^\r\n]/.test(input);
+  return input.length > maxTypedChunkLength || /[\r\n][^\r\n]/.test(input);
 }
 
-/** The presses in one input event of the terminal, in order; none is lost, however many came in one packet. */
+/** All key presses in one chunk of terminal input, in order. */
 export function readKeys(input: string, key: TerminalKey): readonly KeyPress[] {
   if (key.eventType === 'release') return [];
   const named = namedFlags.find(([flag]) => key[flag] === true);
@@ -70,9 +72,8 @@ function readGrapheme(grapheme: string, alone: boolean): readonly KeyPress[] {
   return [{name: grapheme === ' ' ? 'space' : grapheme, text: grapheme, alone}];
 }
 
-// How a key is written for people, in hints and help.
-
-const signs: Readonly<Record<string, {readonly unicode: string; readonly ascii: string}>> = {
+/** How special keys are written in the hints line and the help. */
+const keyLabels: Readonly<Record<string, {readonly unicode: string; readonly ascii: string}>> = {
   enter: {unicode: '⏎', ascii: 'enter'},
   up: {unicode: '↑', ascii: 'up'},
   down: {unicode: '↓', ascii: 'down'},
@@ -83,5 +84,5 @@ const signs: Readonly<Record<string, {readonly unicode: string; readonly ascii: 
 };
 
 export function keyName(key: string, glyphs: 'unicode' | 'ascii'): string {
-  return signs[key]?.[glyphs] ?? (key.length === 1 ? key : key.replace('+', '-'));
+  return keyLabels[key]?.[glyphs] ?? (key.length === 1 ? key : key.replace('+', '-'));
 }

@@ -1,4 +1,4 @@
-// What the console is handed by its composition (src/cli/console.ts): the only ways in which it reaches the world.
+// The dependencies that src/cli/console.ts passes to the console. They are its only access to the outside.
 
 import type {ActionForm, ActionRequest} from '../core/action-form.ts';
 import type {Exchange} from '../core/argv.ts';
@@ -24,43 +24,43 @@ export type PhaseSummary = {
   readonly title: Message;
 };
 
-/** What never changes while the console runs. */
+/** Data that is constant while the console runs. */
 export type ConsoleSummary = {
   readonly cluster: string;
   readonly vip: string;
-  /** Who sits here, as journals and acknowledgements name them: `root@console1`. */
+  /** The operator, as named in run logs and acknowledgements: `root@console1`. */
   readonly actor: string;
   readonly lab: boolean;
   /** In column order. */
   readonly controllers: readonly HostName[];
   readonly computeNodes: number;
-  /** Names of the compute nodes, at most `nodeNameLimit`: for choosing one. */
+  /** The names offered in a choice of compute nodes, at most `nodeNameLimit`. */
   readonly nodes: readonly string[];
   readonly phases: readonly PhaseSummary[];
-  /** Everything that can be done, for menus and remedies; the console knows no action by itself. */
+  /** The actions offered in menus and as fixes. The console has no built-in actions. */
   readonly actions: readonly ActionForm[];
 };
 
-/** More names than this are typed, not chosen from a list. */
+/** With more compute nodes than this, the name is typed instead of chosen from a list. */
 export const nodeNameLimit = 500;
 
 export type PhaseRange = {readonly from: number; readonly to: number};
 
-/** What one step would do now, found out by looking: the same that `--dry-run` prints. */
+/** What one step would do now, as `--dry-run` prints it. */
 export type StepPreview = {
   readonly step: string;
-  /** `unknown`: it depends on steps before it. `fail`: it could not be done now; `diff` says why. */
+  /** `unknown`: the result depends on earlier steps. `fail`: the step would fail now, and `diff` gives the reason. */
   readonly verdict: 'change' | 'same' | 'unknown' | 'fail';
-  /** Unified diff or a sentence, secrets masked; '' where there is nothing to show. */
+  /** A unified diff or a sentence, with secrets masked. Empty if there is nothing to show. */
   readonly diff: Text;
 };
 
 export type ActionPlan = {readonly result: PlanResult; readonly preview: readonly StepPreview[]};
 
-/** `reading`: fresh evidence from every controller; `previewing`: what each step would do now. */
+/** `reading`: all controllers are being probed. `previewing`: the effect of each step is being checked. */
 export type PlanStage = 'reading' | 'previewing';
 
-/** `orphaned`: its Runner is gone, its lock is not. */
+/** `orphaned`: the Runner process died without releasing the lock. */
 export type RunState = 'running' | 'orphaned' | RunResult;
 
 export type RunSummary = {
@@ -68,23 +68,23 @@ export type RunSummary = {
   readonly title: Text;
   readonly actor: string;
   readonly startedAt: Instant;
-  /** Why, in the words of whoever started it; null: no reason was given. */
+  /** The reason that the operator gave, or null. */
   readonly reason: string | null;
-  /** null: it has not ended, or nobody knows when. */
+  /** Null if the run has not finished or its end time is unknown. */
   readonly tookMs: number | null;
   readonly state: RunState;
   readonly counts: RunCounts | null;
 };
 
-/** What Tab makes of a line, and what there is to choose from where it could be several things. */
+/** The line after Tab completion, and the candidates if the completion is ambiguous. */
 export type Completion = {readonly text: string; readonly candidates: readonly string[]};
 
-/** Ends a subscription. Idempotent. */
+/** Cancels a subscription. Idempotent. */
 export type Stop = () => void;
 
-/** The capability to change something. A console started with --watch is not given one. */
+/** The capability to change the cluster. A console started with --watch does not get one. */
 export type Operator = {
-  /** Hands the plan to a Runner in a process of its own and resolves with the run's id. Rejects with HpchaError. */
+  /** Starts a Runner process for the plan and resolves with the run ID. Rejects with HpchaError. */
   startRun(plan: Plan, reason: string | null): Promise<string>;
   cancelRun(runId: string): Promise<void>;
 };
@@ -98,47 +98,47 @@ export type ReplaySource = {
 export type ConsoleDeps = {
   readonly summary: ConsoleSummary;
   /**
-   * Begins polling; the listener gets each new judgement and the snapshot that was judged. `failed` is told of bugs in probes;
-   * polling goes on. `heard` is told when a controller's change streams begin or cease to be heard, and why they do not.
+   * Starts polling. `listener` gets each new judgement with its snapshot. `failed` reports a bug in a probe, after
+   * which polling continues. `received` reports that a controller's event streams opened or closed, with the reason.
    */
   watch(
     listener: (judgement: Judgement, snapshot?: Snapshot) => void,
     failed: (thrown: unknown) => void,
     received: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
-  /** What was last asked for that reading, as sent, with the raw answers; [] where nothing is kept of it. */
+  /** The last commands of that probe with their raw output, or an empty list if none were kept. */
   recall(probe: ProbeId, host: HostName | 'cluster'): readonly Exchange[];
-  /** Asks everything again now. */
+  /** Runs all probes immediately. */
   refresh(): void;
-  /** `progress` is told what it is busy with, for whoever waits; `signal` aborts when nobody waits any more. */
+  /** `progress` reports the current stage of planning. `signal` aborts when the dialog is closed. */
   planAction(request: ActionRequest, progress: (stage: PlanStage) => void, signal: AbortSignal): Promise<ActionPlan>;
   listRuns(): Promise<readonly RunSummary[]>;
-  /** Replays the run's journal from its beginning, then follows it. */
+  /** Replays the run log from its start, then follows it. */
   attachRun(runId: string, listener: (event: RunEvent) => void, failed: (error: HpchaError) => void): Stop;
   readonly operator: Operator | null;
-  /** The journals of all controllers, merged as they come; `onSource` tells whether one is heard at all. */
+  /** Follows the merged systemd journals of all controllers. `onSource` reports whether each one is connected. */
   followLogs?(
     span: LogSpan,
     onLines: (lines: readonly LogLine[]) => void,
     onSource: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
-  /** The flight recorder: told of everything that the reducer sees. */
+  /** The flight recorder, which receives every event that the reducer receives. */
   record?(event: ConsoleEvent): void;
-  /** Keeps the screen as text and the state behind it as JSON for a ticket. Resolves to the path of the text. */
+  /** Saves the screen as text and the state as JSON, for a support ticket. Resolves to the path of the text. */
   saveTicket?(screen: string, state: ConsoleState): Promise<string>;
-  /** Present while a recording is played instead of a cluster being watched. */
+  /** Set when the console replays a recording instead of watching a cluster. */
   readonly replay?: ReplaySource;
-  /** The command line's words, for `:`. Pure: reading a line does nothing. */
+  /** Parses and completes what is typed after `:`. Both functions are pure. */
   readonly commandLine: {
     read(line: string): LineMeaning;
     complete(line: string): Completion;
   };
-  /** What is kept on this machine beyond the life of a console; the newest of it was handed over at its start. */
+  /** Storage on this host that outlives the console. Its latest contents are part of the initial state. */
   readonly memory: {
     keepLine(line: string): Promise<void>;
     keepAlert(record: AlertRecord): Promise<void>;
     keepIncident?(incident: Incident): Promise<void>;
   };
-  /** Wall clock and the local zone's offset from UTC at that moment, in minutes. */
+  /** The wall clock, and the local time zone's offset from UTC in minutes. */
   now(): {readonly at: Instant; readonly zoneOffsetMinutes: number};
 };

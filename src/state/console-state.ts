@@ -1,4 +1,4 @@
-// The console's state, the events that change it, and what a reducer returns.
+// The state of the console, and its initial value.
 
 import type {ActionRequest} from '../core/action-form.ts';
 import type {Exchange} from '../core/argv.ts';
@@ -14,90 +14,90 @@ import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement, VipLocation} from '../core/verdict.ts';
 import type {UiTextId} from '../text/console.ts';
-import type {Alert, AlertRecord, Rung} from './alerts.ts';
+import type {Alert, AlertRecord, LastBell} from './alerts.ts';
 import type {ActionPlan, ConsoleSummary, PlanStage, RunSummary} from './console-deps.ts';
 import type {FeedEntry} from './feed.ts';
 import {atStart, type Layer, type ReadingRef} from './layers.ts';
 import type {LineMeaning} from './line-meaning.ts';
 import {type LogSpan, type Logs, noLogs} from './logs.ts';
-import type {OpenQuestion} from './reduce-plan.ts';
+import type {PendingAction} from './reduce-plan.ts';
 import type {Prompt} from './reduce-text.ts';
 import type {ReplayControl, ReplayView, ReplayWorld} from './replay.ts';
 import type {RunView} from './run-view.ts';
 import {type AllSeries, noSeries} from './series.ts';
 
-/** Read-only is the absence of an operator, not this; the mode only says what the console offers. */
+/** The mode only decides what the console offers. Read-only access is enforced by the absence of an `Operator`. */
 export type Mode =
   | {readonly kind: 'watch'; readonly locked: boolean}
   | {readonly kind: 'operate'; readonly lastKeyAt: Instant};
 
-/** One line for the operator that goes away by itself. */
+/** A one-line message that disappears automatically. */
 export type Notice = {readonly text: UiTextId; readonly params: Params; readonly until: Instant};
 
 export type ConsoleState = {
   readonly summary: ConsoleSummary;
   readonly language: Language;
   readonly size: {readonly columns: number; readonly rows: number};
-  /** Moves with every tick and every key, never by itself. */
+  /** Updated by every tick and key press. Reducers and views never read the clock. */
   readonly now: Instant;
   readonly startedAt: Instant;
   readonly zoneOffsetMinutes: number;
-  /** null until the first answers. */
+  /** Null until the first probe results arrive. */
   readonly judgement: Judgement | null;
-  /** What was judged: the facts behind the verdicts. null until the first answers, and where a recording left it out. */
+  /** The readings behind the judgement. Null until the first results arrive, and if a recording omits them. */
   readonly snapshot: Snapshot | null;
   /**
-   * The same, renewed every few seconds or when a verdict changes: what a wide overview shows beside the verdicts need not be
-   * compared with every answer that comes in.
+   * A copy of the snapshot that is updated only every few seconds or when the health changes. The wide overview draws
+   * its details from it, so that it is not compared again after every probe result.
    */
   readonly calm: Snapshot | null;
-  /** How figures went lately, for sparklines and trends; of fixed size. */
+  /** The recent history of measurements, for sparklines and trends. Its size is bounded. */
   readonly series: AllSeries;
-  /** The conversation behind the reading whose evidence is open. */
+  /** The commands and raw output of the probe whose details are open. */
   readonly recalled: {readonly about: ReadingRef; readonly exchanges: readonly Exchange[]} | null;
-  /** What each cell said when it was last seen, by `service@host`: shown dim while it is lost. */
+  /** The last known label of each cell, by `service@host`. It is shown dimmed while the probe fails. */
   readonly lastWords: Readonly<Record<string, Message>>;
   readonly mode: Mode;
-  /** When `y` was last pressed, whatever it answered; null: not yet. */
+  /** When `y` was last pressed in any dialog, or null. */
   readonly yesAt: Instant | null;
   /** Never empty; the last one is on top. */
   readonly layers: readonly Layer[];
   /** Newest first, at most `feedLimit`. */
   readonly feed: readonly FeedEntry[];
-  /** The run that is attached; kept while its layers are open. */
+  /** The run that is being followed. It is kept while its layers are open. */
   readonly run: RunView | null;
   readonly runs: readonly RunSummary[] | null;
-  /** An action that wanted evidence first, while a run collects it. */
-  readonly question: OpenQuestion | null;
-  /** What is being typed at the bottom, over the page; null: nothing. */
+  /** An action that waits for a run to collect the evidence it needs. */
+  readonly question: PendingAction | null;
+  /** The command or filter prompt on the bottom line, or null if it is closed. */
   readonly prompt: Prompt | null;
-  /** Characters of what is being typed that stand after the caret. */
+  /** The number of characters after the caret in the text being edited. */
   readonly afterCaret: number;
   /** Command lines, newest first. */
   readonly history: readonly string[];
   /** Newest first, at most `alertLimit`. */
   readonly alerts: readonly Alert[];
-  /** Newest first, those of earlier consoles too. */
+  /** Newest first, including incidents from earlier console sessions. */
   readonly incidents: readonly Incident[];
-  readonly rung: Rung | null;
-  /** All clusters of this console, in the order of the command line; one where it watches one. */
+  readonly rung: LastBell | null;
+  /** All clusters that this console watches, in command-line order. */
   readonly sites: readonly SiteSummary[];
   readonly notice: Notice | null;
-  /** Controllers whose changes are not told at once, only found by polling, and why; absent: heard, or not tried yet. */
+  /** Controllers whose event streams are down, with the reason. Their changes are detected only by polling. */
   readonly unheard: Readonly<Record<HostName, Text>>;
   /** Set while a recording is played. */
   readonly replay: ReplayView | null;
   /** Kept while the log's page is open. */
   readonly logs: Logs;
   readonly nextTicket: number;
-  /** Counts redraws and retries asked for, so that a broken pane is mounted anew. */
+  /** Counts requested redraws and retries, so that a pane that failed is mounted again. */
   readonly drawing: number;
 };
 
-/** How old the calm snapshot may get. */
-export const calmMs = 10_000;
+/** The maximum age of `ConsoleState.calm`. */
+export const calmSnapshotMaxAgeMs = 10_000;
 export const feedLimit = 500;
-export const operateLapseMs = 15 * 60 * 1000;
+export const operateModeTimeoutMs = 15 * 60 * 1000;
 export const noticeMs = 8000;
 
 export type InitialState = {
@@ -157,40 +157,37 @@ export function topLayer(state: ConsoleState): Layer {
   return state.layers.at(-1) ?? {kind: 'overview', cursor: atStart};
 }
 
-// The clusters that one console watches, one line each: what an operator of several wants to know first.
-
+/** One line in the list of clusters. */
 export type SiteSummary = {
   readonly name: string;
-  /** null until its first answers. */
+  /** Null until the first probe results arrive. */
   readonly level: CellLevel | null;
   readonly tolerance: number | null;
-  /** null until its first answers. */
+  /** Null until the first probe results arrive. */
   readonly vip: VipLocation | null;
-  /** When it was last judged; null: not yet. */
+  /** The time of the latest judgement, or null. */
   readonly at: Instant | null;
   readonly openAlerts: number;
-  /** The run that is going on there, started from this machine. */
+  /** A run in progress on that cluster that was started from this host. */
   readonly runId: string | null;
   readonly operating: boolean;
 };
 
-// Everything that can happen to the console, as data. A recorded list of these replays what an operator saw.
-
-/** How far the top layer can go; known to who lays it out, so it comes with the command. */
+/** The range in which the cursor of the top layer can move. Only the view knows it, so it comes with the command. */
 export type Extent = {
-  /** Keys of the items that the cursor can stand on, in order; null for a text, which is scrolled by lines. */
+  /** The keys of the selectable items, in order. Null for a text that is scrolled by lines. */
   readonly items: readonly string[] | null;
-  /** The last line at which a text may begin. */
+  /** The largest scroll offset of a text. */
   readonly last: number;
-  /** Lines of a page. */
+  /** The number of lines that Page Up and Page Down move. */
   readonly page: number;
 };
 
 export type ConsoleEvent =
-  /** The snapshot that was judged holds 64-bit seqnos as bigint. A recording may leave it out: screens then show less. */
+  /** The snapshot holds 64-bit seqnos as bigint. A recording may omit it, and the pages then show less detail. */
   | {readonly type: 'judged'; readonly judgement: Judgement; readonly snapshot?: Snapshot}
   | {readonly type: 'recalled'; readonly about: ReadingRef; readonly exchanges: readonly Exchange[]}
-  /** A controller's change streams are open, or were lost: then it is only polled. */
+  /** A controller's event streams opened or closed. While they are closed, it is only polled. */
   | {
       readonly type: 'heard';
       readonly at: Instant;
@@ -198,7 +195,7 @@ export type ConsoleEvent =
       readonly open: boolean;
       readonly why: Text | null;
     }
-  /** A recording is at another moment. `rewound`: an earlier one. */
+  /** The replay moved to another time. `rewound` means an earlier one. */
   | {
       readonly type: 'replayed';
       readonly view: ReplayView;
@@ -226,7 +223,7 @@ export type ConsoleEvent =
   | {readonly type: 'sites-seen'; readonly sites: readonly SiteSummary[]}
   | {readonly type: 'failed'; readonly error: ReadError};
 
-/** What the operator does is shown at once; what the cluster does may be gathered up. */
+/** The operator's input is drawn immediately. Updates from the cluster may be batched. */
 export function isUrgent(event: ConsoleEvent): boolean {
   if (event.type === 'replayed') return !event.view.playing;
   return !['judged', 'heard', 'logged', 'log-source', 'tick', 'run-event', 'runs-listed', 'sites-seen'].includes(
@@ -234,11 +231,9 @@ export function isUrgent(event: ConsoleEvent): boolean {
   );
 }
 
-// What the reducer returns: the next state, and what is to be done in the world.
-
 export type Reduction = {readonly state: ConsoleState; readonly effects: readonly Effect[]};
 
-export function settled(state: ConsoleState): Reduction {
+export function withoutEffects(state: ConsoleState): Reduction {
   return {state, effects: []};
 }
 
@@ -251,13 +246,11 @@ export function notify(state: ConsoleState, text: UiTextId, params: Params = {})
   return {...state, notice: {text, params, until: state.now + noticeMs}};
 }
 
-/** Adds to the feed: newest first, bounded. */
+/** Adds entries to the event feed, which is bounded and has the newest entry first. */
 export function withFeed(state: ConsoleState, entries: readonly FeedEntry[]): ConsoleState {
   if (entries.length === 0) return state;
   return {...state, feed: [...[...entries].reverse(), ...state.feed].slice(0, feedLimit)};
 }
-
-// Effects: what the reducer wants done in the world, as data. Performing them is perform-effects.ts's business.
 
 export type Effect =
   | {readonly type: 'refresh'}
@@ -275,7 +268,7 @@ export type Effect =
   | {readonly type: 'keep-incident'; readonly incident: Incident}
   | {readonly type: 'ring'; readonly text: string}
   | {readonly type: 'enter-site'; readonly name: string}
-  /** What was asked for a reading and what came back, word by word. */
+  /** Fetches the commands and raw output behind a reading. */
   | {readonly type: 'recall'; readonly about: ReadingRef}
   | {readonly type: 'replay'; readonly control: ReplayControl}
   | {readonly type: 'save-ticket'}

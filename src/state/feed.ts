@@ -1,4 +1,4 @@
-// The feed of events: what changed between one judgement and the next, in the few words that an overview has room for.
+// The event feed: short entries for what changed between two judgements, or between two listings of runs.
 
 import type {CellLevel} from '../core/finding.ts';
 import type {IncidentStage} from '../core/incident.ts';
@@ -28,16 +28,16 @@ export type FeedEntry = {readonly at: Instant; readonly level: CellLevel} & (
   | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
 );
 
-/** Entries for what is different now, in reading order (verdict, VIP, reach, cells). Nothing before the first judgement. */
-export function feedOfJudgements(before: Judgement | null, after: Judgement): readonly FeedEntry[] {
+/** Entries for the changes, in this order: health, VIP, reachability, cells. The first judgement produces none. */
+export function judgementFeedEntries(before: Judgement | null, after: Judgement): readonly FeedEntry[] {
   if (before === null) return [];
   const entries: FeedEntry[] = [];
   const at = after.at;
   if (before.level !== after.level) {
     entries.push({at, level: after.level, kind: 'verdict', from: before.level, to: after.level});
   }
-  entries.push(...feedOfVip(vipLocationOf(before), vipLocationOf(after), at));
-  for (const host of Object.keys(after.controllers)) entries.push(...feedOfHost(host, before, after));
+  entries.push(...vipEntries(vipLocationOf(before), vipLocationOf(after), at));
+  for (const host of Object.keys(after.controllers)) entries.push(...hostEntries(host, before, after));
   for (const incident of after.incidents ?? []) {
     const {id, level, confirmed, cause} = incident;
     const stage = currentStage(incident);
@@ -48,37 +48,42 @@ export function feedOfJudgements(before: Judgement | null, after: Judgement): re
   return entries;
 }
 
-/** That we cannot see who holds it is no outage: nobody has taken it from its owner. */
-function feedOfVip(from: VipLocation, to: VipLocation, at: Instant): readonly FeedEntry[] {
-  // An address that is only being set up has no news until somebody holds it.
+/** An unknown VIP owner is not reported as an outage, because the owner may still hold the VIP. */
+function vipEntries(from: VipLocation, to: VipLocation, at: Instant): readonly FeedEntry[] {
+  // While the VIP is being deployed, nothing is reported until a controller holds it.
   if (String(from) === String(to) || (from === 'unused' && typeof to === 'string')) return [];
   const levels = {nowhere: 'critical', unknown: 'unknown', unused: 'none'} as const;
   const level = typeof to === 'string' ? levels[to] : to.length === 1 ? 'ok' : 'critical';
   return [{at, level, kind: 'vip', from, to}];
 }
 
-function feedOfHost(host: HostName, before: Judgement, after: Judgement): readonly FeedEntry[] {
+function hostEntries(host: HostName, before: Judgement, after: Judgement): readonly FeedEntry[] {
   const was = before.controllers[host]?.reach;
   const is = after.controllers[host]?.reach;
   if (is === 'lost' && was !== 'lost') {
     return [{at: after.at, level: 'critical', kind: 'reach', host, answers: false}];
   }
-  const back: readonly FeedEntry[] =
+  const recovered: readonly FeedEntry[] =
     is === 'seen' && was === 'lost' ? [{at: after.at, level: 'ok', kind: 'reach', host, answers: true}] : [];
-  // While a controller does not answer, its cells only repeat that.
-  return is === 'lost' ? [] : [...back, ...services.flatMap((service) => feedOfCell(host, service, before, after))];
+  // The cells of an unreachable controller would only repeat that it is unreachable.
+  return is === 'lost'
+    ? []
+    : [...recovered, ...services.flatMap((service) => cellEntries(host, service, before, after))];
 }
 
-function feedOfCell(host: HostName, service: ServiceId, before: Judgement, after: Judgement): readonly FeedEntry[] {
+function cellEntries(host: HostName, service: ServiceId, before: Judgement, after: Judgement): readonly FeedEntry[] {
   const was = before.services[service]?.controllers[host];
   const is = after.services[service]?.controllers[host];
   if (was === undefined || is === undefined || !isChange(was, is, service)) return [];
   return [{at: after.at, level: is.level, kind: 'cell', host, service, from: summarise(was), to: summarise(is)}];
 }
 
-/** A number that moves inside a word (lag, load) is no event; another first word is, except for the host's figures. */
+/**
+ * A changed number inside a label, such as a lag, is not an event. A changed first word is one, except in the host row,
+ * whose labels are measurements.
+ */
 function isChange(was: Cell, is: Cell, service: ServiceId): boolean {
-  // A first answer is no event, and what is not enabled has none.
+  // The first probe result is not an event, and a disabled service has none.
   if (was.reading === 'none' && (is.reading === 'none' || was.word.en === '')) return false;
   if (was.word.en === is.word.en) return false;
   if (was.level !== is.level || was.reading !== is.reading) return true;
@@ -93,8 +98,8 @@ function summarise(cell: Cell): CellSummary {
   return {level: cell.level, reading: cell.reading, word: cell.word};
 }
 
-/** Runs that began or ended since the last listing. Nothing at the first one: what was before is no event. */
-export function feedOfRuns(
+/** Entries for runs that started or finished since the previous listing. The first listing produces none. */
+export function runFeedEntries(
   before: readonly RunSummary[] | null,
   after: readonly RunSummary[],
   at: Instant,

@@ -1,4 +1,5 @@
-// Layers: what is on the screen, as a stack. The top one is drawn and gets the keys; below is what Esc goes back to.
+// The stack of open pages and dialogs. The top layer is drawn and receives the keys, and Esc returns to the one below.
+// The overview at the bottom is never closed.
 
 import type {ActionRequest} from '../core/action-form.ts';
 import type {LogLine} from '../core/facts/host.ts';
@@ -11,23 +12,23 @@ import type {ConsoleState} from './console-state.ts';
 import type {LogFilter} from './logs.ts';
 
 /**
- * Where a layer's cursor stands. In a list it is an item's key, so that a refresh that reorders the list moves the
- * cursor with its item; in a text it is the first line shown. In a table a column may be chosen too: 0 is the row as a
- * whole, 1 the first controller.
+ * The cursor of a layer. In a list it is the key of an item, so that it follows the item when a refresh reorders the
+ * list. In a text it is the first visible line. In a table, column 0 selects the whole row and column 1 the first
+ * controller.
  */
 export type Cursor = {
   readonly item: string | null;
   readonly line: number;
   readonly column: number;
-  /** What `/` filters the list by; '' is everything. */
+  /** The filter that was typed after `/`. An empty one matches everything. */
   readonly filter: string;
-  /** How often `s` was pressed: which of the list's orders it is in. */
+  /** How often `s` was pressed, which selects the sort order. */
   readonly order: number;
 };
 
 export const atStart: Cursor = {item: null, line: 0, column: 0, filter: '', order: 0};
 
-/** One probe on one controller, or once for the cluster: what an evidence page without a finding is about. */
+/** Identifies the reading of one probe, on one controller or for the whole cluster. */
 export type ReadingRef = {readonly probe: ProbeId; readonly host: HostName | 'cluster'; readonly service: ServiceId};
 
 export type PlanStatus =
@@ -39,13 +40,13 @@ export type PlanStatus =
 export type PlanLayer = {
   readonly kind: 'plan';
   readonly cursor: Cursor;
-  /** Tells a late answer for an abandoned dialog from the one that is awaited. */
+  /** Matches a planning result to its dialog, so that a late result for a closed dialog is ignored. */
   readonly ticket: number;
   readonly request: ActionRequest;
   readonly status: PlanStatus;
-  /** How often evidence was collected for this request already. */
+  /** How often evidence has already been collected for this request. */
   readonly round: number;
-  /** Also steps that are already right; they are hidden until asked for. */
+  /** Also list the steps that would change nothing. They are hidden by default. */
   readonly showSame: boolean;
 };
 
@@ -55,37 +56,37 @@ export type ConfirmLayer = {
   readonly field: 'name' | 'reason';
   readonly name: string;
   readonly reason: string;
-  /** Why the last Enter was not taken. */
+  /** The field that made the last Enter fail. */
   readonly fault: 'name' | 'reason' | null;
 };
 
-/** One field of an action's input that has to be typed. */
+/** The prompt for one text or number option of an action. */
 export type FieldLayer = {
   readonly kind: 'field';
   readonly cursor: Cursor;
   readonly request: ActionRequest;
   readonly field: number;
   readonly text: string;
-  /** The last Enter was not taken: something is needed here. */
+  /** The last Enter was rejected because the value is missing or invalid. */
   readonly fault: boolean;
 };
 
-/** Acknowledging an alert: who has seen it says so, and what is known. */
+/** The dialog that prompts for the comment of an acknowledgement. */
 export type AcknowledgeLayer = {
   readonly kind: 'acknowledge';
   readonly cursor: Cursor;
   readonly alert: string;
-  /** Of the newest judgement when it was opened: what was raised after that, nobody has seen. */
+  /** The time of the latest judgement when the dialog opened. Later alerts are not acknowledged. */
   readonly since: Instant;
   readonly text: string;
-  /** The last Enter was not taken: a comment is needed. */
+  /** The last Enter was rejected because the comment is empty. */
   readonly fault: boolean;
 };
 
 export type LogsLayer = {
   readonly kind: 'logs';
   readonly cursor: Cursor;
-  /** The lines as they were when somebody began to read; null: following. */
+  /** The lines at the moment the log was paused, or null while it follows new lines. */
   readonly held: readonly LogLine[] | null;
   readonly filter: LogFilter;
   readonly wrapped: boolean;
@@ -100,17 +101,17 @@ export type Layer =
   | {readonly kind: 'runs'; readonly cursor: Cursor}
   | {readonly kind: 'events'; readonly cursor: Cursor}
   | {readonly kind: 'incidents'; readonly cursor: Cursor}
-  /** One incident: its findings while it goes on, and its report. */
+  /** One incident: its current findings and its report. */
   | {readonly kind: 'incident'; readonly cursor: Cursor; readonly id: string}
   | {readonly kind: 'sites'; readonly cursor: Cursor}
   | AcknowledgeLayer
   | {readonly kind: 'run'; readonly cursor: Cursor; readonly runId: string; readonly follow: boolean}
-  /** A drill while it happens: a time line a service. */
+  /** A drill in progress, with one timeline per service. */
   | {readonly kind: 'drill'; readonly cursor: Cursor; readonly runId: string}
   | {readonly kind: 'step'; readonly cursor: Cursor; readonly runId: string; readonly step: string}
   | {readonly kind: 'help'; readonly cursor: Cursor}
   | LogsLayer
-  /** Typing the words of the log's filter, which is used as it grows; `before` comes back with Esc. */
+  /** The prompt for the log filter, which applies while it is typed. Esc restores `before`. */
   | {readonly kind: 'log-filter'; readonly cursor: Cursor; readonly before: string}
   | {
       readonly kind: 'actions';
@@ -126,16 +127,14 @@ export type Layer =
   | {readonly kind: 'plan-step'; readonly cursor: Cursor; readonly step: string}
   | ConfirmLayer
   | {readonly kind: 'operate'; readonly cursor: Cursor}
-  /** A run of this cluster goes on from earlier: offered once, when the console opens. */
+  /** Offers to follow a run that is already in progress when the console opens. */
   | {readonly kind: 'attach'; readonly cursor: Cursor; readonly runId: string}
-  /** Everything that a run did, as commands, and what has a way back. */
+  /** The commands that a run executed, and which of them can be rolled back. */
   | {readonly kind: 'commands'; readonly cursor: Cursor; readonly runId: string}
   | {readonly kind: 'cancel'; readonly cursor: Cursor; readonly runId: string}
   | {readonly kind: 'quit'; readonly cursor: Cursor; readonly runId: string};
 
 export type LayerOf<Kind extends Layer['kind']> = Extract<Layer, {kind: Kind}>;
-
-// Operations on the stack of layers: open, close, replace. The overview at the bottom is never closed.
 
 export function pushLayer(state: ConsoleState, layer: Layer): ConsoleState {
   return {...state, layers: [...state.layers, layer]};
@@ -149,12 +148,12 @@ export function replaceTop(state: ConsoleState, layer: Layer): ConsoleState {
   return {...state, layers: [...state.layers.slice(0, -1), layer]};
 }
 
-/** Drops every layer that `drop` names; the overview stays. */
+/** Closes every layer for which `drop` returns true, except the overview. */
 export function dropLayers(state: ConsoleState, drop: (layer: Layer) => boolean): ConsoleState {
   return {...state, layers: state.layers.filter((layer) => layer.kind === 'overview' || !drop(layer))};
 }
 
-/** Opens a full page in place of those that are open: number keys lead from a service to a service, not deeper and deeper. */
+/** Replaces all open pages with this one, so that moving between services does not deepen the stack. */
 export function openPage(state: ConsoleState, layer: Layer): ConsoleState {
   return {...state, layers: [...state.layers.slice(0, 1), layer]};
 }

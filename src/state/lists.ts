@@ -1,4 +1,4 @@
-// Lists: their order, their filter, the findings in them, and the cursor that moves through them.
+// Sorting, filtering and cursor movement in lists, and the findings that each page lists.
 
 import type {CommandId} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
@@ -9,10 +9,9 @@ import {type ConsoleState, type Extent, topLayer} from './console-state.ts';
 import {type Cursor, type Layer, replaceTop} from './layers.ts';
 import {moveInLog} from './reduce-logs.ts';
 
-// The orders that `s` goes through, by list; the first one is how the list stands by itself.
-
 export type ListOrder = 'worst' | 'place' | 'service' | 'newest' | 'result' | 'actor' | 'name';
 
+/** The sort orders that `s` cycles through. The first is the default. */
 const ordersByList: Partial<Readonly<Record<Layer['kind'], readonly ListOrder[]>>> = {
   overview: ['worst', 'place', 'service'],
   service: ['worst', 'place'],
@@ -22,8 +21,8 @@ const ordersByList: Partial<Readonly<Record<Layer['kind'], readonly ListOrder[]>
   sites: ['worst', 'name'],
 };
 
-/** How the list of that layer stands now; undefined for one that has only one order. */
-export function orderOf(layer: Layer): ListOrder | undefined {
+/** The current sort order of the layer, or undefined if its list cannot be sorted. */
+export function currentSortOrder(layer: Layer): ListOrder | undefined {
   const orders = ordersByList[layer.kind] ?? [];
   return orders[layer.cursor.order % Math.max(1, orders.length)];
 }
@@ -32,21 +31,21 @@ export function orderText(order: ListOrder): UiTextId {
   return `order.${order}`;
 }
 
-// What `/` filters a list by: words that a line must have, or with `!` before them must not have.
-
-/** Case does not matter. An empty filter, or a lone `!`, lets everything through: it is still being typed. */
+/**
+ * A case-insensitive substring match, which a leading `!` inverts. An empty filter or a lone `!` matches everything,
+ * because it is still being typed.
+ */
 export function matchesFilter(filter: string, text: string): boolean {
   const inverse = filter.startsWith('!');
-  const wanted = (inverse ? filter.slice(1) : filter).trim().toLowerCase();
-  if (wanted === '') return true;
-  return text.toLowerCase().includes(wanted) !== inverse;
+  const matching = (inverse ? filter.slice(1) : filter).trim().toLowerCase();
+  if (matching === '') return true;
+  return text.toLowerCase().includes(matching) !== inverse;
 }
 
-// A stable key for each finding of a judgement, so that a cursor and an open evidence pane stay on theirs over refreshes.
-
+/** A finding with a stable key, so that the cursor and an open details page stay on it across refreshes. */
 export type KeyedFinding = {readonly key: string; readonly finding: Finding};
 
-/** Two findings with the same code and place (two bricks of one host) are told apart by their order. */
+/** Findings with the same code and location, such as two bricks of one host, are distinguished by their order. */
 export function keyFindings(findings: readonly Finding[]): readonly KeyedFinding[] {
   const seen = new Map<string, number>();
   return findings.map((finding) => {
@@ -57,32 +56,31 @@ export function keyFindings(findings: readonly Finding[]): readonly KeyedFinding
   });
 }
 
-/** The same finding in a newer list: same code and place. */
-export function findAgain(findings: readonly Finding[], wanted: Finding): Finding | undefined {
-  const same = findings.filter((finding) => finding.code === wanted.code && finding.where === wanted.where);
-  return same.find((finding) => JSON.stringify(finding.params) === JSON.stringify(wanted.params)) ?? same[0];
+/** Finds the same finding in a newer list, by code and location. */
+export function findSameFinding(findings: readonly Finding[], matching: Finding): Finding | undefined {
+  const same = findings.filter((finding) => finding.code === matching.code && finding.where === matching.where);
+  return same.find((finding) => JSON.stringify(finding.params) === JSON.stringify(matching.params)) ?? same[0];
 }
 
-// The findings as the page on top lists them: its own ones, filtered by `/` and in the order that `s` chose.
-
-/** Keys are given before filtering, so that a finding keeps its key whatever is typed. */
+/**
+ * The findings of the top page, filtered and sorted. Keys are assigned first, so that a filter does not change them.
+ */
 export function listedFindings(state: ConsoleState): readonly KeyedFinding[] {
   const layer = topLayer(state);
   const {filter} = layer.cursor;
   const all = keyFindings(findingsOnTop(state));
-  const wanted = filter === '' ? all : all.filter(({finding}) => matchesFilter(filter, textOf(finding, state)));
-  const order = orderOf(layer);
+  const matching =
+    filter === '' ? all : all.filter(({finding}) => matchesFilter(filter, searchableText(finding, state)));
+  const order = currentSortOrder(layer);
   const by = (name: (finding: Finding) => string): readonly KeyedFinding[] =>
-    [...wanted].sort((a, b) => name(a.finding).localeCompare(name(b.finding)));
+    [...matching].sort((a, b) => name(a.finding).localeCompare(name(b.finding)));
   if (order === 'place') return by(({where}) => where);
-  return order === 'service' ? by(({service}) => service ?? '') : wanted;
+  return order === 'service' ? by(({service}) => service ?? '') : matching;
 }
 
-function textOf(finding: Finding, {language}: ConsoleState): string {
+function searchableText(finding: Finding, {language}: ConsoleState): string {
   return `${finding.code} ${finding.where} ${finding.service ?? ''} ${finding.level} ${findingText(finding, language)}`;
 }
-
-// Moving the cursor of the top layer: by items in a list, by lines in a text.
 
 const moves: Partial<Readonly<Record<CommandId, (extent: Extent) => number>>> = {
   up: () => -1,
@@ -93,19 +91,19 @@ const moves: Partial<Readonly<Record<CommandId, (extent: Extent) => number>>> = 
   bottom: () => Number.POSITIVE_INFINITY,
 };
 
-/** The state with the cursor moved, or undefined if the command is none that moves it. */
+/** Returns undefined if the command does not move the cursor. */
 export function moveCursor(state: ConsoleState, id: CommandId, extent: Extent): ConsoleState | undefined {
   const move = moves[id];
   if (move === undefined) return undefined;
   const layer = topLayer(state);
   const cursor = movedBy(layer.cursor, move(extent), extent);
   if (layer.kind === 'logs') {
-    // Following stands at the end; a hand on the keys goes on from there.
+    // While the log is followed, the view is at the end, so manual movement starts there.
     const from = layer.held === null ? {...layer.cursor, line: extent.last} : layer.cursor;
     return moveInLog(state, layer, movedBy(from, move(extent), extent), id);
   }
   const moved = replaceTop(state, {...layer, cursor});
-  // Whoever moves by hand in a run wants to read, not to be carried along.
+  // Moving the cursor on a run page stops following the running step.
   return layer.kind === 'run' ? replaceTop(state, {...layer, cursor, follow: false}) : moved;
 }
 
@@ -117,14 +115,14 @@ function movedBy(cursor: Cursor, delta: number, extent: Extent): Cursor {
   return {...cursor, item: extent.items[index] ?? null};
 }
 
-/** To the next or the previous controller's column; column 0 is the row as a whole. */
+/** Selects the next or the previous controller column. Column 0 is the whole row. */
 export function moveColumn(state: ConsoleState, step: 1 | -1): ConsoleState {
   const layer = topLayer(state);
   const column = clamp(layer.cursor.column + step, state.summary.controllers.length);
   return replaceTop(state, {...layer, cursor: {...layer.cursor, column}});
 }
 
-/** Where the cursor stands in a list: on its item, or on the first line when that item is gone. */
+/** The index of the selected item, or 0 if that item no longer exists. */
 export function indexOfItem(cursor: Cursor, items: readonly string[]): number {
   return cursor.item === null ? 0 : Math.max(0, items.indexOf(cursor.item));
 }
@@ -133,12 +131,12 @@ function clamp(value: number, last: number): number {
   return Math.max(0, Math.min(value, Math.max(0, last)));
 }
 
-/** The finding of that key: of the judgement, of the plan that is shown, or of the run's notes. */
-export function findingUnder(state: ConsoleState, key: string): Finding | undefined {
+/** Finds a finding by key among those that the top layer lists. */
+export function findingByKey(state: ConsoleState, key: string): Finding | undefined {
   return keyFindings(findingsOnTop(state)).find((keyed) => keyed.key === key)?.finding;
 }
 
-/** The findings that the top layer lists. Screens list the same ones under the same keys. */
+/** The findings that the top layer lists. Views use the same list and the same keys. */
 export function findingsOnTop(state: ConsoleState): readonly Finding[] {
   const layer = topLayer(state);
   if (layer.kind === 'run') return state.run?.notes ?? [];
@@ -150,7 +148,7 @@ export function findingsOnTop(state: ConsoleState): readonly Finding[] {
   const findings = state.judgement?.findings ?? [];
   if (layer.kind === 'incident')
     return [...findings.filter(({heads}) => heads === layer.id), ...consequencesOf(layer.id, {findings})];
-  // Whoever searches finds consequences too.
+  // A filter also searches the consequences that the overview normally folds under their cause.
   if (layer.kind === 'overview' && layer.cursor.filter === '' && state.judgement !== null)
     return headlines(state.judgement);
   if (layer.kind === 'controller') return findings.filter((finding) => finding.where === layer.host);

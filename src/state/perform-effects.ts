@@ -1,4 +1,5 @@
-// Does in the world what the reducer asked for, and reports back as events. The only place that calls the console's deps.
+// Performs the effects that the reducer returns, and dispatches their results as events. This is the only file that
+// calls the console's dependencies.
 
 import {toHpchaError} from '../core/error.ts';
 import type {ReadError} from '../core/reading.ts';
@@ -10,9 +11,9 @@ export type EffectTargets = {
   dispatch(event: ConsoleEvent): void;
   quit(): void;
   redraw(): void;
-  /** The screen as it is shown, as text, and the state that it shows. */
+  /** The visible screen as text, with the state that it was drawn from. */
   screen?(): {readonly text: string; readonly state: ConsoleState};
-  /** The bell, and a notice for a desktop that shows such. */
+  /** Rings the bell, and sends a desktop notification if the terminal supports them. */
   ring(text: string): void;
   /** Shows another cluster of this console. */
   enterSite(name: string): void;
@@ -42,9 +43,9 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
       });
   };
 
-  /** What cannot be kept is said; it stops nothing. */
-  const keep = (retained: Promise<void>): void => {
-    retained.catch((thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}));
+  /** A failure to save is reported, but does not stop the console. */
+  const reportSaveFailure = (saving: Promise<void>): void => {
+    saving.catch((thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}));
   };
 
   const perform = (effect: Effect): void => {
@@ -63,7 +64,7 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
         startRun(targets, effect);
         return;
       case 'cancel-run':
-        operatorOf(deps)
+        requireOperator(deps)
           .then((operator) => operator.cancelRun(effect.runId))
           .catch((thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}));
         return;
@@ -112,13 +113,13 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
         dispatch({type: 'completed', ...deps.commandLine.complete(effect.line)});
         return;
       case 'keep-line':
-        keep(deps.memory.keepLine(effect.line));
+        reportSaveFailure(deps.memory.keepLine(effect.line));
         return;
       case 'keep-alert':
-        keep(deps.memory.keepAlert(effect.record));
+        reportSaveFailure(deps.memory.keepAlert(effect.record));
         return;
       case 'keep-incident':
-        keep(deps.memory.keepIncident?.(effect.incident) ?? Promise.resolve());
+        reportSaveFailure(deps.memory.keepIncident?.(effect.incident) ?? Promise.resolve());
         return;
       case 'ring':
         targets.ring(effect.text);
@@ -159,7 +160,7 @@ function planAction(
 }
 
 function startRun({deps, dispatch}: EffectTargets, effect: Extract<Effect, {type: 'start-run'}>): void {
-  operatorOf(deps)
+  requireOperator(deps)
     .then((operator) => operator.startRun(effect.plan, effect.reason))
     .then(
       (runId) => dispatch({type: 'run-accepted', ticket: effect.ticket, runId}),
@@ -176,8 +177,8 @@ function saveTicket({deps, dispatch, screen}: EffectTargets): void {
   );
 }
 
-/** A console without an operator has nobody to ask: the reducer never gets here with one, and this is the second lock. */
-async function operatorOf(deps: ConsoleDeps): Promise<NonNullable<ConsoleDeps['operator']>> {
+/** The reducer never starts a run in a --watch console. This check is the second line of defence. */
+async function requireOperator(deps: ConsoleDeps): Promise<NonNullable<ConsoleDeps['operator']>> {
   if (deps.operator === null) throw new Error('this console was started with --watch and cannot change anything');
   return deps.operator;
 }

@@ -1,8 +1,9 @@
-// What the flight recorder writes: a head, then one line an event, secrets left out by what an event is, never by searching.
+// The format of a recording: a header, then one line per event. Secrets are kept out by the type of an event, never by
+// searching its text.
 //
-//   {"hpcha":"recording","schema":1,"at":…,"summary":{…},…}   the head
-//   {"t":1250,"j":DELTA}                                       a judgement with its snapshot, as what differs from the one before
-//   {"t":1300,"e":{"type":"heard",…}}                          any other event; t is milliseconds since the head's `at`
+//   {"hpcha":"recording","schema":1,"at":…,"summary":{…},…}   the header
+//   {"t":1250,"j":DELTA}                                       a judgement and its snapshot, as a delta
+//   {"t":1300,"e":{"type":"heard",…}}                          any other event; t is in ms since the header's `at`
 
 import {hasKorean, holdsPhrase, withKorean, withPhrases} from '../core/json.ts';
 import {Phrase} from '../core/message.ts';
@@ -11,36 +12,37 @@ import {withRecognized} from '../text/stored.ts';
 import type {ConsoleSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-state.ts';
 
-// What is different between two plain values, as data: a recording keeps the first judgement whole and of the others only this.
-
-/** Absent (undefined) where nothing is different. `0`: another value. `1`: an object or array of which some members differ or are gone. */
+/**
+ * The difference between two plain values. `[0, value]` replaces the value. `[1, changed, removed]` changes some
+ * members of an object or array. Equal values have no delta (undefined).
+ */
 export type Delta = readonly [0, unknown] | readonly [1, Readonly<Record<string, Delta>>, readonly string[]];
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** Plain data only: whatever is no plain object, array or primitive is replaced whole and written by its own toJSON. */
+/** Compares plain objects, arrays and primitives. Any other value is replaced whole and serialised by its toJSON. */
 export function deltaOf(before: unknown, after: unknown): Delta | undefined {
   if (Object.is(before, after)) return undefined;
   if (before instanceof Phrase && after instanceof Phrase && before.en === after.en) return undefined;
   if (!hasMembers(before) || !hasMembers(after) || !isComparable(before, after)) return [0, after];
   const changed: Record<string, Delta> = {};
   for (const key of Object.keys(after)) {
-    // A member that is undefined is not there: JSON has no word for it.
+    // JSON has no undefined, so such a member counts as absent.
     if (after[key] === undefined) continue;
     const delta = before[key] === undefined ? ([0, after[key]] as const) : deltaOf(before[key], after[key]);
-    // Its Korean stands beside it in the object, which is therefore written whole.
+    // The Korean of a phrase is stored in a sibling member, so the whole object has to be written.
     if (holdsPhrase(delta)) return [0, after];
     if (delta !== undefined) changed[key] = delta;
   }
-  const gone = Object.keys(before).filter((key) => before[key] !== undefined && after[key] === undefined);
-  return Object.keys(changed).length === 0 && gone.length === 0 ? undefined : [1, changed, gone];
+  const removed = Object.keys(before).filter((key) => before[key] !== undefined && after[key] === undefined);
+  return Object.keys(changed).length === 0 && removed.length === 0 ? undefined : [1, changed, removed];
 }
 
-/** The value after the change. What did not change is shared with `before`. Throws TypeError where the delta does not fit. */
+/** Applies a delta. Unchanged parts are shared with `before`. Throws TypeError if the delta does not apply. */
 export function withDelta(before: unknown, delta: Delta | undefined): unknown {
   if (delta === undefined) return before;
   if (delta[0] === 0) return delta[1];
-  const [, changed, gone] = delta;
+  const [, changed, removed] = delta;
   if (Array.isArray(before)) {
     const items: unknown[] = [...before];
     for (const [key, one] of Object.entries(changed)) {
@@ -53,11 +55,11 @@ export function withDelta(before: unknown, delta: Delta | undefined): unknown {
   if (!hasMembers(before)) throw new TypeError('a change of members without an object to change');
   const members: Record<string, unknown> = {...before};
   for (const [key, one] of Object.entries(changed)) members[key] = withDelta(members[key], one);
-  for (const key of gone) delete members[key];
+  for (const key of removed) delete members[key];
   return members;
 }
 
-/** Members can be compared one by one: two plain objects, or two arrays of one length. */
+/** Two plain objects, or two arrays of the same length, can be compared member by member. */
 function isComparable(before: Members, after: Members): boolean {
   if (Array.isArray(before) || Array.isArray(after)) {
     return Array.isArray(before) && Array.isArray(after) && before.length === after.length;
@@ -72,10 +74,10 @@ function hasMembers(value: unknown): value is Members {
   return prototype === Object.prototype || prototype === Array.prototype || prototype === null;
 }
 
-/** JSON has no 64-bit integers and no NaN; both are written as an object with this one member. */
+/** JSON has no 64-bit integers and no NaN. Both are written as an object with this single member. */
 const numberKey = '$number';
 
-/** One line of JSON for a value with deltas in it. */
+/** Encodes a value as one line of JSON. */
 export function encodeValue(value: unknown): string {
   return JSON.stringify(value, (_key, one: unknown) => {
     if (typeof one === 'bigint') return {[numberKey]: `${one}n`};
@@ -84,7 +86,7 @@ export function encodeValue(value: unknown): string {
   });
 }
 
-/** Throws SyntaxError where the line is no JSON. */
+/** Throws SyntaxError if the line is not JSON. */
 export function decodeValue(line: string): unknown {
   const isBilingual = hasKorean(line);
   const value: unknown = JSON.parse(line, (_key, one: unknown) => {
@@ -100,19 +102,19 @@ export const recordingSchema = 1;
 export type RecordingHead = {
   readonly hpcha: 'recording';
   readonly schema: typeof recordingSchema;
-  /** Of the program that recorded. */
+  /** The version of the program that made the recording. */
   readonly version: string;
   readonly at: Instant;
   readonly zoneOffsetMinutes: number;
   readonly summary: ConsoleSummary;
-  /** The configuration without its secrets, for judging the readings anew; absent from older recordings. */
+  /** The configuration without secrets, for evaluating the readings again. Older recordings do not have it. */
   readonly config?: string | undefined;
 };
 
-/** What a judgement's line is about. */
+/** The content of a judgement line. */
 export type RecordedJudgement = Pick<Extract<ConsoleEvent, {type: 'judged'}>, 'judgement' | 'snapshot'>;
 
-/** Makes the lines of one recording. A new file needs a new one, so that it can be read by itself. */
+/** Produces the lines of one recording. Use a new instance for each file, so that the file is self-contained. */
 export class RecordLines {
   readonly #at: Instant;
   #last: RecordedJudgement | undefined;
@@ -126,7 +128,7 @@ export class RecordLines {
     return `${encodeValue(head)}\n`;
   }
 
-  /** The event's line, or '' where it is not recorded. */
+  /** Returns '' for an event that is not recorded. */
   line(event: ConsoleEvent, at: Instant): string {
     const stored = recordable(event);
     if (stored === null) return '';
@@ -143,8 +145,8 @@ export class RecordLines {
 const dot = '•';
 
 /**
- * The event as it may be kept. What somebody typed or pasted may be anything, also a password in the wrong window: only its
- * length is kept. Lines of logs stay where they are, in the controllers' journals.
+ * The event as it is recorded. Typed or pasted text may be a password entered in the wrong window, so only its length
+ * is kept. Log lines are omitted, because they remain in the controllers' systemd journals.
  */
 function recordable(event: ConsoleEvent): ConsoleEvent | null {
   switch (event.type) {

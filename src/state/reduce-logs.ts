@@ -1,4 +1,4 @@
-// The log's keys: follow and hold, which lines, how far back. Leaving the log lets go of it.
+// Key handling of the log page: following, pausing, filtering and the period. Closing the page stops the log streams.
 
 import type {CommandId} from '../core/command.ts';
 import {
@@ -6,9 +6,9 @@ import {
   type ConsoleState,
   type Effect,
   type Reduction,
-  settled,
   topLayer,
   withEffect,
+  withoutEffects,
 } from './console-state.ts';
 import {
   atStart,
@@ -22,11 +22,11 @@ import {
 } from './layers.ts';
 import {addLines, allLines, type LogFilter, type LogSpan, logSpans, noLogs} from './logs.ts';
 
-/** Severities that one key goes through: all, notices, warnings, errors. */
+/** The syslog priorities that `w` cycles through: all, notices, warnings, errors. */
 const severities = [7, 5, 4, 3] as const;
 
 export function openLogs(state: ConsoleState, filter: LogFilter = allLines, span: LogSpan = 'recent'): Reduction {
-  if (topLayer(state).kind === 'logs' || state.replay !== null) return settled(state);
+  if (topLayer(state).kind === 'logs' || state.replay !== null) return withoutEffects(state);
   const layer: LogsLayer = {kind: 'logs', cursor: atStart, held: null, filter, wrapped: false};
   return withEffect(openPage({...state, logs: {...noLogs, span}}, layer), {type: 'follow-logs', span});
 }
@@ -36,37 +36,37 @@ export function reduceLogs(state: ConsoleState, id: CommandId): Reduction | unde
   const layer = topLayer(state);
   if (layer.kind === 'log-filter') return reduceFilter(state, layer, id);
   if (layer.kind !== 'logs') return undefined;
-  const put = (next: LogsLayer): Reduction => settled(replaceTop(state, next));
+  const put = (next: LogsLayer): Reduction => withoutEffects(replaceTop(state, next));
   switch (id) {
     case 'log-pause':
-      return put(layer.held === null ? hold(state, layer, layer.cursor) : {...layer, held: null});
+      return put(layer.held === null ? pauseLog(state, layer, layer.cursor) : {...layer, held: null});
     case 'follow':
       return put({...layer, held: null});
     case 'log-wrap':
       return put({...layer, wrapped: !layer.wrapped});
     case 'log-priority':
-      return put(filtered(layer, {priority: after(severities, layer.filter.priority) ?? 7}));
+      return put(filtered(layer, {priority: nextInCycle(severities, layer.filter.priority) ?? 7}));
     case 'next':
-      return put(filtered(layer, {host: after([null, ...state.summary.controllers], layer.filter.host) ?? null}));
+      return put(filtered(layer, {host: nextInCycle([null, ...state.summary.controllers], layer.filter.host) ?? null}));
     case 'log-unit':
-      return put(filtered(layer, {unit: after([null, ...unitsOf(state)], layer.filter.unit) ?? null}));
+      return put(filtered(layer, {unit: nextInCycle([null, ...unitsOf(state)], layer.filter.unit) ?? null}));
     case 'log-span':
-      return respan(state, layer);
+      return nextLogSpan(state, layer);
     case 'log-filter':
-      return settled(pushLayer(state, {kind: 'log-filter', cursor: atStart, before: layer.filter.words}));
+      return withoutEffects(pushLayer(state, {kind: 'log-filter', cursor: atStart, before: layer.filter.words}));
     default:
       return undefined;
   }
 }
 
-/** Whoever moves by hand wants to read: the lines stand still. To the end means to follow again. */
+/** Moving the cursor pauses the log. Moving to the end resumes it. */
 export function moveInLog(state: ConsoleState, layer: LogsLayer, cursor: Cursor, id: CommandId): ConsoleState {
-  return replaceTop(state, id === 'bottom' ? {...layer, held: null} : hold(state, layer, cursor));
+  return replaceTop(state, id === 'bottom' ? {...layer, held: null} : pauseLog(state, layer, cursor));
 }
 
-/** What a typed character does to the words of the filter: it is used at once. */
+/** The text of the log filter while its prompt is open, otherwise undefined. */
 export function filterTerms(state: ConsoleState): string | undefined {
-  return topLayer(state).kind === 'log-filter' ? (logsBeneath(state)?.filter.words ?? '') : undefined;
+  return topLayer(state).kind === 'log-filter' ? (openLogsLayer(state)?.filter.words ?? '') : undefined;
 }
 
 export function withFilterTerms(state: ConsoleState, words: string): ConsoleState {
@@ -74,45 +74,45 @@ export function withFilterTerms(state: ConsoleState, words: string): ConsoleStat
   return {...state, layers};
 }
 
-export function logged(
+export function receiveLogEvent(
   state: ConsoleState,
   event: Extract<ConsoleEvent, {type: 'logged' | 'log-source'}>,
 ): ConsoleState {
-  if (logsBeneath(state) === undefined) return state;
+  if (openLogsLayer(state) === undefined) return state;
   if (event.type === 'logged') return {...state, logs: addLines(state.logs, event.lines)};
   const {host, open, why} = event;
   return {...state, logs: {...state.logs, sources: {...state.logs.sources, [host]: {open, why}}}};
 }
 
-/** Lines cost memory and a channel a controller: they are let go of with the page. */
-export function closeUnreadLogs(
+/** The log costs memory and one channel per controller, so it is released when its page closes. */
+export function releaseClosedLog(
   before: ConsoleState,
-  after_: ConsoleState,
+  after: ConsoleState,
 ): {
   readonly state: ConsoleState;
   readonly effects: readonly Effect[];
 } {
-  if (logsBeneath(before) === undefined || logsBeneath(after_) !== undefined) return {state: after_, effects: []};
-  return {state: {...after_, logs: noLogs}, effects: [{type: 'close-logs'}]};
+  if (openLogsLayer(before) === undefined || openLogsLayer(after) !== undefined) return {state: after, effects: []};
+  return {state: {...after, logs: noLogs}, effects: [{type: 'close-logs'}]};
 }
 
-function logsBeneath(state: ConsoleState): LogsLayer | undefined {
+function openLogsLayer(state: ConsoleState): LogsLayer | undefined {
   return state.layers.find((layer) => layer.kind === 'logs');
 }
 
 function reduceFilter(state: ConsoleState, layer: LayerOf<'log-filter'>, id: CommandId): Reduction | undefined {
-  if (id === 'accept') return settled(popLayer(state));
-  if (id === 'back') return settled(withFilterTerms(popLayer(state), layer.before));
+  if (id === 'accept') return withoutEffects(popLayer(state));
+  if (id === 'back') return withoutEffects(withFilterTerms(popLayer(state), layer.before));
   return undefined;
 }
 
-function respan(state: ConsoleState, layer: LogsLayer): Reduction {
-  const span = after(logSpans, state.logs.span) ?? 'recent';
+function nextLogSpan(state: ConsoleState, layer: LogsLayer): Reduction {
+  const span = nextInCycle(logSpans, state.logs.span) ?? 'recent';
   const fresh = {...state, logs: {...noLogs, span}};
   return withEffect(replaceTop(fresh, {...layer, held: null}), {type: 'follow-logs', span});
 }
 
-function hold(state: ConsoleState, layer: LogsLayer, cursor: Cursor): LogsLayer {
+function pauseLog(state: ConsoleState, layer: LogsLayer, cursor: Cursor): LogsLayer {
   return {...layer, cursor, held: layer.held ?? state.logs.lines};
 }
 
@@ -124,7 +124,7 @@ function unitsOf(state: ConsoleState): readonly string[] {
   return [...new Set(state.logs.lines.map((line) => line.unit))].sort();
 }
 
-/** The one after it, the first one after the last. */
-function after<T>(all: readonly T[], one: T): T | undefined {
+/** The next element, wrapping around at the end. */
+function nextInCycle<T>(all: readonly T[], one: T): T | undefined {
   return all[(all.indexOf(one) + 1) % all.length];
 }

@@ -1,4 +1,4 @@
-// Plans: asking for one, what came back, and handing a confirmed one to the Runner.
+// The plan dialog: requesting a plan, and receiving its progress and its result.
 
 import type {ActionRequest} from '../core/action-form.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
@@ -10,9 +10,9 @@ import {
   type ConsoleState,
   notify,
   type Reduction,
-  settled,
   topLayer,
   withEffect,
+  withoutEffects,
 } from './console-state.ts';
 import {
   atStart,
@@ -25,12 +25,10 @@ import {
   pushLayer,
   replaceTop,
 } from './layers.ts';
-import {needOperate} from './reduce-mode.ts';
-import {emptyRunView, isGoingOn} from './run-view.ts';
+import {notifyNeedsOperateMode} from './reduce-mode.ts';
+import {emptyRunView, isInProgress} from './run-view.ts';
 
-// Typing a confirmation: the name of what is at stake, and for destructive plans a reason.
-
-/** What must be typed for this plan: the target's name, or for a destructive plan the cluster's. */
+/** The name that confirms this plan: its target, or the cluster if the plan is destructive. */
 export function nameToType(state: ConsoleState, plan: Plan): string {
   return plan.danger === 'destructive' ? state.summary.cluster : plan.target;
 }
@@ -40,13 +38,13 @@ export function otherField(layer: ConfirmLayer, danger: Plan['danger']): Confirm
   return {...layer, field: layer.field === 'name' ? 'reason' : 'name'};
 }
 
-/** The layer with that text in the field that is being typed. */
+/** Sets the text of the focused field. */
 export function withField(layer: ConfirmLayer, text: string): ConfirmLayer {
   return {...layer, [layer.field]: text, fault: null};
 }
 
-/** The confirmed plan with its reason, or the layer with what is still wrong. */
-export function judgeConfirmation(
+/** Returns the reason if the confirmation is complete, and otherwise the layer with the invalid field marked. */
+export function checkConfirmation(
   state: ConsoleState,
   layer: ConfirmLayer,
   plan: Plan,
@@ -63,7 +61,7 @@ export function judgeConfirmation(
   return {confirmed: true, reason: reason === '' ? null : reason};
 }
 
-/** The plan layer under the confirmation. */
+/** The plan layer below the confirmation dialog. */
 export function planBeneath(state: ConsoleState): PlanLayer | undefined {
   return state.layers.findLast((layer) => layer.kind === 'plan');
 }
@@ -72,53 +70,51 @@ export function closeConfirmation(state: ConsoleState): ConsoleState {
   return topLayer(state).kind === 'confirm' ? popLayer(state) : state;
 }
 
-// An action that wanted evidence first: while a run collects it the question stays open, and is asked again by itself.
-
-export type OpenQuestion = {
+export type PendingAction = {
   readonly request: ActionRequest;
-  /** Of the dialog whose plan collects the evidence. */
+  /** The ticket of the dialog whose plan collects the evidence. */
   readonly ticket: number;
-  /** null until the Runner has it. */
+  /** Null until the Runner has accepted the plan. */
   readonly runId: string | null;
   readonly round: number;
 };
 
-/** Evidence that an action asks for leads to another plan, but not for ever (as on the command line). */
-const mostRounds = 4;
+/** Limits how often an action can ask for more evidence, as on the command line. */
+const maxEvidenceRounds = 4;
 
-/** A plan is being started: if it only collects evidence, what it is for is kept. */
-export function rememberQuestion(state: ConsoleState, layer: PlanLayer, {result}: ActionPlan): ConsoleState {
+/** Called when a plan starts. If the plan only collects evidence, remembers the action that needs it. */
+export function rememberPendingAction(state: ConsoleState, layer: PlanLayer, {result}: ActionPlan): ConsoleState {
   if (result.kind !== 'needs-evidence') return {...state, question: null};
   const {request, ticket, round} = layer;
   return {...state, question: {request, ticket, runId: null, round: round + 1}};
 }
 
-export function withRunOfQuestion(state: ConsoleState, ticket: number, runId: string): ConsoleState {
+export function withEvidenceRun(state: ConsoleState, ticket: number, runId: string): ConsoleState {
   const {question} = state;
   return question?.ticket === ticket ? {...state, question: {...question, runId}} : state;
 }
 
-/** The run has ended: the action is asked again, if this was its evidence and whoever asked is still looking at it. */
-export function askAgain(state: ConsoleState, runId: string, result: RunResult): Reduction {
+/** Called when a run finishes. If it collected evidence and its page is still open, plans the action again. */
+export function replanAfterEvidence(state: ConsoleState, runId: string, result: RunResult): Reduction {
   const {question} = state;
-  if (question?.runId !== runId) return settled(state);
+  if (question?.runId !== runId) return withoutEffects(state);
   const closed: ConsoleState = {...state, question: null};
   const {action} = question.request;
-  if (result !== 'done') return settled(notify(closed, 'notice.evidence-failed', {action}));
-  if (question.round >= mostRounds) return settled(notify(closed, 'notice.evidence-rounds', {action}));
+  if (result !== 'done') return withoutEffects(notify(closed, 'notice.evidence-failed', {action}));
+  if (question.round >= maxEvidenceRounds) return withoutEffects(notify(closed, 'notice.evidence-rounds', {action}));
   const top = topLayer(closed);
-  const looking = (top.kind === 'run' || top.kind === 'step' || top.kind === 'drill') && top.runId === runId;
-  if (!looking) return settled(notify(closed, 'notice.evidence-ready', {action}));
-  return askForPlan(notify(closed, 'notice.evidence-asked', {action}), question.request, question.round);
+  const isRunShown = (top.kind === 'run' || top.kind === 'step' || top.kind === 'drill') && top.runId === runId;
+  if (!isRunShown) return withoutEffects(notify(closed, 'notice.evidence-ready', {action}));
+  return requestPlan(notify(closed, 'notice.evidence-asked', {action}), question.request, question.round);
 }
 
-/** The plan that a run would carry out; a refusal has none. */
+/** The plan to run, or null for a refusal. */
 export function planOf(result: PlanResult): Plan | null {
   return result.kind === 'refusal' ? null : result.plan;
 }
 
-/** `round`: how often evidence was collected for the same request before. */
-export function askForPlan(state: ConsoleState, request: ActionRequest, round = 0): Reduction {
+/** `round` counts how often evidence has already been collected for this request. */
+export function requestPlan(state: ConsoleState, request: ActionRequest, round = 0): Reduction {
   const ticket = state.nextTicket;
   const layer: PlanLayer = {
     kind: 'plan',
@@ -148,7 +144,7 @@ export function planFailed(state: ConsoleState, ticket: number, error: ReadError
   return withPlanStatus(state, ticket, {kind: 'failed', error});
 }
 
-/** An answer for a dialog that was closed meanwhile finds no layer with its ticket and changes nothing. */
+/** A result for a dialog that has been closed finds no layer with its ticket, and changes nothing. */
 function withPlanStatus(state: ConsoleState, ticket: number, status: PlanStatus): ConsoleState {
   return {
     ...state,
@@ -158,37 +154,39 @@ function withPlanStatus(state: ConsoleState, ticket: number, status: PlanStatus)
   };
 }
 
-/** Longer than a key is held before it repeats (X.org: 660 ms), and than anybody takes to read a plan. */
-const unreadMs = 700;
+/** Longer than the delay before a held key repeats (660 ms in X.org), and too short to read a plan. */
+const minReadingTimeMs = 700;
 
 /**
- * `y` on a plan: a safe one starts, others ask for a name first. In watch nothing is started, whatever the keys. `yesBefore`
- * is when `y` was pressed before: a key that is held or bounces, and one that was meant to hurry the planning, confirm nothing.
+ * Handles `y` on a plan. A safe plan starts, and any other opens the confirmation dialog. Nothing starts in watch mode.
+ *
+ * `yesBefore` is the time of the previous `y`. It prevents a held or bouncing key, or one pressed while the plan was
+ * still loading, from confirming the plan.
  */
 export function acceptPlan(state: ConsoleState, layer: PlanLayer, yesBefore: Instant | null): Reduction {
-  if (layer.status.kind !== 'planned') return settled(state);
+  if (layer.status.kind !== 'planned') return withoutEffects(state);
   const plan = planOf(layer.status.plan.result);
-  if (plan === null) return settled(state);
-  if (state.mode.kind === 'watch') return settled(needOperate(state));
-  const unread = state.now - Math.max(layer.status.since, yesBefore ?? 0) < unreadMs;
-  if (plan.danger === 'safe' && unread) return settled(notify(state, 'notice.unread'));
+  if (plan === null) return withoutEffects(state);
+  if (state.mode.kind === 'watch') return withoutEffects(notifyNeedsOperateMode(state));
+  const unread = state.now - Math.max(layer.status.since, yesBefore ?? 0) < minReadingTimeMs;
+  if (plan.danger === 'safe' && unread) return withoutEffects(notify(state, 'notice.unread'));
   if (plan.danger === 'safe') return startRun(state, layer, layer.status.plan, plan, null);
-  return settled(
+  return withoutEffects(
     pushLayer(state, {kind: 'confirm', cursor: atStart, field: 'name', name: '', reason: '', fault: null}),
   );
 }
 
-/** Enter in the confirmation. */
+/** Handles Enter in the confirmation dialog. */
 export function submitConfirmation(state: ConsoleState): Reduction {
   const layer = topLayer(state);
   const beneath = planBeneath(state);
   if (layer.kind !== 'confirm' || beneath?.status.kind !== 'planned' || state.mode.kind !== 'operate') {
-    return settled(state);
+    return withoutEffects(state);
   }
   const plan = planOf(beneath.status.plan.result);
-  if (plan === null) return settled(state);
-  const verdict = judgeConfirmation(state, layer, plan);
-  if (!verdict.confirmed) return settled(replaceTop(state, verdict.layer));
+  if (plan === null) return withoutEffects(state);
+  const verdict = checkConfirmation(state, layer, plan);
+  if (!verdict.confirmed) return withoutEffects(replaceTop(state, verdict.layer));
   return startRun(closeConfirmation(state), beneath, beneath.status.plan, plan, verdict.reason);
 }
 
@@ -199,19 +197,27 @@ function startRun(
   plan: Plan,
   reason: string | null,
 ): Reduction {
-  const following = rememberQuestion(state, layer, actionPlan);
+  const following = rememberPendingAction(state, layer, actionPlan);
   const starting = withPlanStatus(following, layer.ticket, {kind: 'starting', plan: actionPlan});
   return withEffect(starting, {type: 'start-run', ticket: layer.ticket, plan, reason});
 }
 
-const asking: ReadonlySet<string> = new Set(['actions', 'choose', 'field', 'phases', 'plan', 'plan-step', 'confirm']);
+const planDialogs: ReadonlySet<string> = new Set([
+  'actions',
+  'choose',
+  'field',
+  'phases',
+  'plan',
+  'plan-step',
+  'confirm',
+]);
 
-/** The Runner has it: its dialogs close and its journal opens. */
+/** Called when the Runner has accepted the plan. Closes its dialogs and opens the run page. */
 export function runAccepted(state: ConsoleState, ticket: number, runId: string): Reduction {
   const watched = topLayer(state);
   const stillThere = watched.kind === 'plan' && watched.ticket === ticket;
-  const known = withRunOfQuestion(state, ticket, runId);
-  const closed = dropLayers(known, (layer) => asking.has(layer.kind));
+  const known = withEvidenceRun(state, ticket, runId);
+  const closed = dropLayers(known, (layer) => planDialogs.has(layer.kind));
   return stillThere ? openRun(closed, runId) : attach(known, runId);
 }
 
@@ -219,37 +225,38 @@ export function runDeclined(state: ConsoleState, ticket: number, error: ReadErro
   return withPlanStatus(state, ticket, {kind: 'failed', error});
 }
 
-/** Opens the run's pane and follows its journal. */
+/** Opens the run page and follows the run log. */
 export function openRun(state: ConsoleState, runId: string): Reduction {
   return attach(pushLayer(state, {kind: 'run', cursor: atStart, runId, follow: true}), runId);
 }
 
-/** A page of another run has come back on top: it is told again, or it would show and ask for what the last one followed does. */
+/**
+ * When the page of another run returns to the top, follows that run again. Otherwise the page would show, and act on,
+ * the run that was followed last.
+ */
 export function followShownRun(state: ConsoleState): Reduction {
   const layer = topLayer(state);
   const isOfRun = layer.kind === 'run' || layer.kind === 'drill' || layer.kind === 'step' || layer.kind === 'commands';
-  return isOfRun && state.run?.runId !== layer.runId ? attach(state, layer.runId) : settled(state);
+  return isOfRun && state.run?.runId !== layer.runId ? attach(state, layer.runId) : withoutEffects(state);
 }
 
-/** Follows a run's journal. One run at a time: another is let go, which does nothing to it. */
+/** Follows a run log. Only one run is followed at a time, and detaching from a run does not affect it. */
 function attach(state: ConsoleState, runId: string): Reduction {
-  if (state.run?.runId === runId && state.run.fault === null) return settled(state);
+  if (state.run?.runId === runId && state.run.fault === null) return withoutEffects(state);
   return withEffect({...state, run: emptyRunView(runId)}, {type: 'attach-run', runId});
 }
 
-// Runs: the keys on one, offering those that go on when a console opens, and the page of a drill.
-
-/** The plan that takes back what the run that is shown did; nothing is done by itself. */
+/** Requests the rollback plan of the displayed run. It needs confirmation like any other plan. */
 export function undoRun(state: ConsoleState): Reduction {
   const layer = topLayer(state);
-  if (layer.kind !== 'run' && layer.kind !== 'step' && layer.kind !== 'commands') return settled(state);
-  if (isShownRunGoingOn(state, layer.runId)) return settled(notify(state, 'notice.undo-later'));
-  return askForPlan(state, {action: 'undo', input: {run: layer.runId}, overrides: []});
+  if (layer.kind !== 'run' && layer.kind !== 'step' && layer.kind !== 'commands') return withoutEffects(state);
+  if (isShownRunInProgress(state, layer.runId)) return withoutEffects(notify(state, 'notice.undo-later'));
+  return requestPlan(state, {action: 'undo', input: {run: layer.runId}, overrides: []});
 }
 
-/** The run that is followed may be another one than the page is about: that one says nothing about it. */
-function isShownRunGoingOn({run}: ConsoleState, runId: string): boolean {
-  return run !== null && run.runId === runId && isGoingOn(run);
+/** The followed run may differ from the run on the page, so the IDs are compared. */
+function isShownRunInProgress({run}: ConsoleState, runId: string): boolean {
+  return run !== null && run.runId === runId && isInProgress(run);
 }
 
 export function followed(state: ConsoleState, layer: LayerOf<'run'>): LayerOf<'run'> {
@@ -260,44 +267,44 @@ export function followed(state: ConsoleState, layer: LayerOf<'run'>): LayerOf<'r
 
 export function askToCancel(state: ConsoleState): ConsoleState {
   const layer = topLayer(state);
-  if ((layer.kind !== 'run' && layer.kind !== 'drill') || !isShownRunGoingOn(state, layer.runId)) return state;
-  if (state.mode.kind === 'watch') return needOperate(state);
+  if ((layer.kind !== 'run' && layer.kind !== 'drill') || !isShownRunInProgress(state, layer.runId)) return state;
+  if (state.mode.kind === 'watch') return notifyNeedsOperateMode(state);
   return pushLayer(state, {kind: 'cancel', cursor: atStart, runId: layer.runId});
 }
 
-// When a console opens: a run that goes on from earlier is offered, one whose Runner is gone is told of.
+/** An older orphaned run is only listed in the history, and is not announced at every start. */
+const orphanNoticeMaxAgeMs = 24 * 60 * 60 * 1000;
 
-/** An orphan of long ago is in the history; it is no news every time that a console opens. */
-const recentMs = 24 * 60 * 60 * 1000;
-
-export function chooseRun(state: ConsoleState, runs: readonly RunSummary[]): ConsoleState {
+/** When the console opens, offers to follow a run in progress, or announces a recent one whose Runner died. */
+export function announceEarlierRun(state: ConsoleState, runs: readonly RunSummary[]): ConsoleState {
   const newest = [...runs].sort((a, b) => b.startedAt - a.startedAt);
   const running = newest.find((run) => run.state === 'running');
-  const free = topLayer(state).kind === 'overview' && state.prompt === null && state.replay === null;
+  const canOpenDialog = topLayer(state).kind === 'overview' && state.prompt === null && state.replay === null;
   if (running !== undefined) {
-    return free ? pushLayer(state, {kind: 'attach', cursor: atStart, runId: running.runId}) : state;
+    return canOpenDialog ? pushLayer(state, {kind: 'attach', cursor: atStart, runId: running.runId}) : state;
   }
-  const orphaned = newest.find((run) => run.state === 'orphaned' && state.now - run.startedAt < recentMs);
+  const orphaned = newest.find((run) => run.state === 'orphaned' && state.now - run.startedAt < orphanNoticeMaxAgeMs);
   return orphaned === undefined ? state : notify(state, 'notice.orphaned', {run: orphaned.runId});
 }
 
-// Opening the page of a drill: the one that is followed, or the newest that this machine has carried out.
-
-/** What the plan of a drill is called (src/actions/drill.ts): a list of runs tells no more of them. */
+/** The title of a drill's plan (src/actions/drill.ts). The list of runs has nothing else that identifies a drill. */
 const drillTitle = /^drill D\d+/;
 
-/** The journal of the newest one is followed first; its page opens as soon as that says that it is a drill. */
+/**
+ * Opens the followed drill, or else the latest one. In that case its run log is followed first, and `showDrill` opens
+ * the drill page.
+ */
 export function openDrill(state: ConsoleState): Reduction {
   const {run} = state;
   const newest = newestDrill(state.runs ?? []);
-  if (topLayer(state).kind === 'drill') return settled(state);
+  if (topLayer(state).kind === 'drill') return withoutEffects(state);
   if (run?.drill != null && (newest === undefined || newest.state !== 'running' || newest.runId === run.runId)) {
-    return settled(pushLayer(state, {kind: 'drill', cursor: atStart, runId: run.runId}));
+    return withoutEffects(pushLayer(state, {kind: 'drill', cursor: atStart, runId: run.runId}));
   }
-  return newest === undefined ? settled(notify(state, 'notice.no-drill')) : openRun(state, newest.runId);
+  return newest === undefined ? withoutEffects(notify(state, 'notice.no-drill')) : openRun(state, newest.runId);
 }
 
-/** A run that turns out to be a drill is shown as one to whoever has just begun to follow it; Esc leads to its steps. */
+/** Opens the drill page once the followed run turns out to be a drill. Esc then leads to the steps of the run. */
 export function showDrill(state: ConsoleState, runId: string): ConsoleState {
   const layer = topLayer(state);
   const followed = layer.kind === 'run' && layer.runId === runId && layer.follow;

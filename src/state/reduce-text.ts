@@ -1,32 +1,30 @@
-// Everything that is typed: into a confirmation, a field of an action, a command after `:` and a filter after `/`.
+// Text editing, for confirmations, action options, comments, the log filter and the prompt.
 
 import type {CommandId} from '../core/command.ts';
 import type {Text} from '../core/message.ts';
-import {type ConsoleState, type Reduction, settled, topLayer, withEffect} from './console-state.ts';
+import {type ConsoleState, type Reduction, topLayer, withEffect, withoutEffects} from './console-state.ts';
 import {type Layer, replaceTop} from './layers.ts';
 import {filterTerms, withFilterTerms} from './reduce-logs.ts';
 import {withField} from './reduce-plan.ts';
-
-// The line at the bottom in which something is typed: a command after `:`, a filter after `/`. The page above stays.
 
 export type Prompt =
   | {
       readonly kind: 'command';
       readonly text: string;
-      /** Place in the history, newest is 0; -1 is what is being typed. */
+      /** The position in the history. 0 is the newest line, and -1 is the line being typed. */
       readonly past: number;
-      /** What was typed before the history was leafed through. */
+      /** What was typed before the operator started to browse the history. */
       readonly draft: string;
-      /** What Tab found, where it found several. */
+      /** The candidates of an ambiguous Tab completion. */
       readonly candidates: readonly string[];
-      /** Why the last Enter was not taken. */
+      /** Why the last line was rejected. */
       readonly fault: Text | null;
     }
   | {readonly kind: 'filter'; readonly text: string; readonly before: string};
 
 export type CommandPrompt = Extract<Prompt, {kind: 'command'}>;
 
-/** Lines of the command history that are kept. */
+/** The number of command lines that are kept. */
 export const historyLimit = 200;
 
 export function openCommandPrompt(state: ConsoleState, text = ''): ConsoleState {
@@ -38,31 +36,33 @@ export function openFilterPrompt(state: ConsoleState): ConsoleState {
   return {...state, prompt: {kind: 'filter', text: filter, before: filter}};
 }
 
-/** Esc: a command is forgotten, a filter is as it was before. */
+/** Handles Esc: discards a command, or restores the previous filter. */
 export function closePrompt(state: ConsoleState): ConsoleState {
   const {prompt} = state;
   const closed: ConsoleState = {...state, prompt: null};
   return prompt?.kind === 'filter' ? withFilter(closed, prompt.before) : closed;
 }
 
-/** Enter: the line is read, or the filter stays. An empty command is only a closed prompt. */
+/** Handles Enter: parses a command, or keeps the filter. An empty command only closes the prompt. */
 export function acceptPrompt(state: ConsoleState): Reduction {
   const {prompt} = state;
-  if (prompt === null) return settled(state);
-  if (prompt.kind === 'filter') return settled({...state, prompt: null});
+  if (prompt === null) return withoutEffects(state);
+  if (prompt.kind === 'filter') return withoutEffects({...state, prompt: null});
   const line = prompt.text.trim();
-  if (line === '') return settled(closePrompt(state));
+  if (line === '') return withoutEffects(closePrompt(state));
   return withEffect(state, {type: 'read-line', line});
 }
 
-/** Tab in a command: asks what could follow. */
+/** Handles Tab by requesting the completions of a command. */
 export function completePrompt(state: ConsoleState): Reduction {
   const {prompt} = state;
-  return prompt?.kind === 'command' ? withEffect(state, {type: 'complete-line', line: prompt.text}) : settled(state);
+  return prompt?.kind === 'command'
+    ? withEffect(state, {type: 'complete-line', line: prompt.text})
+    : withoutEffects(state);
 }
 
-/** The line that can follow, and what there is to choose from where that is not one thing. */
-export function completed(state: ConsoleState, text: string, candidates: readonly string[]): ConsoleState {
+/** Applies the result of a Tab completion. */
+export function applyCompletion(state: ConsoleState, text: string, candidates: readonly string[]): ConsoleState {
   const {prompt} = state;
   return prompt?.kind === 'command'
     ? {...state, prompt: {...prompt, text, candidates, fault: null}, afterCaret: 0}
@@ -76,8 +76,8 @@ export function withPromptText(state: ConsoleState, text: string): ConsoleState 
   return {...state, prompt: {...prompt, text, past: -1, candidates: [], fault: null}};
 }
 
-/** Up and down in a command: older and newer lines; what was being typed comes back at the end. */
-export function leafHistory(state: ConsoleState, step: 1 | -1): ConsoleState {
+/** Handles Up and Down in the command prompt. Moving past the newest line restores the draft. */
+export function browseHistory(state: ConsoleState, step: 1 | -1): ConsoleState {
   const {prompt, history} = state;
   if (prompt?.kind !== 'command') return state;
   const past = Math.max(-1, Math.min(prompt.past + step, history.length - 1));
@@ -86,28 +86,28 @@ export function leafHistory(state: ConsoleState, step: 1 | -1): ConsoleState {
   return {...state, prompt: {...prompt, text, past, draft, candidates: [], fault: null}, afterCaret: 0};
 }
 
-/** Newest first, each line once. */
-export function remembered(history: readonly string[], line: string): readonly string[] {
+/** Adds a line to the front of the history and removes its duplicates. */
+export function addToHistory(history: readonly string[], line: string): readonly string[] {
   return [line, ...history.filter((one) => one !== line)].slice(0, historyLimit);
 }
 
-/** Filters the list on top; the cursor goes to its beginning, for its item may be gone. */
+/** Filters the top list. The cursor returns to the start, because its item may now be hidden. */
 export function withFilter(state: ConsoleState, filter: string): ConsoleState {
   const layer = topLayer(state);
   return replaceTop(state, {...layer, cursor: {...layer.cursor, filter, item: null, line: 0}});
 }
 
-/** The scope in which a key is pressed: a prompt's before the page's. */
-export function scopeOf(state: ConsoleState): Layer['kind'] | Prompt['kind'] {
+/** The scope for key bindings: the prompt if one is open, otherwise the top layer. */
+export function keyScope(state: ConsoleState): Layer['kind'] | Prompt['kind'] {
   return state.prompt?.kind ?? topLayer(state).kind;
 }
 
-const longestText = 200;
+const maxTextLength = 200;
 const segmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
 type CaretMove = 'caret-left' | 'caret-right' | 'caret-start' | 'caret-end';
 
-/** What stands before and after the caret; characters are what a reader counts as one. */
+/** Splits the text at the caret, counting in graphemes. */
 export function aroundCaret(text: string, afterCaret: number): {readonly left: string; readonly right: string} {
   const graphemes = graphemesOf(text);
   const index = Math.max(0, graphemes.length - afterCaret);
@@ -115,25 +115,25 @@ export function aroundCaret(text: string, afterCaret: number): {readonly left: s
 }
 
 export function typeText(state: ConsoleState, text: string): ConsoleState {
-  const now = textOf(state);
+  const now = focusedText(state);
   if (now === null) return state;
   const {left, right} = aroundCaret(now, state.afterCaret);
-  // A full field takes no more, rather than lose its end.
-  return withText(state, `${left}${text.slice(0, Math.max(0, longestText - now.length))}${right}`, state.afterCaret);
+  // A full field rejects further input instead of losing its end.
+  return withText(state, `${left}${text.slice(0, Math.max(0, maxTextLength - now.length))}${right}`, state.afterCaret);
 }
 
 /**
- * Pasted text only ever fills a field that is there to be filled; it never is a key. A confirmation is there to be thought
- * about: its name and its reason are typed.
+ * Pasted text only fills a text field and is never interpreted as keys. The confirmation dialog ignores it, so that the
+ * operator has to type the name and the reason deliberately.
  */
 export function pasteText(state: ConsoleState, text: string): ConsoleState {
   if (state.prompt === null && topLayer(state).kind === 'confirm') return state;
   return typeText(state, text.replace(/[\x00-\x1f\x7f-\x9f]+/g, ' '));
 }
 
-/** One character or one word before the caret, or everything of what is being typed. */
+/** Deletes the character or the word before the caret, or the whole text. */
 function eraseText(state: ConsoleState, how: 'erase' | 'erase-word' | 'erase-all'): ConsoleState {
-  const now = textOf(state);
+  const now = focusedText(state);
   if (now === null) return state;
   if (how === 'erase-all') return withText(state, '', 0);
   const {left, right} = aroundCaret(now, state.afterCaret);
@@ -142,7 +142,7 @@ function eraseText(state: ConsoleState, how: 'erase' | 'erase-word' | 'erase-all
 }
 
 function moveCaret(state: ConsoleState, move: CaretMove): ConsoleState {
-  const now = textOf(state);
+  const now = focusedText(state);
   if (now === null) return state;
   const {length} = graphemesOf(now);
   const moves = {
@@ -154,7 +154,7 @@ function moveCaret(state: ConsoleState, move: CaretMove): ConsoleState {
   return {...state, afterCaret: moves[move]};
 }
 
-/** What a key of text editing makes of the state; undefined for every other command. */
+/** Applies an editing command. Returns undefined for any other command. */
 export function editText(state: ConsoleState, id: CommandId): ConsoleState | undefined {
   switch (id) {
     case 'erase':
@@ -171,13 +171,13 @@ export function editText(state: ConsoleState, id: CommandId): ConsoleState | und
   }
 }
 
-/** Another field is continued at its end, wherever the caret stood in the one before. */
-export function settleCaret(before: ConsoleState, after: ConsoleState): ConsoleState {
-  return after.afterCaret === 0 || fieldOf(before) === fieldOf(after) ? after : {...after, afterCaret: 0};
+/** Moves the caret to the end when the focus moves to another field. */
+export function resetCaretOnFocusChange(before: ConsoleState, after: ConsoleState): ConsoleState {
+  return after.afterCaret === 0 || focusedFieldId(before) === focusedFieldId(after) ? after : {...after, afterCaret: 0};
 }
 
-/** Names the field that is typed into. */
-function fieldOf(state: ConsoleState): string {
+/** A string that identifies the focused field. */
+function focusedFieldId(state: ConsoleState): string {
   const layer = topLayer(state);
   return [
     state.prompt?.kind ?? '',
@@ -187,8 +187,8 @@ function fieldOf(state: ConsoleState): string {
   ].join();
 }
 
-/** The text that is being typed; null where nothing is. */
-function textOf(state: ConsoleState): string | null {
+/** The text of the focused field, or null if there is none. */
+function focusedText(state: ConsoleState): string | null {
   if (state.prompt !== null) return state.prompt.text;
   const layer = topLayer(state);
   if (layer.kind === 'confirm') return layer[layer.field];
@@ -210,25 +210,24 @@ function withText(before: ConsoleState, text: string, afterCaret: number): Conso
   return layer.kind === 'log-filter' ? withFilterTerms(state, text) : state;
 }
 
-// Keys while something is typed at the bottom: they are about that and about nothing else.
-
+/** While the prompt is open, all keys go to it and none to the page. */
 export function reducePrompt(state: ConsoleState, id: CommandId): Reduction {
   switch (id) {
     case 'accept':
       return acceptPrompt(state);
     case 'back':
-      return settled(closePrompt(state));
+      return withoutEffects(closePrompt(state));
     case 'complete':
       return completePrompt(state);
     case 'older':
-      return settled(leafHistory(state, 1));
+      return withoutEffects(browseHistory(state, 1));
     case 'newer':
-      return settled(leafHistory(state, -1));
+      return withoutEffects(browseHistory(state, -1));
     case 'redraw':
       return withEffect({...state, drawing: state.drawing + 1}, {type: 'redraw'});
     case 'quit':
-      return settled(closePrompt(state));
+      return withoutEffects(closePrompt(state));
     default:
-      return settled(editText(state, id) ?? state);
+      return withoutEffects(editText(state, id) ?? state);
   }
 }

@@ -1,4 +1,4 @@
-// Plays a recording: which state the cluster was seen in at any moment of it. Pure; whoever has a clock says when to go on.
+// Computes the state of the cluster at any time in a recording. It has no clock: the caller decides when to advance.
 
 import type {Instant} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
@@ -10,16 +10,19 @@ import {type ReplayMark, type ReplayWorld, worldOf} from './replay.ts';
 export type RecordedEvent = {readonly at: Instant; readonly event: ConsoleEvent};
 export type Recording = {readonly head: RecordingHead; readonly events: readonly RecordedEvent[]};
 
-/** A state is kept after every so many events, so that going back does not begin at the beginning. States share what is equal. */
+/**
+ * A checkpoint is kept after this many events, so that seeking backwards does not replay from the start. Checkpoints
+ * share their unchanged parts.
+ */
 const checkpointEvery = 64;
 
-/** What the cluster did. What the operator did then is marked on the time line; whoever watches goes where they want. */
-const worldEvents: ReadonlySet<ConsoleEvent['type']> = new Set(['judged', 'heard', 'tick', 'runs-listed', 'failed']);
+/** Only events from the cluster are replayed. The recorded key presses are not, so the viewer can navigate freely. */
+const clusterEvents: ReadonlySet<ConsoleEvent['type']> = new Set(['judged', 'heard', 'tick', 'runs-listed', 'failed']);
 
 export class ReplayPlayer {
   readonly recording: Recording;
   readonly #checkpoints: ConsoleState[];
-  /** Events that have happened: those before this index. */
+  /** The events before this index have been applied. */
   #index = 0;
   #state: ConsoleState;
 
@@ -39,7 +42,7 @@ export class ReplayPlayer {
     return Math.max(this.from, this.recording.events.at(-1)?.at ?? this.from);
   }
 
-  /** Moves to that moment. Returns whether what is seen there is something else than before. */
+  /** Moves to that time. Returns whether the set of applied events changed. */
   seek(at: Instant): boolean {
     const index = indexAfter(this.recording.events, at);
     const moved = index !== this.#index;
@@ -52,7 +55,7 @@ export class ReplayPlayer {
     return moved;
   }
 
-  /** When the next or the previous change of a verdict, of the VIP or of a controller was; null: there is none. */
+  /** The time of the next or the previous change of health, VIP owner or controller, or null if there is none. */
   neighbour(at: Instant, direction: 1 | -1): Instant | null {
     const marks = this.marks();
     const found = direction > 0 ? marks.find((mark) => mark.at > at) : marks.findLast((mark) => mark.at < at);
@@ -63,14 +66,14 @@ export class ReplayPlayer {
     return worldOf(this.#state);
   }
 
-  /** What was recorded of a run so far. */
+  /** The events of a run up to the current position. */
   runEvents(runId: string): readonly RunEvent[] {
     return this.recording.events
       .slice(0, this.#index)
       .flatMap(({event}) => (event.type === 'run-event' && event.runId === runId ? [event.event] : []));
   }
 
-  /** Moments worth going to, oldest first: what the feed of the whole recording tells. */
+  /** The times of the feed entries of the whole recording, oldest first. */
   marks(): readonly ReplayMark[] {
     this.#marks ??= this.#findMarks();
     return this.#marks;
@@ -81,7 +84,7 @@ export class ReplayPlayer {
   #findMarks(): readonly ReplayMark[] {
     const whole = new ReplayPlayer(this.recording);
     whole.seek(whole.until);
-    // Newest first in the feed, and no older than it remembers.
+    // The feed has the newest entry first, and is limited to `feedLimit` entries.
     return whole.#state.feed
       .filter(({kind}) => kind !== 'stream' && kind !== 'mode')
       .map(({at, level}) => ({at: Math.min(Math.max(at, this.from), this.until), level}))
@@ -91,14 +94,14 @@ export class ReplayPlayer {
   #step(): void {
     const recorded = this.recording.events[this.#index];
     this.#index += 1;
-    if (recorded !== undefined && worldEvents.has(recorded.event.type)) {
+    if (recorded !== undefined && clusterEvents.has(recorded.event.type)) {
       this.#state = {...reduce(this.#state, recorded.event).state, now: recorded.at};
     }
     if (this.#index % checkpointEvery === 0) this.#checkpoints[this.#index / checkpointEvery] = this.#state;
   }
 }
 
-/** How many events had happened at that moment. */
+/** The number of events up to and including that time. */
 function indexAfter(events: readonly RecordedEvent[], at: Instant): number {
   let [low, high] = [0, events.length];
   while (low < high) {

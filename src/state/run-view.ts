@@ -1,4 +1,5 @@
-// A run as the journal tells it so far: a fold over its events, so that attaching late shows the same as watching.
+// The state of a run, folded from the events in its run log. Attaching late therefore shows the same as following from
+// the start.
 
 import {foldDrill, type LiveDrill} from '../core/drill/timeline.ts';
 import type {Finding} from '../core/finding.ts';
@@ -14,7 +15,7 @@ export type StepState = 'waiting' | 'running' | StepResult;
 
 export type StepView = {
   readonly state: StepState;
-  /** What it waits for now. */
+  /** The latest progress message, such as what the step is waiting for. */
   readonly line: Text;
   readonly startedAt: Instant | null;
   readonly tookMs: number | null;
@@ -28,7 +29,7 @@ export type RunView = {
   readonly actor: string;
   readonly reason: string | null;
   readonly startedAt: Instant | null;
-  /** Time of the newest event: how long it has taken so far is measured on the Runner's clock. */
+  /** The time of the newest event, so that the elapsed time is measured on the Runner's clock. */
   readonly latestAt: Instant | null;
   readonly steps: Readonly<Record<string, StepView>>;
   readonly stages: Readonly<Record<string, 'running' | 'finished'>>;
@@ -41,11 +42,11 @@ export type RunView = {
     readonly tookMs: number;
     readonly account: Text;
   } | null;
-  /** The drill that it is, while it happens and after it; null: it is none. */
+  /** Null if the run is not a drill. */
   readonly drill: LiveDrill | null;
-  /** Sequence number of the newest event folded; replays of the same event change nothing. */
+  /** The sequence number of the newest folded event, used to ignore duplicates. */
   readonly seq: number;
-  /** Why the journal cannot be followed. */
+  /** Why the run log cannot be followed. */
   readonly fault: Text | null;
 };
 
@@ -72,7 +73,7 @@ export function emptyRunView(runId: string): RunView {
   };
 }
 
-/** The run one event later. Events that were seen already (a journal read twice) are ignored. */
+/** Applies one event. An event that was already applied, because the run log was read twice, is ignored. */
 export function foldRun(view: RunView, event: RunEvent): RunView {
   if (event.seq <= view.seq && event.type !== 'heartbeat') return view;
   const next = {...view, seq: Math.max(view.seq, event.seq), latestAt: Math.max(view.latestAt ?? 0, event.at)};
@@ -115,14 +116,14 @@ export function foldRun(view: RunView, event: RunEvent): RunView {
           result: event.result,
           counts: event.counts,
           tookMs: event.tookMs,
-          account: event.account ?? reasonOf(event),
+          account: event.account ?? stopReason(event),
         },
       };
   }
 }
 
-/** A run that was stopped before its first step has no account: what kept it from beginning is all there is to tell. */
-function reasonOf({stop}: RunEventOf<'run-finished'>): Text {
+/** A run that stopped before its first step has no summary, so the reason for the stop is shown instead. */
+function stopReason({stop}: RunEventOf<'run-finished'>): Text {
   if (stop === undefined) return '';
   return stop.hint === undefined ? stop.what : concat`${stop.what}\n${t('do: {hint}', {hint: stop.hint})}`;
 }
@@ -144,7 +145,7 @@ function withStep(view: RunView, step: string, change: Partial<StepView>): RunVi
   return {...view, steps: withEntry(view.plan, view.steps, step, {...(view.steps[step] ?? waiting), ...change})};
 }
 
-/** How many steps ended which way so far; after the end, what the Runner itself counted. */
+/** Counts the steps by result. After the run has finished, the Runner's own counts are used. */
 export function countSteps(view: RunView): RunCounts & {readonly total: number} {
   const states = Object.values(view.steps).map((step) => step.state);
   const of = (state: StepState) => states.filter((one) => one === state).length;
@@ -158,7 +159,7 @@ export function countSteps(view: RunView): RunCounts & {readonly total: number} 
   return {...(view.finished?.counts ?? counted), total: states.length};
 }
 
-/** It is still being carried out, as far as its journal can be followed. */
-export function isGoingOn(view: RunView): boolean {
+/** Whether the run is in progress, as far as its run log shows. */
+export function isInProgress(view: RunView): boolean {
   return view.plan !== null && view.finished === null && view.fault === null;
 }

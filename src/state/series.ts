@@ -1,38 +1,38 @@
-// How figures went lately: ring buffers of fixed size, one a figure, folded from judgements. Pure.
+// The recent history of measurements: one bounded series each, folded from judgements.
 
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {Judgement} from '../core/verdict.ts';
 
-/** A point every ten seconds for a quarter of an hour: as long as the judges' own memory (snapshot-history.ts). */
+/** One point every 10 seconds for 15 minutes, the same period as the history in snapshot-history.ts. */
 export const stepMs = 10_000;
 export const points = 90;
 
 /**
- * The last points, oldest first, at most `points` of them; the last one stands for the step that `step` names. null: not
- * seen in that step, which is drawn as a gap and never as 0.
+ * At most `points` values, oldest first. `step` is the index of the last value's interval since the epoch. Null means
+ * that nothing was measured in that interval, and is drawn as a gap, never as 0.
  */
 export type Series = {readonly step: number; readonly values: readonly (number | null)[]};
 
 /** By `service.figure@host`, or `service.figure@cluster`. */
 export type AllSeries = {
   readonly series: Readonly<Record<string, Series>>;
-  /** The last counts of what only grows, to make rates of. */
+  /** The last value of each counter, for computing its rate. */
   readonly counts: Readonly<Record<string, {readonly at: Instant; readonly count: number}>>;
 };
 
 export const noSeries: AllSeries = {series: {}, counts: {}};
 
-type Figure = {
+type Measurement = {
   readonly service: ServiceId;
   readonly key: string;
   readonly of: 'host' | 'cluster';
-  /** `count`: it only grows; its rate a second is kept. */
+  /** `count` is a counter that only increases. Its rate per second is stored. */
   readonly kind: 'gauge' | 'count';
 };
 
-/** What is worth a history. Each has one series a controller, or one for the cluster: their number is fixed. */
-const figures: readonly Figure[] = [
+/** The measurements with a history. Each has one series per controller or one for the cluster, so memory is bounded. */
+const measurements: readonly Measurement[] = [
   {service: 'glusterfs', key: 'heal_pending', of: 'cluster', kind: 'gauge'},
   {service: 'mariadb', key: 'last_committed', of: 'host', kind: 'count'},
   {service: 'mariadb', key: 'flow_control_percent', of: 'host', kind: 'gauge'},
@@ -50,20 +50,20 @@ export function seriesKey(service: ServiceId, figure: string, host: HostName | '
   return `${service}.${figure}@${host}`;
 }
 
-/** The series so far with what this judgement saw. Within one step the newest value counts. */
+/** Adds the measurements of a judgement. Within one interval, the newest value wins. */
 export function recordSeries(before: AllSeries, judgement: Judgement): AllSeries {
   const series: Record<string, Series> = {...before.series};
   const counts: Record<string, {readonly at: Instant; readonly count: number}> = {...before.counts};
   const step = Math.floor(judgement.at / stepMs);
-  for (const figure of figures) {
+  for (const figure of measurements) {
     for (const [host, seen] of samplesOf(judgement, figure)) {
       const key = seriesKey(figure.service, figure.key, host);
       const at = seen.at ?? judgement.at;
       let value = seen.value;
       if (figure.kind === 'count') {
         const last = counts[key];
-        const again = last !== undefined && at - last.at < stepMs / 2;
-        if (again) continue;
+        const isTooSoon = last !== undefined && at - last.at < stepMs / 2;
+        if (isTooSoon) continue;
         if (value !== null) counts[key] = {at, count: value};
         value = rateOf(last, value, at);
       }
@@ -75,7 +75,7 @@ export function recordSeries(before: AllSeries, judgement: Judgement): AllSeries
 
 type Sample = {readonly value: number | null; readonly at: Instant | null};
 
-function samplesOf({services}: Judgement, {service, key, of}: Figure): readonly (readonly [string, Sample])[] {
+function samplesOf({services}: Judgement, {service, key, of}: Measurement): readonly (readonly [string, Sample])[] {
   const verdict = services[service];
   if (of === 'cluster') return [['cluster', {value: numberOf(verdict.facts[key]), at: null}]];
   return Object.entries(verdict.controllers).map(([host, cell]): readonly [string, Sample] => {
@@ -84,13 +84,13 @@ function samplesOf({services}: Judgement, {service, key, of}: Figure): readonly 
   });
 }
 
-/** Seqnos come as text because they have 64 bits; as far as a rate goes a number is near enough. */
+/** Seqnos arrive as text because they have 64 bits. A double is precise enough for a rate. */
 function numberOf(fact: string | number | boolean | null | undefined): number | null {
   if (typeof fact === 'number') return fact;
   return typeof fact === 'string' && /^\d+$/.test(fact) ? Number(fact) : null;
 }
 
-/** A second; null without two counts, or where it fell: then it was counted anew. */
+/** The rate per second. Null without two values, or if the counter was reset. */
 function rateOf(
   last: {readonly at: Instant; readonly count: number} | undefined,
   count: number | null,
@@ -108,7 +108,7 @@ function withPoint(series: Series | undefined, step: number, value: number | nul
   return {step, values: [...series.values, ...gap, value].slice(-points)};
 }
 
-/** The values of a series, oldest first; [] where there is none. */
+/** The values of a series, oldest first, or an empty list. */
 export function seriesOf(
   all: AllSeries,
   service: ServiceId,
@@ -118,7 +118,7 @@ export function seriesOf(
   return all.series[seriesKey(service, figure, host)]?.values ?? [];
 }
 
-/** The newest value that was seen; null: none. */
+/** The newest measured value, or null. */
 export function newestOf(values: Series['values']): number | null {
   return values.findLast((value) => value !== null) ?? null;
 }
@@ -127,20 +127,21 @@ export type Trend =
   | {readonly kind: 'unknown'}
   | {readonly kind: 'level'}
   | {readonly kind: 'rising'; readonly perSecond: number}
-  /** `etaSeconds`: when it reaches 0 if it goes on like that. */
+  /** `etaSeconds` is the time until the value reaches 0 at this rate. */
   | {readonly kind: 'falling'; readonly perSecond: number; readonly etaSeconds: number};
 
-/** At least half a minute must have been seen before anybody dares to say when it ends. */
-const leastPoints = 4;
-/** Only the last two minutes count: a heal that has slowed down is not promised to end as it began. */
+/** A trend needs at least 30 seconds of measurements. */
+const minTrendPoints = 4;
+/** Only the last two minutes count, so that the estimate follows a heal that has slowed down. */
 const trendPoints = 12;
 
-/** Where the values go: the slope over the last two minutes, from the first to the last value that was seen in them. */
+/** The slope between the first and the last measured value of the last two minutes. */
 export function trendOf(values: Series['values']): Trend {
   const recent = values.slice(-trendPoints);
   const seen = recent.flatMap((value, index) => (value === null ? [] : [{value, index}]));
   const [first, last] = [seen[0], seen.at(-1)];
-  if (first === undefined || last === undefined || last.index - first.index + 1 < leastPoints) return {kind: 'unknown'};
+  if (first === undefined || last === undefined || last.index - first.index + 1 < minTrendPoints)
+    return {kind: 'unknown'};
   const perSecond = (last.value - first.value) / (((last.index - first.index) * stepMs) / 1000);
   if (perSecond === 0) return {kind: 'level'};
   if (perSecond > 0) return {kind: 'rising', perSecond};

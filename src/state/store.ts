@@ -1,56 +1,56 @@
-// Holds the state, lets the reducer make the next one, and tells the screen, but no more often than anybody can read.
+// Holds the state, runs the reducer, and notifies the screen at a limited rate.
 
 import type {Judgement} from '../core/verdict.ts';
 import {type ConsoleEvent, type ConsoleState, type Effect, isUrgent, topLayer} from './console-state.ts';
-import {selectAge} from './last-seen.ts';
+import {displayedAge} from './last-seen.ts';
 import {reduce} from './reduce.ts';
 
 export type Store = {
-  /** The state as it was last announced. Stable between announcements, as React wants it. */
+  /** The state of the last notification. It is stable between notifications, as React requires. */
   shown(): ConsoleState;
-  /** The newest state, announced or not. */
+  /** The newest state, which may not have been drawn yet. */
   current(): ConsoleState;
   dispatch(event: ConsoleEvent): void;
   subscribe(listener: () => void): () => void;
-  /** Ends the timer that may be pending. */
+  /** Cancels a pending notification. */
   close(): void;
 };
 
 export type StoreOptions = {
   readonly initial: ConsoleState;
   perform(effect: Effect): void;
-  /** Told of every event before it is reduced. */
+  /** Receives every event before the reducer does. */
   observe?(event: ConsoleEvent): void;
-  /** true while the terminal does not take what was written: then nothing more is drawn. */
+  /** True while the terminal is not accepting output. Nothing is drawn during that time. */
   readonly isStalled?: () => boolean;
 };
 
-/** Data is announced at most four times a second. */
-export const dataGapMs = 250;
+/** Updates from the cluster are drawn at most four times a second. */
+export const minUpdateIntervalMs = 250;
 
 export function createStore(options: StoreOptions): Store {
   let current = options.initial;
   let shown = options.initial;
   let timer: NodeJS.Timeout | undefined;
-  let announcedAt = Number.NEGATIVE_INFINITY;
+  let notifiedAt = Number.NEGATIVE_INFINITY;
   const listeners = new Set<() => void>();
 
-  const announce = (): void => {
+  const notifyListeners = (): void => {
     clearTimeout(timer);
     timer = undefined;
     if (options.isStalled?.() === true) {
-      announceLater(dataGapMs);
+      scheduleNotification(minUpdateIntervalMs);
       return;
     }
-    announcedAt = performance.now();
+    notifiedAt = performance.now();
     shown = current;
     for (const listener of listeners) listener();
   };
 
-  const announceLater = (delay: number): void => {
+  const scheduleNotification = (delay: number): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
-      if (isVisibleChange(shown, current)) announce();
+      if (isVisibleChange(shown, current)) notifyListeners();
     }, delay);
   };
 
@@ -62,9 +62,9 @@ export function createStore(options: StoreOptions): Store {
       const {state, effects} = reduce(current, event);
       current = state;
       for (const effect of effects) options.perform(effect);
-      if (isUrgent(event)) announce();
+      if (isUrgent(event)) notifyListeners();
       else if (isVisibleChange(shown, current)) {
-        announceLater(Math.max(0, dataGapMs - (performance.now() - announcedAt)));
+        scheduleNotification(Math.max(0, minUpdateIntervalMs - (performance.now() - notifiedAt)));
       }
     },
     subscribe(listener) {
@@ -74,10 +74,6 @@ export function createStore(options: StoreOptions): Store {
     close: () => clearTimeout(timer),
   };
 }
-
-// Would the operator see a difference between two states? What nobody sees is not drawn: an idle console costs nothing.
-
-// Are two plain values equal, apart from keys that no eye can see?
 
 /** Deep equality of JSON-like data. Keys in `ignored` are not compared, at any depth. */
 export function sameValue(a: unknown, b: unknown, ignored: ReadonlySet<string>): boolean {
@@ -94,21 +90,21 @@ export function sameValue(a: unknown, b: unknown, ignored: ReadonlySet<string>):
   return keys.every((key) => right.has(key) && sameValue(left.get(key), right.get(key), ignored));
 }
 
-/** Facts are in the overview's cells only where a wide screen has room for them. */
+/** From this width on, the overview also shows facts. */
 export const wideColumns = 140;
 
-/** The evidence's raw output changes with every look (times, counters); it is drawn along when something else changes. */
-const unseen: ReadonlySet<string> = new Set(['evidence']);
-/** A reading that was answered shows no age until it is stale (last-seen.ts), so its moment is not seen either. */
-const unseenIfFresh: ReadonlySet<string> = new Set(['evidence', 'at']);
-const factsToo: ReadonlySet<string> = new Set(['evidence', 'at', 'facts']);
+/** The raw output changes with every probe (times, counters), so it is only redrawn along with another change. */
+const invisibleKeys: ReadonlySet<string> = new Set(['evidence']);
+/** A successful reading shows no age until it is stale (last-seen.ts), so its time is invisible too. */
+const invisibleKeysWithFacts: ReadonlySet<string> = new Set(['evidence', 'at']);
+const invisibleKeysWithoutFacts: ReadonlySet<string> = new Set(['evidence', 'at', 'facts']);
 
 function isVisibleChange(before: ConsoleState, after: ConsoleState): boolean {
   if (!sameApartFromData(before, after)) return true;
   if (dependsOnTime(after) && before.now !== after.now) return true;
   if (before.run !== after.run && runIsShown(after)) return true;
-  if (before.logs !== after.logs && logIsMoving(after)) return true;
-  if (!sameValue(before.runs, after.runs, unseen)) return true;
+  if (before.logs !== after.logs && isLogShown(after)) return true;
+  if (!sameValue(before.runs, after.runs, invisibleKeys)) return true;
   if (before.recalled !== after.recalled) return true;
   if (before.snapshot !== after.snapshot && showsFacts(after)) return true;
   if (before.calm !== after.calm && isWideOverview(after)) return true;
@@ -132,18 +128,18 @@ function sameApartFromData(before: ConsoleState, after: ConsoleState): boolean {
   );
 }
 
-/** Ages of what got lost or old move with the clock; everything else that was answered stands still. */
+/** Whether the screen shows an age, which changes with the clock alone. */
 function dependsOnTime(state: ConsoleState): boolean {
   const {judgement} = state;
   const layer = topLayer(state);
   if (layer.kind === 'plan' && layer.status.kind === 'planning') return true;
   if (judgement === null) return false;
   const cells = Object.values(judgement.services).flatMap((service) => Object.values(service.controllers));
-  return ['evidence', 'reading'].includes(layer.kind) || cells.some((cell) => selectAge(cell, state.now) !== null);
+  return ['evidence', 'reading'].includes(layer.kind) || cells.some((cell) => displayedAge(cell, state.now) !== null);
 }
 
-/** Lines that come while they are held are not seen; a controller that falls silent is. */
-function logIsMoving(state: ConsoleState): boolean {
+/** Any change of the log counts while its page is open, because even a paused log shows disconnected controllers. */
+function isLogShown(state: ConsoleState): boolean {
   return ['logs', 'log-filter'].includes(topLayer(state).kind);
 }
 
@@ -151,7 +147,7 @@ function runIsShown(state: ConsoleState): boolean {
   return ['run', 'drill', 'step', 'quit', 'cancel'].includes(topLayer(state).kind) || state.run?.finished !== null;
 }
 
-/** Pages drawn from the facts themselves; screen-text.ts keeps those that look the same from being drawn. */
+/** These pages are drawn from the snapshot. screen-text.ts skips the frames that look the same. */
 function showsFacts(state: ConsoleState): boolean {
   return ['service', 'controller', 'reading'].includes(topLayer(state).kind);
 }
@@ -163,5 +159,5 @@ function isWideOverview(state: ConsoleState): boolean {
 function sameJudgement(before: Judgement | null, after: Judgement | null, state: ConsoleState): boolean {
   if (before === null || after === null) return before === after;
   const facts = showsFacts(state) || isWideOverview(state);
-  return sameValue(before, after, facts ? unseenIfFresh : factsToo);
+  return sameValue(before, after, facts ? invisibleKeysWithFacts : invisibleKeysWithoutFacts);
 }

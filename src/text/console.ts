@@ -1,4 +1,4 @@
-// The words of the console itself in English and Korean. Findings have their own catalogue (findings.ts).
+// The console's own texts in English and Korean. The messages of findings are in findings.ts.
 
 import {fill, type Language, type Message, type Params} from '../core/message.ts';
 import {actionTexts, dialogTexts, drillTexts, runTexts} from './console/actions.ts';
@@ -22,12 +22,12 @@ export const uiTexts = {
 
 export type UiTextId = keyof typeof uiTexts;
 
-/** The text of that id with its `{holes}` filled. */
+/** The text with its `{placeholders}` filled in. */
 export function uiText(language: Language, id: UiTextId, params: Params = {}): string {
   return fill(uiTexts[id], language, params);
 }
 
-/** The text of an id that may not exist (a fact nobody named yet); undefined where there is none. */
+/** Looks up an ID that may not exist, such as the title of a fact. Returns undefined if there is none. */
 export function uiTextIfAny(language: Language, id: string): string | undefined {
   const texts: Readonly<Record<string, Message>> = uiTexts;
   return texts[id]?.[language];

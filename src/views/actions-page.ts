@@ -1,4 +1,4 @@
-// The menu of actions, and the questions for what an action needs: one of a list, a text, a range of phases.
+// The action menu, and the dialogs for an action's options: a choice from a list, a text, or a range of phases.
 
 import type {ActionField, ActionForm} from '../core/action-form.ts';
 import type {Message} from '../core/message.ts';
@@ -6,7 +6,7 @@ import type {Danger} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FieldLayer, LayerOf} from '../state/layers.ts';
 import {indexOfItem} from '../state/lists.ts';
-import {choiceItems, fieldOf, formOfRequest, menuOf} from '../state/reduce-action.ts';
+import {choiceItems, promptedField, requestForm, sortActionMenu} from '../state/reduce-action.ts';
 import {typedText} from './hints.ts';
 import {filteredList, type ListEntry, windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span, spread} from './kit/row.ts';
@@ -15,8 +15,6 @@ import {widthOf, wrap} from './kit/text-width.ts';
 import {type Tone, toneOfLevel} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
 
-// How a danger looks, wherever it is named.
-
 const tones: Readonly<Record<Danger, Tone>> = {safe: 'dim', disruptive: 'warning', destructive: 'critical'};
 
 export function dangerTone(danger: Danger): Tone {
@@ -24,7 +22,7 @@ export function dangerTone(danger: Danger): Tone {
 }
 
 export function actionsPage({state, style, size}: PageContext, layer: LayerOf<'actions'>): Page {
-  const forms = menuOf(state.summary.actions, layer.service);
+  const forms = sortActionMenu(state.summary.actions, layer.service);
   const width = Math.min(size.width, 110);
   const inner = width - frameCost.columns;
   const nameWidth = Math.min(24, Math.max(8, ...forms.map(({id}) => widthOf(id))) + 2);
@@ -52,28 +50,26 @@ type FormOptions = {
   readonly nameWidth: number;
 };
 
-/** The name as it is typed after `:`, what it is in words, and under the cursor what it does and leaves alone. */
+/** The action's command name, title and danger. The selected entry also shows its explanation. */
 function formRows(form: ActionForm, {selected, style, inner, nameWidth}: FormOptions): readonly Row[] {
   const head: Row = [
     span(selected ? `${style.glyphs.cursor} ` : '  ', 'accent'),
     cell(form.id, nameWidth, style, selected ? 'strong' : 'plain'),
-    span(textOf(form.title, style)),
+    span(messageText(form.title, style)),
   ];
   const danger: Row = [span(style.text(`danger.${form.danger}`), dangerTone(form.danger))];
-  const explained = selected ? wrap(textOf(form.explain, style), inner - 4) : [];
+  const explained = selected ? wrap(messageText(form.explain, style), inner - 4) : [];
   return [spread(head, danger, inner, style), ...explained.map((line): Row => [span(`    ${line}`, 'dim')])];
 }
 
-/** A message of an action, in the language of the screen; without UTF-8 in ASCII. */
-export function textOf(message: Message, style: Style): string {
+/** A message in the screen's language, or in ASCII English if the locale is not UTF-8. */
+export function messageText(message: Message, style: Style): string {
   return style.glyphs.name === 'ascii' ? toAscii(message.en) : message[style.language];
 }
 
-// Choosing one thing for an action from a list: a controller with how it is, a service, a node, yes or no.
-
 export function choosePage({state, style, size}: PageContext, layer: LayerOf<'choose'>): Page {
-  const field = fieldOf(state, layer);
-  const form = formOfRequest(state, layer.request);
+  const field = promptedField(state, layer);
+  const form = requestForm(state, layer.request);
   if (field === undefined || form === undefined) return {rows: [], items: [], last: 0};
   const choices = choiceItems(state, field);
   const width = Math.min(size.width, 84);
@@ -82,26 +78,26 @@ export function choosePage({state, style, size}: PageContext, layer: LayerOf<'ch
     const value = item.slice('choice:'.length);
     return [
       span(selected ? `${style.glyphs.cursor} ` : '  ', 'accent'),
-      cell(wordOf(value, field, style), value === '' ? 40 : nameWidth, style, selected ? 'strong' : 'plain'),
+      cell(choiceLabel(value, field, style), value === '' ? 40 : nameWidth, style, selected ? 'strong' : 'plain'),
       ...(field.kind === 'controller' && value !== '' ? hostText(state, value, form, style) : []),
     ];
   };
   const entries = choices.map((key): ListEntry => ({key, rows: (selected) => [rowOf(key, selected)]}));
   const {rows: list, items} = filteredList(entries, layer.cursor, size.height - frameCost.rows - 2);
   const body: readonly Row[] = [...list, [], [span(style.text('choose.explain'), 'dim')]];
-  return {rows: frameRows({left: titleOf(form, field, style), tone: 'accent'}, body, width, style), items, last: 0};
+  return {rows: frameRows({left: fieldTitle(form, field, style), tone: 'accent'}, body, width, style), items, last: 0};
 }
 
-export function titleOf(form: ActionForm, field: ActionField, style: Style): string {
-  return `${form.id}: ${textOf(field.title, style)}`;
+export function fieldTitle(form: ActionForm, field: ActionField, style: Style): string {
+  return `${form.id}: ${messageText(field.title, style)}`;
 }
 
-function wordOf(value: string, field: ActionField, style: Style): string {
+function choiceLabel(value: string, field: ActionField, style: Style): string {
   if (value === '') return style.text('choose.decide');
   return field.kind === 'flag' ? style.text(value === 'yes' ? 'choose.yes' : 'choose.no') : value;
 }
 
-/** How that controller is, above all in the services that the action is about: nobody should choose a dead one unknowing. */
+/** The controller's status in the action's services, so that the operator does not choose a failed one by accident. */
 function hostText(state: ConsoleState, host: string, form: ActionForm, style: Style): Row {
   const {judgement} = state;
   if (judgement === null) return [];
@@ -116,11 +112,9 @@ function hostText(state: ConsoleState, host: string, form: ActionForm, style: St
   });
 }
 
-// Typing one thing for an action for which there is no list.
-
 export function fieldPage({state, style, size}: PageContext, layer: FieldLayer): Page {
-  const field = fieldOf(state, layer);
-  const form = formOfRequest(state, layer.request);
+  const field = promptedField(state, layer);
+  const form = requestForm(state, layer.request);
   if (field === undefined || form === undefined) return {rows: [], items: [], last: 0};
   const width = Math.min(size.width, 84);
   const fault = field.kind === 'number' ? style.text('field.number') : style.text('field.needed');
@@ -133,13 +127,11 @@ export function fieldPage({state, style, size}: PageContext, layer: FieldLayer):
     below,
   ];
   return {
-    rows: frameRows({left: titleOf(form, field, style), tone: 'accent'}, rows, width, style),
+    rows: frameRows({left: fieldTitle(form, field, style), tone: 'accent'}, rows, width, style),
     items: [],
     last: 0,
   };
 }
-
-// Choosing a range of phases.
 
 export function phasesPage({state, style, size}: PageContext, layer: LayerOf<'phases'>): Page {
   const {phases} = state.summary;

@@ -1,4 +1,4 @@
-// Which page the top layer shows in the body of the screen.
+// Chooses the page to draw for the top layer.
 
 import {topLayer} from '../state/console-state.ts';
 import {actionsPage, choosePage, fieldPage, phasesPage} from './actions-page.ts';
@@ -19,19 +19,21 @@ import {servicePage} from './services/service-page.ts';
 import {sitesPage} from './sites-page.ts';
 import {commandsPage, planStepPage, stepPage} from './step-page.ts';
 
-let last: (PageContext & {readonly page: Page}) | undefined;
+let lastPage: (PageContext & {readonly page: Page}) | undefined;
 
-/** Asked three times for each state: whether it looks different, to draw it, and by the next key. */
+/**
+ * Memoised, because each state needs its page three times: to detect a visible change, to draw, and for the next key.
+ */
 export function bodyPage(context: PageContext): Page {
   const {state, style, size} = context;
   if (
-    last?.state !== state ||
-    last.style !== style ||
-    last.size.width !== size.width ||
-    last.size.height !== size.height
+    lastPage?.state !== state ||
+    lastPage.style !== style ||
+    lastPage.size.width !== size.width ||
+    lastPage.size.height !== size.height
   )
-    last = {...context, page: pageOfLayer(context)};
-  return last.page;
+    lastPage = {...context, page: pageOfLayer(context)};
+  return lastPage.page;
 }
 
 function pageOfLayer(context: PageContext): Page {

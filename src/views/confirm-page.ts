@@ -1,4 +1,4 @@
-// Confirmations: a question that y or esc answers, or the name of what is at stake and a reason.
+// Confirmation dialogs: yes/no questions, and the dialog in which the operator types a name and a reason.
 
 import type {Plan} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
@@ -64,8 +64,6 @@ function faultRow(layer: ConfirmLayer, target: string, style: Style): Row {
   if (layer.fault === 'name') return [span(style.text('confirm.wrong', {target}), 'critical')];
   return layer.fault === 'reason' ? [span(style.text('confirm.no-reason'), 'critical')] : [];
 }
-
-// Questions that y or esc answer: entering operate mode, cancelling a run, leaving while one is going on.
 
 type Question = {
   readonly title: UiTextId;

@@ -1,10 +1,10 @@
-// The page of one controller: everything of it at once. Its services with what matters of each, its findings, its vitals.
+// The page of one controller: its findings, a summary of each service, and the service tables for this host alone.
 
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
 import type {ConsoleState} from '../state/console-state.ts';
-import {selectAge, wordKey} from '../state/last-seen.ts';
+import {cellKey, displayedAge} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {indexOfItem, listedFindings, matchesFilter} from '../state/lists.ts';
 import {readingItem} from '../state/reduce-pages.ts';
@@ -43,30 +43,30 @@ export function controllerPage({state, style, size}: PageContext, {host, cursor}
   const above = [
     titleRow(state, style, host, size.width),
     ...(findings.length > 0 ? [ruleRow(size.width, style), ...windowRows(findings, findingHeight, at)] : []),
-    // A filter that hides everything must not read as a screen that knows nothing.
+    // Say so when the filter hides everything. An empty page would look like missing data.
     ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.text('filter.nothing')}`, 'dim')]] : []),
   ];
   const room = {width: size.width, height: Math.max(0, size.height - above.length)};
   return {rows: [...above, ...sectionRows(sections, room, selected, style)], items, last: 0};
 }
 
-/** Name, address and how it is reached; what it holds for the cluster stands at the right. */
+/** The name, address and reachability, with a VIP marker on the right. */
 function titleRow(state: ConsoleState, style: Style, host: HostName, width: number): Row {
   const controller = state.judgement?.controllers[host];
   const reach = state.snapshot === null ? undefined : readingOf(state.snapshot, 'reach', host);
   const head: Row = [span(` ${host}  `, 'strong'), span(`${controller?.address ?? ''}  `, 'dim')];
-  const holds: Row = state.judgement?.vip.owners.includes(host) === true ? [span('VIP ', 'accent')] : [];
+  const vipMarker: Row = state.judgement?.vip.owners.includes(host) === true ? [span('VIP ', 'accent')] : [];
   if (controller?.reach === 'lost') {
     const level = controller.confirmedLost ? 'critical' : 'unknown';
     const id = controller.confirmedLost ? 'controller.gone' : 'controller.silent';
-    return spread([...head, span(`${style.glyphs.level[level]} ${style.text(id)}`, level)], holds, width, style);
+    return spread([...head, span(`${style.glyphs.level[level]} ${style.text(id)}`, level)], vipMarker, width, style);
   }
   const user = reach?.kind === 'seen' ? reach.value.user : '';
-  const way: Row = user === '' ? [] : [span(style.text('controller.as', {user}), 'dim')];
-  return spread([...head, ...way], holds, width, style);
+  const connection: Row = user === '' ? [] : [span(style.text('controller.as', {user}), 'dim')];
+  return spread([...head, ...connection], vipMarker, width, style);
 }
 
-/** The matrix of one column first; then what the services' own screens show, with this controller alone in their tables. */
+/** One summary line per service, followed by the tables of the service pages, restricted to this controller. */
 function controllerSections(state: ConsoleState, style: Style, host: HostName): readonly Section[] {
   const context: SectionContext = {state, style, hosts: [host], column: 0};
   const tables: readonly (readonly [ServiceId, readonly Section[]])[] = [
@@ -87,7 +87,7 @@ function controllerSections(state: ConsoleState, style: Style, host: HostName): 
       sections.map((section) => ({
         ...section,
         title: titled(service, section.title, style),
-        lines: own(section.lines, host),
+        lines: restrictToHost(section.lines, host),
       })),
     ),
   ];
@@ -98,8 +98,8 @@ function titled(service: ServiceId, title: string, style: Style): string {
   return title === name ? name : `${name} ${style.glyphs.dot} ${title}`;
 }
 
-/** Rows of a table with a column a controller rest here on this one; its head would only repeat the page's title. */
-function own(lines: readonly Line[], host: HostName): readonly Line[] {
+/** Binds the rows of a per-controller table to this host, and drops the header, which would repeat the page title. */
+function restrictToHost(lines: readonly Line[], host: HostName): readonly Line[] {
   return lines
     .filter((line, index) => !(index === 0 && line.key === null && lines[1]?.key?.includes('@*#') === true))
     .map((line) => (line.key === null ? line : {...line, key: line.key.replace('@*#', `@${host}#`)}));
@@ -110,20 +110,20 @@ function serviceLine(state: ConsoleState, style: Style, service: ServiceId, host
   return {
     key: readingItem(service, host, 'summary'),
     row: (width, here) => {
-      const lastWord = state.lastWords[wordKey(service, host)];
+      const lastLabel = state.lastWords[cellKey(service, host)];
       const wide = Math.min(30, Math.floor(width * 0.4));
       const facts: Row = factSpans(service, state.judgement?.services[service], host, style, width - 11 - wide);
-      const age = seen === undefined ? null : selectAge(seen, state.now);
+      const age = seen === undefined ? null : displayedAge(seen, state.now);
       return [
         cell(service, 11, style, here ? 'strong' : 'plain'),
-        ...cellSpans(seen, {now: state.now, style, width: wide, lastWord}),
+        ...cellSpans(seen, {now: state.now, style, width: wide, lastWord: lastLabel}),
         ...(age === null || seen?.reading === 'lost' ? facts : [span(age, 'dim'), span('  '), ...facts]),
       ];
     },
   };
 }
 
-/** The first facts of a cell, as many as fit as a whole. */
+/** As many of a cell's first facts as fit without being cut. */
 function factSpans(
   service: ServiceId,
   verdict: ServiceVerdict | undefined,

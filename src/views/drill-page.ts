@@ -1,18 +1,16 @@
-// The page of a drill while it happens: how far it is, when it is restored, and a time line a service or stream.
+// The drill page: its progress, the time until the automatic revert, and one timeline per service or canary stream.
 
 import {type DrillSpec, type DrillState, drillStates} from '../core/drill/drill.ts';
 import {type LiveDrill, type LiveRow, type LiveTimeline, liveTimeline, type SliceKind} from '../core/drill/timeline.ts';
 import {formatDuration, formatSeconds} from '../core/quantity.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {isGoingOn, type RunView} from '../state/run-view.ts';
+import {isInProgress, type RunView} from '../state/run-view.ts';
 import {cell, type Row, rowWidth, ruleRow, type Size, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
 import {runSign, runTone} from './run-page.ts';
-
-// The upper part of a drill's page: what is done to whom, how far it is, and when it is taken back if nobody does.
 
 export function drillHead(run: RunView, drill: LiveDrill, style: Style, width: number): readonly Row[] {
   const {spec} = drill;
@@ -25,29 +23,29 @@ export function drillHead(run: RunView, drill: LiveDrill, style: Style, width: n
   const line = run.steps[run.plan?.steps[0]?.id ?? '']?.line ?? '';
   return [
     spread(title, right, width, style),
-    pathRow(drill, isGoingOn(run), style, width),
+    statesRow(drill, isInProgress(run), style, width),
     faultRow(run, drill, style),
-    ...(isGoingOn(run) && line !== '' ? [[span(` ${style.read(line)}`, 'dim')] satisfies Row] : []),
+    ...(isInProgress(run) && line !== '' ? [[span(` ${style.read(line)}`, 'dim')] satisfies Row] : []),
   ];
 }
 
-/** The states that it goes through: past, present and to come. A narrow screen shows those around the present one. */
-function pathRow(drill: LiveDrill, goingOn: boolean, style: Style, width: number): Row {
+/** All states of a drill, with the current one marked. A narrow screen shows only those around the current one. */
+function statesRow(drill: LiveDrill, inProgress: boolean, style: Style, width: number): Row {
   const now = drill.state === null ? -1 : drillStates.indexOf(drill.state);
-  const words = drillStates.map((state, index): Row => [stateSpan(state, index - now, goingOn, style), span('  ')]);
+  const words = drillStates.map((state, index): Row => [stateSpan(state, index - now, inProgress, style), span('  ')]);
   const all: Row = [span(' '), ...words.flat()];
   if (rowWidth(all) <= width) return all;
   const around = words.slice(Math.max(0, now - 1), Math.max(0, now - 1) + 4).flat();
   return [span(` ${style.glyphs.ellipsis} `, 'dim'), ...around, span(style.glyphs.ellipsis, 'dim')];
 }
 
-function stateSpan(state: DrillState, distance: number, goingOn: boolean, style: Style): Span {
+function stateSpan(state: DrillState, distance: number, inProgress: boolean, style: Style): Span {
   const {level, running, waiting} = style.glyphs;
   const word = style.text(`drill.state.${state}`);
   if (distance > 0) return span(`${waiting} ${word}`, 'dim');
-  if (distance < 0 || (!goingOn && state === 'reported')) return span(`${level.ok} ${word}`, 'ok');
-  // It ended there, before its time.
-  if (!goingOn) return span(`${level.critical} ${word}`, 'critical');
+  if (distance < 0 || (!inProgress && state === 'reported')) return span(`${level.ok} ${word}`, 'ok');
+  // The drill was aborted in this state.
+  if (!inProgress) return span(`${level.critical} ${word}`, 'critical');
   return span(`${running} ${word}`, 'accent');
 }
 
@@ -61,17 +59,17 @@ function faultRow(run: RunView, drill: LiveDrill, style: Style): Row {
   if (faultAt === null) return [span(` ${style.text('drill.before')}`, 'dim')];
   const broken = span(` ${style.text('drill.broken', {since: formatSeconds(now - faultAt)})}  `, 'warning');
   if (armedAt === null || spec.injections.length === 0) return [broken];
-  // Without its Runner the journal stands still: what is left is not known then, only that the target does it by itself.
-  if (!isGoingOn(run)) return [broken, span(style.text('drill.overdue'), 'warning')];
+  // Without a Runner the run log stops, so the remaining time is unknown. The target still reverts automatically.
+  if (!isInProgress(run)) return [broken, span(style.text('drill.overdue'), 'warning')];
   const power = spec.injections.some(({via}) => via === 'power');
   const left = formatSeconds(spec.ttlSeconds * 1000 - (now - armedAt));
   const params = {target: spec.target, left};
   return [broken, span(style.text(power ? 'drill.dead-man-power' : 'drill.dead-man', params), 'dim')];
 }
 
-/** How it ended, in the Runner's own words, and where the report is. */
+/** The result, the Runner's summary, and the command that prints the report. */
 export function drillTail(run: RunView, style: Style, width: number): readonly Row[] {
-  if (isGoingOn(run)) return [];
+  if (isInProgress(run)) return [];
   const result = style.text(`run.state.${run.finished?.result ?? 'orphaned'}`);
   const seen = Object.values(run.steps).map(({saw}) => saw);
   const texts = [run.fault ?? '', ...seen, run.finished?.account ?? ''].filter((text) => text !== '');
@@ -85,22 +83,20 @@ export function drillTail(run: RunView, style: Style, width: number): readonly R
   ];
 }
 
-// The lines of a drill's time line: one a stream or service, the marks below them, and what the signs mean.
-
 const label = {service: 11, through: 10, from: 9} as const;
 const right = {now: 14, gap: 8, predicted: 9} as const;
 const before = 1 + label.service + label.through + label.from;
 const behind = 1 + right.now + right.gap + right.predicted;
-/** A narrow screen keeps the figures and gives up where it was seen from. */
+/** Below this width the observer column is dropped in favour of the measurements. */
 const narrow = 90;
 
-function beforeOf(width: number): number {
+function labelsWidth(width: number): number {
   return width < narrow ? before - label.from : before;
 }
 
-/** How many moments fit beside each other. */
+/** The number of columns available for the timeline. */
 export function timelineWidth(width: number): number {
-  return Math.max(8, width - beforeOf(width) - behind - 1);
+  return Math.max(8, width - labelsWidth(width) - behind - 1);
 }
 
 export function headRow(style: Style, width: number): Row {
@@ -120,13 +116,18 @@ export function headRow(style: Style, width: number): Row {
 
 type RowPosition = {
   readonly spec: DrillSpec;
-  /** The first line of its service, which carries the service's name and what is expected of it. */
+  /** The first row of a service, which shows the service's name and its expected downtime. */
   readonly first: boolean;
-  /** What is now is told only while there is a now. */
+  /** The current status is shown only while the drill is running. */
   readonly goingOn: boolean;
 };
 
-export function timelineRow(row: LiveRow, {spec, first, goingOn}: RowPosition, style: Style, width: number): Row {
+export function timelineRow(
+  row: LiveRow,
+  {spec, first, goingOn: inProgress}: RowPosition,
+  style: Style,
+  width: number,
+): Row {
   const predicted = spec.predicted[row.service] ?? null;
   const from =
     row.vantage === null
@@ -141,13 +142,13 @@ export function timelineRow(row: LiveRow, {spec, first, goingOn}: RowPosition, s
     ...(width < narrow ? [] : [cell(from, label.from, style, 'dim')]),
     ...slices(row.slices, timelineWidth(width), style),
     span(' '),
-    goingOn ? nowCell(row, style) : cell('', right.now, style),
-    cell(gapText(row, style), right.gap, style, gapTone(row, predicted), 'right'),
+    inProgress ? nowCell(row, style) : cell('', right.now, style),
+    cell(downtimeText(row, style), right.gap, style, downtimeTone(row, predicted), 'right'),
     cell(first ? predictedText(predicted, style) : '', right.predicted, style, 'dim', 'right'),
   ];
 }
 
-/** No interruption is expected of what the drill does not break. */
+/** A dash means that the drill is not expected to interrupt this service. */
 function predictedText(predicted: number | null, style: Style): string {
   if (predicted === null) return '';
   return predicted === 0 ? style.glyphs.dash : formatDuration(predicted);
@@ -168,13 +169,15 @@ function nowCell({silentMs, slices: kinds}: LiveRow, style: Style): Span {
   );
 }
 
-function gapText({longestMs}: LiveRow, style: Style): string {
+function downtimeText({longestMs}: LiveRow, style: Style): string {
   if (longestMs === null) return '';
   return longestMs === 0 ? style.glyphs.dash : formatDuration(longestMs);
 }
 
-/** Longer than predicted by as much as the report calls disagreement (docs/services.md#failover-times). */
-function gapTone({longestMs}: LiveRow, predicted: number | null): Tone {
+/**
+ * Critical if the downtime exceeds the prediction by the margin that the report uses (docs/services.md#failover-times).
+ */
+function downtimeTone({longestMs}: LiveRow, predicted: number | null): Tone {
   if (longestMs === null || longestMs === 0) return 'plain';
   return predicted !== null && longestMs > predicted * 1.5 + 500 ? 'critical' : 'warning';
 }
@@ -186,12 +189,12 @@ function slices(kinds: readonly SliceKind[], width: number, style: Style): reado
     if (last?.kind === kind) last.length += 1;
     else runs.push({kind, length: 1});
   }
-  const drawn = runs.map(({kind, length}) => span(signOf(kind, style).repeat(length), toneOf(kind)));
+  const drawn = runs.map(({kind, length}) => span(sliceSymbol(kind, style).repeat(length), toneOf(kind)));
   return [...drawn, span(' '.repeat(Math.max(0, width - kinds.length)))];
 }
 
-/** Told apart without colour: full, half and no ink. */
-function signOf(kind: SliceKind, style: Style): string {
+/** The symbols differ in density, so that they can be distinguished without colour. */
+function sliceSymbol(kind: SliceKind, style: Style): string {
   const {full, empty, dot} = style.glyphs;
   if (style.glyphs.name === 'ascii') return {ok: '#', some: '+', none: '.', idle: ' '}[kind];
   return {ok: full, some: empty, none: dot, idle: ' '}[kind];
@@ -205,15 +208,15 @@ function toneOf(kind: SliceKind): Tone {
 export function marksRow({marks}: LiveTimeline, style: Style, width: number): Row {
   const columns = Array.from({length: timelineWidth(width)}, () => ' ');
   for (const {column, mark} of marks) columns[column] = mark;
-  return [cell('', beforeOf(width), style), span(columns.join('').trimEnd(), 'accent')];
+  return [cell('', labelsWidth(width), style), span(columns.join('').trimEnd(), 'accent')];
 }
 
 export function legendRow({secondsPerColumn}: LiveTimeline, style: Style): Row {
   const params = {
     seconds: secondsPerColumn,
-    ok: signOf('ok', style),
-    some: signOf('some', style),
-    none: signOf('none', style),
+    ok: sliceSymbol('ok', style),
+    some: sliceSymbol('some', style),
+    none: sliceSymbol('none', style),
   };
   return [span(` ${style.text('drill.legend', params)}`, 'dim')];
 }
@@ -227,27 +230,33 @@ export function drillPage({state, style, size}: PageContext, layer: LayerOf<'dri
   }
   const head = [...drillHead(run, drill, style, size.width), ruleRow(size.width, style)];
   const tail = drillTail(run, style, size.width);
-  const body = timeline(drill, isGoingOn(run), style, {...size, height: size.height - head.length - tail.length});
+  const body = timeline(drill, isInProgress(run), style, {...size, height: size.height - head.length - tail.length});
   const page = textPage([...body, ...tail], layer.cursor.line, Math.max(1, size.height - head.length));
   return {...page, rows: [...head, ...page.rows].slice(0, size.height)};
 }
 
-/** Every stream where there is room for all of them, otherwise a line a service: nothing is cut off in the middle. */
-function timeline(drill: LiveDrill, goingOn: boolean, style: Style, {width, height}: Size): readonly Row[] {
+/** Shows one row per stream if all of them fit, and otherwise one row per service. */
+function timeline(drill: LiveDrill, inProgress: boolean, style: Style, {width, height}: Size): readonly Row[] {
   const columns = timelineWidth(width);
   const streams = liveTimeline(drill, columns, 'stream');
   if (streams.rows.length === 0) return [[span(` ${style.text('drill.waiting')}`, 'dim')]];
   const fixed = 3;
   const shown = streams.rows.length + fixed <= height ? streams : liveTimeline(drill, columns, 'service');
-  return rowsOf(shown, drill, goingOn, style, width);
+  return rowsOf(shown, drill, inProgress, style, width);
 }
 
-function rowsOf(shown: LiveTimeline, drill: LiveDrill, goingOn: boolean, style: Style, width: number): readonly Row[] {
+function rowsOf(
+  shown: LiveTimeline,
+  drill: LiveDrill,
+  inProgress: boolean,
+  style: Style,
+  width: number,
+): readonly Row[] {
   return [
     headRow(style, width),
     ...shown.rows.map((row, index) => {
       const first = shown.rows[index - 1]?.service !== row.service;
-      return timelineRow(row, {spec: drill.spec, first, goingOn}, style, width);
+      return timelineRow(row, {spec: drill.spec, first, goingOn: inProgress}, style, width);
     }),
     marksRow(shown, style, width),
     legendRow(shown, style),

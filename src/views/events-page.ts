@@ -1,13 +1,13 @@
-// Events: the alerts that wait for somebody, then everything that happened, newest first.
+// The events page, with unacknowledged alerts first, and the dialog that acknowledges an alert.
 
 import {compareLevels, type FindingLevel} from '../core/finding.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
-import {type Alert, isOpen, openAlerts, sameMoment} from '../state/alerts.ts';
+import {type Alert, alertsRaisedTogether, isUnacknowledged, openAlerts} from '../state/alerts.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FeedEntry} from '../state/feed.ts';
 import type {AcknowledgeLayer, LayerOf} from '../state/layers.ts';
-import {orderOf} from '../state/lists.ts';
+import {currentSortOrder} from '../state/lists.ts';
 import {typedText} from './hints.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
@@ -28,7 +28,7 @@ export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'ev
       : [span(style.text('alerts.waiting', {count: waitingCount}), 'warning')];
   const clock = formatClock(state.startedAt, state.zoneOffsetMinutes);
   const quiet: readonly Row[] =
-    entries.length === 0 ? [[span(`   ${style.text('feed.quiet', {clock})}`, 'dim')]] : nothingLeft(rows, style);
+    entries.length === 0 ? [[span(`   ${style.text('feed.quiet', {clock})}`, 'dim')]] : noMatchRows(rows, style);
   return {
     rows: [spread(title, [...waiting, span(' ')], size.width, style), ruleRow(size.width, style), ...quiet, ...rows],
     items,
@@ -36,11 +36,11 @@ export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'ev
   };
 }
 
-function nothingLeft(rows: readonly Row[], style: Style): readonly Row[] {
+function noMatchRows(rows: readonly Row[], style: Style): readonly Row[] {
   return rows.length > 0 ? [] : [[span(`   ${style.text('filter.nothing')}`, 'dim')]];
 }
 
-/** An entry with what it is sorted by. An alert that waits for somebody stands above everything else. */
+/** A list entry with its sort keys. `open` marks an unacknowledged alert, which is listed first. */
 type Event = ListEntry & {
   readonly at: Instant;
   readonly level: FindingLevel;
@@ -50,7 +50,7 @@ type Event = ListEntry & {
 
 function orderOfEvents(layer: LayerOf<'events'>): (a: Event, b: Event) => number {
   const newest = (a: Event, b: Event): number => b.at - a.at;
-  const order = orderOf(layer);
+  const order = currentSortOrder(layer);
   if (order === 'worst') return (a, b) => compareLevels(a.level, b.level) || newest(a, b);
   return order === 'place' ? (a, b) => a.place.localeCompare(b.place) || newest(a, b) : newest;
 }
@@ -61,7 +61,7 @@ function alertEntries(state: ConsoleState, style: Style, width: number): readonl
     at: alert.acknowledged?.at ?? alert.latestAt,
     level: alert.level,
     place: alert.subject,
-    open: isOpen(alert),
+    open: isUnacknowledged(alert),
   }));
 }
 
@@ -72,7 +72,7 @@ function feedEntries(state: ConsoleState, style: Style): readonly Event[] {
     level: entry.level === 'none' ? 'info' : entry.level,
     place: locationOf(entry),
     open: false,
-    rows: (selected) => [marked(feedRow(entry, state, style), selected, style)],
+    rows: (selected) => [withCursor(feedRow(entry, state, style), selected, style)],
   }));
 }
 
@@ -80,8 +80,8 @@ function locationOf(entry: FeedEntry): string {
   return 'host' in entry ? entry.host : '';
 }
 
-/** Feed rows begin with three blank cells: the cursor stands there. */
-function marked(row: Row, selected: boolean, style: Style): Row {
+/** Feed rows start with three blank cells, in which the cursor is drawn. */
+function withCursor(row: Row, selected: boolean, style: Style): Row {
   const [first, ...rest] = row;
   if (!selected || first === undefined) return row;
   return [span(` ${style.glyphs.cursor} `, 'accent'), {...first, text: first.text.slice(3)}, ...rest];
@@ -89,11 +89,11 @@ function marked(row: Row, selected: boolean, style: Style): Row {
 
 function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: number): ListEntry {
   const {subject, level, from, finding, acknowledged} = alert;
-  const open = isOpen(alert);
+  const open = isUnacknowledged(alert);
   const name = subject === 'cluster' ? style.text('feed.cluster') : subject;
   const sign = open ? style.glyphs.level[level] : style.glyphs.level.ok;
   const change = `${style.text(`level.${from}`)} ${style.glyphs.arrow} ${style.text(`level.${level}`)}`;
-  const often = alert.times > 1 ? `, ${style.text('alerts.times', {count: alert.times})}` : '';
+  const repeats = alert.times > 1 ? `, ${style.text('alerts.times', {count: alert.times})}` : '';
   const now = open ? `, ${nowText(alert, state, style)}` : '';
   const text = finding === null ? '' : style.finding(finding);
   const tone = open ? level : 'dim';
@@ -106,7 +106,7 @@ function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: numb
         span(`${formatClock(alert.latestAt, state.zoneOffsetMinutes)}  `, 'dim'),
         span(`${sign} `, tone),
         cell(name, 12, style, open ? 'strong' : 'dim'),
-        span(`${change}${often}${now}`, tone),
+        span(`${change}${repeats}${now}`, tone),
         ...(selected && open ? [span(`  ${style.text('alerts.key')}`, 'accent')] : []),
       ],
       ...wrap(detail, width - 16)
@@ -117,7 +117,7 @@ function alertEntry(alert: Alert, state: ConsoleState, style: Style, width: numb
   };
 }
 
-/** What was bad may be well again; it still waits for somebody. */
+/** Shows the current level, because an alert stays open after its problem is resolved. */
 function nowText({subject}: Alert, {judgement}: ConsoleState, style: Style): string {
   const level = subject === 'cluster' ? judgement?.level : judgement?.services[subject].level;
   return style.text('alerts.now', {level: style.text(`level.${level ?? 'unknown'}`)});
@@ -129,14 +129,12 @@ function acknowledgedText({acknowledged}: Alert, state: ConsoleState, style: Sty
   return style.text('alerts.acknowledged', {by, clock: formatClock(at, state.zoneOffsetMinutes), comment});
 }
 
-// Acknowledging an alert: what it was, and the comment that whoever comes next will read.
-
 export function acknowledgePage({state, style, size}: PageContext, layer: AcknowledgeLayer): Page {
   const alert = state.alerts.find((one) => one.id === layer.alert);
   const width = Math.min(size.width, 84);
   const inner = width - frameCost.columns;
   const text = alert === undefined || alert.finding === null ? '' : style.finding(alert.finding);
-  const together = alert === undefined ? [] : sameMoment(state, alert).map(({subject}) => subject);
+  const together = alert === undefined ? [] : alertsRaisedTogether(state, alert).map(({subject}) => subject);
   const others: readonly Row[] =
     together.length < 2
       ? []

@@ -1,4 +1,4 @@
-// Why: all that is known about a finding or a cell, and the conversation behind it, so that nobody has to believe a verdict.
+// The details of a finding or a cell, with the probe commands and raw output, so that the operator can verify it.
 
 import type {Exchange} from '../core/argv.ts';
 import type {Finding} from '../core/finding.ts';
@@ -6,8 +6,8 @@ import {formatAge, formatClock, formatDuration} from '../core/quantity.ts';
 import {notAsked, type Reading} from '../core/reading.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf, ReadingRef} from '../state/layers.ts';
-import {findAgain} from '../state/lists.ts';
-import {readingBehind} from '../state/reduce-pages.ts';
+import {findSameFinding} from '../state/lists.ts';
+import {readingOfFinding} from '../state/reduce-pages.ts';
 import {catalogue} from '../text/findings.ts';
 import {rulesPage, ruleText} from '../text/rules.ts';
 import {findingRows, findingSentence, remedyText} from './kit/finding-rows.ts';
@@ -17,8 +17,6 @@ import {wrap} from './kit/text-width.ts';
 import {toneOfLevel} from './kit/theme.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
 
-// A conversation with a controller: each command as it was sent, when, how long it took, and the raw answer under it.
-
 export function exchangeRows(
   exchanges: readonly Exchange[],
   state: ConsoleState,
@@ -27,12 +25,12 @@ export function exchangeRows(
 ): readonly Row[] {
   return exchanges.flatMap((exchange) => [
     ...commandRows(exchange, state, style, width),
-    ...answerRows(exchange, style, width),
+    ...outputRows(exchange, style, width),
     [],
   ]);
 }
 
-/** `$ gluster peer status`, and at its right when it was sent and how long the answer took. */
+/** `$ gluster peer status`, with its time and duration on the right. */
 function commandRows(exchange: Exchange, state: ConsoleState, style: Style, width: number): readonly Row[] {
   const when = style.text('evidence.sent', {
     clock: formatClock(exchange.at, state.zoneOffsetMinutes),
@@ -49,7 +47,7 @@ function commandRows(exchange: Exchange, state: ConsoleState, style: Style, widt
   return [head, ...rest, [span('   '), ...time]];
 }
 
-/** Lines that are too long are broken, never cut: the last word may be the one that matters. */
+/** Long lines are wrapped and never cut, because the end of a line may be what matters. */
 export function rawRows(raw: string, style: Style, width: number): readonly Row[] {
   if (raw.trim() === '') return [[span(`     ${style.text('evidence.empty')}`, 'dim')]];
   return raw
@@ -59,7 +57,7 @@ export function rawRows(raw: string, style: Style, width: number): readonly Row[
     .map((line): Row => [span('     '), span(line)]);
 }
 
-function answerRows(exchange: Exchange, style: Style, width: number): readonly Row[] {
+function outputRows(exchange: Exchange, style: Style, width: number): readonly Row[] {
   if (exchange.kind === 'failed') {
     const sign = style.glyphs.level.unknown;
     return wrap(exchange.answer, width - 8).map(
@@ -75,7 +73,7 @@ const labelWidth = 12;
 
 export function evidencePage({state, style, size}: PageContext, layer: LayerOf<'evidence'>): Page {
   const known = [...(state.judgement?.findings ?? []), ...(state.run?.notes ?? [])];
-  const now = findAgain(known, layer.finding);
+  const now = findSameFinding(known, layer.finding);
   const planned = state.layers.some((one) => one.kind === 'plan');
   const gone: readonly Row[] =
     now === undefined && !planned && state.judgement !== null
@@ -122,13 +120,13 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
           [span(`   ${style.text('evidence.raw')}`, 'dim')] satisfies Row,
           ...rawRows(evidence.raw, style, width),
         ]),
-    ...findingConversationRows(finding, state, style, width),
+    ...findingOutputRows(finding, state, style, width),
   ];
 }
 
-/** The whole conversation of the reading that the finding rests on: with it how long each answer took. */
-function findingConversationRows(finding: Finding, state: ConsoleState, style: Style, width: number): readonly Row[] {
-  const about = readingBehind(finding);
+/** All commands of the reading behind the finding, with their output and duration. */
+function findingOutputRows(finding: Finding, state: ConsoleState, style: Style, width: number): readonly Row[] {
+  const about = readingOfFinding(finding);
   const {recalled} = state;
   if (about === undefined || recalled?.about.probe !== about.probe || recalled.about.host !== about.host) return [];
   if (recalled.exchanges.length === 0) return [];
@@ -136,15 +134,13 @@ function findingConversationRows(finding: Finding, state: ConsoleState, style: S
   return [[], [span(`   ${title}`, 'dim')], [], ...exchangeRows(recalled.exchanges, state, style, width)];
 }
 
-// Why a cell says what it says: its verdict, how its reading went, the findings about it, and the conversation behind it.
-
 export function readingPage({state, style, size}: PageContext, {about, cursor}: LayerOf<'reading'>): Page {
   const lines = [
     titleRow(about, state, style),
-    ...howRows(about, state, style, size.width),
-    ...aboutRows(about, state, style, size.width),
+    ...probeStatusRows(about, state, style, size.width),
+    ...relatedFindingRows(about, state, style, size.width),
     [],
-    ...conversationRows(about, state, style, size.width),
+    ...probeOutputRows(about, state, style, size.width),
   ];
   return textPage(lines, cursor.line, size.height);
 }
@@ -162,8 +158,8 @@ function titleRow({service, host}: ReadingRef, {judgement}: ConsoleState, style:
   ];
 }
 
-/** When it was read and how long that took; of a lost one why, and how old the last good answer is. */
-function howRows(about: ReadingRef, state: ConsoleState, style: Style, width: number): readonly Row[] {
+/** The time and duration of the probe. For a failed probe, the reason and the age of the last successful one. */
+function probeStatusRows(about: ReadingRef, state: ConsoleState, style: Style, width: number): readonly Row[] {
   const reading = readingAt(about, state);
   const clock = (at: number): string => formatClock(at, state.zoneOffsetMinutes);
   const age = (at: number): string => formatAge(Math.max(0, state.now - at));
@@ -198,7 +194,7 @@ function readingAt({probe, host}: ReadingRef, {snapshot}: ConsoleState): Reading
   return snapshot.hosts[probe][host] ?? notAsked;
 }
 
-function aboutRows(
+function relatedFindingRows(
   {service, host}: ReadingRef,
   {judgement}: ConsoleState,
   style: Style,
@@ -209,7 +205,7 @@ function aboutRows(
   return [[], ...findings.flatMap((one) => findingRows(one, {style, width, selected: false, maxLines: 3}))];
 }
 
-function conversationRows(about: ReadingRef, state: ConsoleState, style: Style, width: number): readonly Row[] {
+function probeOutputRows(about: ReadingRef, state: ConsoleState, style: Style, width: number): readonly Row[] {
   const {recalled} = state;
   if (recalled === null || recalled.about.probe !== about.probe || recalled.about.host !== about.host) {
     return [[span(`   ${style.text('evidence.not-kept')}`, 'dim')]];

@@ -1,4 +1,4 @@
-// The lines above a page: is it well, what may still break, where one is, and the time line of a recording.
+// The lines around a page: the header with health and fault tolerance, the breadcrumb, and the timeline of a replay.
 
 import {formatClock} from '../core/quantity.ts';
 import {type Judgement, vipLocationOf} from '../core/verdict.ts';
@@ -12,7 +12,7 @@ import {widthOf} from './kit/text-width.ts';
 import {toneOfLevel} from './kit/theme.ts';
 
 export function headerRows(state: ConsoleState, style: Style, width: number): readonly Row[] {
-  return [verdictRow(state, style, width), positionRow(state, style, width)];
+  return [verdictRow(state, style, width), vipAndCountsRow(state, style, width)];
 }
 
 function verdictRow(state: ConsoleState, style: Style, width: number): Row {
@@ -40,7 +40,7 @@ function dot(style: Style): Span {
   return span(` ${style.glyphs.dot} `, 'dim');
 }
 
-/** Nothing may be lost any more is a warning of its own, also when everything is green (docs/services.md#failure-tolerance). */
+/** A fault tolerance of 0 is highlighted even when every service is healthy (docs/services.md#failure-tolerance). */
 function toleranceSpan({tolerance}: Judgement, style: Style): Span {
   if (tolerance === null) return span(style.text('header.may-lose-unknown'), 'dim');
   if (tolerance <= 0) return span(style.text('header.may-lose-0'), 'warning');
@@ -54,8 +54,8 @@ function modeSpans({mode, summary}: ConsoleState, style: Style): Row {
   return [...lab, span(style.text(mode.locked ? 'mode.watch-only' : 'mode.watch'), 'dim')];
 }
 
-/** The address and its owners stay whole; of the counts the last ones go where there is no room. */
-function positionRow(state: ConsoleState, style: Style, width: number): Row {
+/** The VIP and its owners are never cut. The counts on the right are dropped from the end when space runs out. */
+function vipAndCountsRow(state: ConsoleState, style: Style, width: number): Row {
   const left: Row = [span(' '), vipSpan(state, style)];
   let counts = countSpans(state, style);
   const joined = (): Row => counts.flatMap((one, index) => (index === 0 ? [one] : [dot(style), one]));
@@ -73,12 +73,12 @@ function vipSpan({judgement, summary}: ConsoleState, style: Style): Span {
   return location.length === 1 ? span(on) : span(on, 'critical');
 }
 
-/** A run that is going on and a controller that does not answer are told before the mere counts. */
+/** A run in progress and unreachable controllers come before the plain counts. */
 function countSpans(state: ConsoleState, style: Style): readonly Span[] {
   const {summary, judgement} = state;
   const running = state.runs?.find((run) => run.state === 'running');
   const count = summary.controllers.length;
-  const unheard = Object.keys(state.unheard).filter((host) => judgement?.controllers[host]?.reach === 'seen').length;
+  const polledOnly = Object.keys(state.unheard).filter((host) => judgement?.controllers[host]?.reach === 'seen').length;
   const unresponsive = Object.values(judgement?.controllers ?? {}).filter((one) => one.reach === 'lost').length;
   const nodes = style.text(summary.computeNodes === 1 ? 'header.nodes-1' : 'header.nodes-n', {
     count: summary.computeNodes,
@@ -88,14 +88,12 @@ function countSpans(state: ConsoleState, style: Style): readonly Span[] {
     unresponsive === 0
       ? span(style.text('header.controllers', {count}))
       : span(style.text('header.controllers-seen', {seen: count - unresponsive, count}), 'warning'),
-    ...(unheard === 0 ? [] : [span(style.text('header.unheard', {count: unheard}), 'dim')]),
+    ...(polledOnly === 0 ? [] : [span(style.text('header.unheard', {count: polledOnly}), 'dim')]),
     ...(summary.computeNodes > 0 ? [span(nodes)] : []),
   ];
 }
 
-// Where one is: the path of pages from the cluster to the one on top, with its filter, and what waits to be acknowledged.
-
-/** One line of exactly the width of the screen, in place of a plain rule. */
+/** A rule of exactly the screen's width, with the path of open pages, the filter and the number of open alerts. */
 export function breadcrumbRow(state: ConsoleState, style: Style, width: number): Row {
   const {rule} = style.glyphs;
   const left: Row = [span(rule.repeat(2), 'dim'), ...pathSpans(state, style), ...filterSpans(state, style)];
@@ -152,10 +150,8 @@ export function layerName(layer: Layer, style: Style): string {
   }
 }
 
-// The time line of a recording: where it stands, how fast it goes, and where something happened.
-
 /** One line of exactly `width` cells. */
-export function timeLine(view: ReplayView, zoneOffsetMinutes: number, width: number, style: Style): Row {
+export function replayTimeline(view: ReplayView, zoneOffsetMinutes: number, width: number, style: Style): Row {
   const clock = (at: number): string => formatClock(at, zoneOffsetMinutes);
   const state = style.text(view.playing ? 'replay.playing' : 'replay.paused', {speed: view.speed});
   const left: Row = [span(` ${state} `, 'accent'), span(` ${clock(view.at)}  `, 'strong')];
@@ -164,16 +160,16 @@ export function timeLine(view: ReplayView, zoneOffsetMinutes: number, width: num
   return room < 10 ? left : [...left, ...track(view, room, style), ...right];
 }
 
-/** A mark is drawn with its level's sign; what is already past is a heavier line than what is to come. */
+/** Each event is drawn with the symbol of its level. The part that has been played is highlighted. */
 function track(view: ReplayView, width: number, style: Style): readonly Span[] {
   const length = Math.max(1, view.until - view.from);
   const column = (at: number): number => Math.min(width - 1, Math.floor(((at - view.from) / length) * (width - 1)));
   const here = column(view.at);
   const marks = new Map<number, ReplayMark>();
-  // The worse of two that fall into one column stays.
+  // If two events fall into one column, the more severe one is shown.
   for (const mark of view.marks) {
     const before = marks.get(column(mark.at));
-    if (before === undefined || weight(mark) >= weight(before)) marks.set(column(mark.at), mark);
+    if (before === undefined || severityRank(mark) >= severityRank(before)) marks.set(column(mark.at), mark);
   }
   return Array.from({length: width}, (_, index) => {
     if (index === here) return span(style.glyphs.cursor, 'strong');
@@ -183,6 +179,6 @@ function track(view: ReplayView, width: number, style: Style): readonly Span[] {
   });
 }
 
-function weight({level}: ReplayMark): number {
+function severityRank({level}: ReplayMark): number {
   return {none: 0, ok: 1, warning: 2, unknown: 3, critical: 4}[level];
 }

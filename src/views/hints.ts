@@ -1,4 +1,4 @@
-// The bottom of the screen: the keys that work now, or the prompt with what is being typed.
+// The hints line at the bottom of the screen, which lists the keys that currently work.
 
 import type {Scope} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
@@ -10,7 +10,7 @@ import type {Layer, PlanLayer} from '../state/layers.ts';
 import {findingsOnTop} from '../state/lists.ts';
 import {planOf} from '../state/reduce-plan.ts';
 import {aroundCaret, type Prompt} from '../state/reduce-text.ts';
-import {isGoingOn} from '../state/run-view.ts';
+import {isInProgress} from '../state/run-view.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';
@@ -22,7 +22,7 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
   const entries = commandsIn(scope)
     .filter((entry) => entry.hint !== undefined && isUseful(entry, state))
     .sort((a, b) => (a.hint ?? 0) - (b.hint ?? 0));
-  // Help and quit are always there; what is between them gives way from the right.
+  // Help and quit are always shown. The other hints are dropped from the right when space runs out.
   const last = entries.filter((entry) => (entry.hint ?? 0) >= 30).map((entry) => hint(entry, scope, style));
   const first = entries.filter((entry) => (entry.hint ?? 0) < 30).map((entry) => hint(entry, scope, style));
   let room = width - 1 - last.reduce((sum, row) => sum + rowWidth(row), 0);
@@ -40,18 +40,18 @@ function hint(entry: CommandEntry, scope: Scope, style: Style): Row {
   return [span(key, 'strong'), span(` ${style.text(keyTextId('hint', entry.id, scope))}  `, 'dim')];
 }
 
-/** A hint that would do nothing here is noise. */
+/** Hides the hints for keys that would do nothing in this state. */
 function isUseful(entry: CommandEntry, state: ConsoleState): boolean {
   const layer = topLayer(state);
   if (entry.id.startsWith('replay-')) return state.replay !== null;
   if (state.replay !== null && (entry.id === 'operate' || entry.id === 'phases')) return false;
-  if (entry.id === 'down') return isText(layer.kind);
+  if (entry.id === 'down') return isScrolledText(layer.kind);
   if (entry.id === 'drill') return layer.kind !== 'drill' && state.run?.drill != null;
   if (entry.id === 'sites') return state.sites.length > 1;
   if (entry.id === 'back') return layer.kind !== 'overview' || state.sites.length > 1;
   if (entry.id === 'show-same') return isPlan(layer);
   if (entry.id === 'operate') return state.mode.kind === 'operate' || !state.mode.locked;
-  if (entry.id === 'cancel-run') return state.mode.kind === 'operate' && state.run !== null && isGoingOn(state.run);
+  if (entry.id === 'cancel-run') return state.mode.kind === 'operate' && state.run !== null && isInProgress(state.run);
   if (entry.id === 'override') return isRefused(layer, (finding) => finding.overridable === true);
   if (entry.id === 'remedy') return hasRemedy(state, layer);
   if (layer.kind === 'plan' && entry.id === 'open') return isPlanned(layer);
@@ -63,7 +63,7 @@ function isUseful(entry: CommandEntry, state: ConsoleState): boolean {
   return true;
 }
 
-/** There is a plan to open or to run, not a wait or a refusal. */
+/** The dialog shows a plan, as opposed to a progress message or a refusal. */
 function isPlanned({status}: PlanLayer): boolean {
   return status.kind === 'planned' && planOf(status.plan.result) !== null;
 }
@@ -85,8 +85,8 @@ function isPlan(layer: Layer): boolean {
   return layer.kind === 'plan' && isPlanned(layer);
 }
 
-/** Pages that are scrolled rather than walked through. */
-function isText(kind: string): boolean {
+/** Pages that scroll by lines and have no selectable items. */
+function isScrolledText(kind: string): boolean {
   return ['evidence', 'reading', 'help', 'drill', 'step', 'plan-step'].includes(kind);
 }
 
@@ -96,11 +96,7 @@ function isDialog(kind: string): boolean {
   );
 }
 
-// The prompt at the bottom: what is being typed, and above it what could follow or what was wrong.
-
-// What is being typed, with the caret where the next character goes.
-
-/** A text that is too long for `room` columns shows the part in which the caret stands. */
+/** Draws an edited text with its caret. A text wider than `room` columns is cut to the part around the caret. */
 export function typedText(
   text: string,
   afterCaret: number,
@@ -119,7 +115,7 @@ export function typedText(
   ];
 }
 
-/** The line itself. A line that is too long shows where it is typed. */
+/** The prompt line. */
 function promptRow(prompt: Prompt, afterCaret: number, style: Style, width: number): Row {
   const sign = prompt.kind === 'command' ? ':' : '/';
   const room = width - 4;
@@ -129,7 +125,7 @@ function promptRow(prompt: Prompt, afterCaret: number, style: Style, width: numb
   return rest > 2 ? [...line, span(' '.repeat(rest)), span(help, 'dim')] : line;
 }
 
-/** What is wrong, or what there is to choose from; null: nothing to say. */
+/** The line above the prompt: an error or the completion candidates, or null if there are neither. */
 export function promptNoticeRow(prompt: Prompt, style: Style, width: number): Row | null {
   if (prompt.kind !== 'command') return null;
   if (prompt.fault !== null) return [span(` ${style.glyphs.level.critical} ${style.read(prompt.fault)}`, 'critical')];

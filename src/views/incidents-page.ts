@@ -1,4 +1,4 @@
-// Incidents: the list of those that were seen, and one with its findings and its report.
+// The list of incidents, and the page of one incident with its findings and its report.
 
 import type {Finding} from '../core/finding.ts';
 import {isOrdered} from '../core/incident.ts';
@@ -18,7 +18,7 @@ import type {Style} from './kit/style.ts';
 import {clean, wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
 
-function voiceOf({zoneOffsetMinutes}: ConsoleState, {language}: Style): Voice {
+function reportLocale({zoneOffsetMinutes}: ConsoleState, {language}: Style): Voice {
   return {language, zoneOffsetMinutes};
 }
 
@@ -26,13 +26,13 @@ function written(text: string, style: Style): string {
   return clean(style.read(verbatim(text)));
 }
 
-/** The line of a cause with the number of its consequences; undefined for a finding that has none. */
-export function storySentence(finding: Finding, state: ConsoleState, style: Style): string | undefined {
+/** The line for a root cause, with the number of its consequences. Undefined for a finding that has none. */
+export function rootCauseSentence(finding: Finding, state: ConsoleState, style: Style): string | undefined {
   const {judgement} = state;
   const count = judgement === null ? 0 : consequencesOf(finding.heads, judgement).length;
   if (judgement === null || count === 0) return undefined;
   return written(
-    `${storyLine(finding, judgement, voiceOf(state, style))} (${incidentText(style.language, 'consequences', {count})})`,
+    `${storyLine(finding, judgement, reportLocale(state, style))} (${incidentText(style.language, 'consequences', {count})})`,
     style,
   );
 }
@@ -57,7 +57,7 @@ export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>)
         [
           cursorSpan(selected, style),
           span(`${style.glyphs.level[incident.worst]} `, isOrdered(incident) ? 'dim' : incident.worst),
-          span(summaryLine(incident, voiceOf(state, style))),
+          span(summaryLine(incident, reportLocale(state, style))),
         ],
         [span(`     ${findingSentence(incident.cause, style)}`, 'dim')],
       ],
@@ -70,7 +70,7 @@ export function incidentPage(context: PageContext, layer: LayerOf<'incident'>): 
   const {state, style, size} = context;
   const incident = [...(state.judgement?.incidents ?? []), ...state.incidents].find(({id}) => id === layer.id);
   if (incident === undefined) return listPage(layer.id, [], layer.cursor, context);
-  const voice = voiceOf(state, style);
+  const voice = reportLocale(state, style);
   const findings = listedFindings(state).map(
     ({key, finding}): ListEntry => ({
       key,

@@ -1,4 +1,4 @@
-// The merged log of all controllers: newest at the bottom, one severity a colour, held still while somebody reads.
+// The log page: the merged log of all controllers, with the newest line at the bottom and colours by severity.
 
 import {type LogLine, priorityNames} from '../core/facts/host.ts';
 import {formatClock} from '../core/quantity.ts';
@@ -24,7 +24,7 @@ export function logsPage(context: PageContext, layer: LogsLayer, typing: boolean
       ? fromEnd(lines, height, draw)
       : fromLine(lines, Math.min(layer.cursor.line, last), height, draw);
   const body = lines.length === 0 ? [[span(`   ${style.text('logs.none')}`, 'dim')]] : rows;
-  // While following, the cursor counts from the end: moving up holds the lines where they are.
+  // While the log is followed, the cursor counts from the end. Moving up pauses it.
   return {rows: [...head, ...body], items: null, last};
 }
 
@@ -56,24 +56,24 @@ function fromLine(
 }
 
 function titleRow(state: ConsoleState, layer: LogsLayer, style: Style, width: number): Row {
-  const {span: back, sources, lines} = state.logs;
+  const {span: period, sources, lines} = state.logs;
   const open = Object.values(sources).filter((source) => source.open).length;
   const count = state.summary.controllers.length;
   const left: Row = [
     span(` ${style.text('logs.title')} `, 'strong'),
     span(style.text('logs.sources', {open, count}), open === count ? 'dim' : 'warning'),
-    span(`  ${style.text(`logs.span.${back}`)}  ${style.text('logs.lines', {count: lines.length})}`, 'dim'),
+    span(`  ${style.text(`logs.span.${period}`)}  ${style.text('logs.lines', {count: lines.length})}`, 'dim'),
   ];
   const right: Span =
     layer.held === null ? span(style.text('logs.following'), 'ok') : span(style.text('logs.held'), 'warning');
   return spread(left, [right, span(' ')], width, style);
 }
 
-/** What is shown of it; a controller that is not heard is named, because its silence is no news. */
+/** The active filters. A disconnected controller is named, so that its missing lines are not taken for a quiet log. */
 function filterRow(state: ConsoleState, layer: LogsLayer, typing: boolean, style: Style): Row {
   const {priority, host, unit, words} = layer.filter;
-  const unheard = Object.entries(state.logs.sources).find(([, source]) => !source.open && source.why !== null);
-  const retained: Row = [
+  const disconnected = Object.entries(state.logs.sources).find(([, source]) => !source.open && source.why !== null);
+  const activeFilters: Row = [
     span(
       `   ${host ?? style.text('logs.all-hosts')} ${style.glyphs.dot} ${unit ?? style.text('logs.all-units')}`,
       'dim',
@@ -91,10 +91,10 @@ function filterRow(state: ConsoleState, layer: LogsLayer, typing: boolean, style
       ? []
       : [span(`  /${words}`, 'accent')];
   const unresponsive: Row =
-    unheard === undefined
+    disconnected === undefined
       ? []
-      : [span(`  ${style.text('logs.unheard', {host: unheard[0], why: unheard[1].why ?? ''})}`, 'warning')];
-  return [...retained, ...typed, ...unresponsive];
+      : [span(`  ${style.text('logs.unheard', {host: disconnected[0], why: disconnected[1].why ?? ''})}`, 'warning')];
+  return [...activeFilters, ...typed, ...unresponsive];
 }
 
 function lineRows(line: LogLine, {state, style, size}: PageContext, wrapped: boolean): readonly Row[] {

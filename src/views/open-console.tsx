@@ -1,4 +1,4 @@
-// Opens the console on a terminal and says when it has closed. The only file that calls Ink's render.
+// Opens the console on a terminal and turns its input into events. This is the only file that calls Ink's render.
 
 import {render, useInput, usePaste} from 'ink';
 import {type ReactNode, useState, useSyncExternalStore} from 'react';
@@ -8,15 +8,13 @@ import type {Instant} from '../core/reading.ts';
 import {findCommand, takesText} from '../keys/command-table.ts';
 import {isUnmarkedPaste, type KeyPress, readKeys} from '../keys/key-press.ts';
 import type {ConsoleEvent, ConsoleState, Extent} from '../state/console-state.ts';
-import {scopeOf} from '../state/reduce-text.ts';
+import {keyScope} from '../state/reduce-text.ts';
 import type {Store} from '../state/store.ts';
 import {bodyPage} from './body-page.ts';
 import {type GlyphSetName, makeStyle, type Style} from './kit/style.ts';
 import {screenLayout} from './page.ts';
 import {Screen} from './screen.tsx';
 import {screenText, stablePicture} from './screen-text.ts';
-
-// The console as a component: the screen of the store's state, one keyboard listener, one paste listener.
 
 export type ConsoleAppProps = {readonly store: Store; readonly style: Style; readonly now: () => Instant};
 
@@ -29,12 +27,12 @@ export function ConsoleApp({store, style, now}: ConsoleAppProps): ReactNode {
       return;
     }
     for (const press of readKeys(input, key)) {
-      // Each press meets the state that the one before it left, however many come in one packet.
+      // Each key press sees the state left by the previous one, even if both arrived in one chunk.
       const event = eventOfPress(store.current(), press, style, now());
       if (event !== null) store.dispatch(event);
     }
   });
-  // Pasted text must never fire a key binding, so paste is always listened to.
+  // Pasted text must never trigger a key binding, so there is always a paste listener.
   usePaste((text) => store.dispatch({type: 'pasted', text, at: now()}));
   return <Screen state={state} style={style} />;
 }
@@ -51,19 +49,19 @@ export type OpenConsoleOptions = {
 };
 
 export type OpenConsole = {
-  /** Resolves when the console has closed and the terminal is restored; rejects with what a component threw. */
+  /** Resolves when the console has closed and the terminal is restored. Rejects with an error thrown by a component. */
   readonly closed: Promise<unknown>;
   close(): void;
   /** What is on the screen, as plain lines. */
   text(): string;
-  /** Draws everything again, over whatever another program left on the screen. */
+  /** Redraws the whole screen, to remove whatever another program wrote to it. */
   redraw(): void;
 };
 
-/** Erase in display, whole; cursor to the first cell (ECMA-48). */
+/** Erases the display and moves the cursor to the first cell (ECMA-48). */
 const eraseAll = '\x1b[2J\x1b[H';
 
-/** Each of these options is there because its default was seen to fail. */
+/** Each render option is set because its default was observed to fail. */
 export function openConsole(options: OpenConsoleOptions): OpenConsole {
   const {store, stdin, stdout, stderr} = options;
   const style = makeStyle(options);
@@ -73,10 +71,10 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
     stderr,
     alternateScreen: true,
     incrementalRendering: true,
-    // The store holds data back; a key that repeats is to be answered each time.
+    // The store already throttles data updates. Every repeat of a held key must be drawn.
     maxFps: 60,
     concurrent: false,
-    // Explicit: with CI=1 in the environment Ink would draw nothing until the end.
+    // Without this, Ink would draw nothing until exit if CI=1 is set in the environment.
     interactive: stdout.isTTY === true,
     exitOnCtrlC: false,
     patchConsole: true,
@@ -86,12 +84,12 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
     close: () => ui.unmount(),
     text: () => screenText(store.shown(), makeStyle({...options, theme: 'mono'})),
     redraw() {
-      // Ink skips a frame that equals the last one, so damage from outside is healed by an empty frame in between.
+      // Ink skips a frame that equals the previous one, so an empty frame is rendered in between.
       const whole = <ConsoleApp store={store} style={style} now={options.now} />;
       ui.rerender(null);
       void ui.waitUntilRenderFlush().then(() => {
         ui.clear();
-        // Ink counts lines from where it believes the cursor to be; after a resize that may be anywhere.
+        // Ink counts lines from its assumed cursor position, which can be wrong after a resize.
         stdout.write(eraseAll);
         ui.rerender(whole);
       });
@@ -99,17 +97,15 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
   };
 }
 
-// From the terminal's input to events: splits chunks, finds the command on the top layer, says how far the cursor can go.
-
-/** The event that this press is on the layer that is on top now; null where it means nothing. */
+/** The event for this key press on the top layer, or null if the key has no meaning there. */
 export function eventOfPress(state: ConsoleState, press: KeyPress, style: Style, at: Instant): ConsoleEvent | null {
-  const scope = scopeOf(state);
+  const scope = keyScope(state);
   const entry = findCommand(scope, press);
   if (entry !== undefined) return {type: 'command', id: entry.id, at, extent: extentOf(state, style)};
   return takesText(scope) && press.text !== '' ? {type: 'typed', text: press.text, at} : null;
 }
 
-/** How far the cursor of the top layer can go. A page that cannot be drawn has nowhere to go. */
+/** The range of the top layer's cursor. It is empty for a page that cannot be drawn. */
 function extentOf(state: ConsoleState, style: Style): Extent {
   const layout = screenLayout(state.size.columns, state.size.rows);
   const nowhere = {items: null, last: 0, page: 1} as const;
@@ -118,7 +114,7 @@ function extentOf(state: ConsoleState, style: Style): Extent {
     const {items, last} = bodyPage({state, style, size: layout.body});
     return {items, last, page: Math.max(1, layout.body.height - 2)};
   } catch {
-    // The pane shows its own error (PaneBoundary); keys that lead away must still work.
+    // PaneBoundary displays the error. The keys that leave the page must still work.
     return nowhere;
   }
 }

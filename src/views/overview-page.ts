@@ -1,4 +1,4 @@
-// The overview: matrix, findings worst first, and what happened lately. The first page, and the one to return to.
+// The overview, which is the first page: the matrix, the findings by severity, and the latest events.
 
 import type {Finding} from '../core/finding.ts';
 import {formatClock} from '../core/quantity.ts';
@@ -6,7 +6,7 @@ import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {indexOfItem, listedFindings} from '../state/lists.ts';
 import {wideColumns} from '../state/store.ts';
-import {storySentence} from './incidents-page.ts';
+import {rootCauseSentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {findingRows, findingSentence} from './kit/finding-rows.ts';
 import {windowOf} from './kit/list.ts';
@@ -24,14 +24,12 @@ import {galeraSections} from './services/mariadb.ts';
 import {redisSections} from './services/redis.ts';
 import {slurmSections} from './services/slurm.ts';
 
-// Banners over the matrix: what somebody did on purpose and may have forgotten. Maintenance, the lock, what drills left behind.
+/** Findings that result from an operator's action and are easily forgotten. They get a banner, in this order. */
+const bannerCodes = ['DrillResidue', 'VipMaintenance', 'OperationLockHeld', 'RestartPending'] as const;
 
-/** Codes of findings that are somebody's doing, in the order in which they are told. */
-const onPurpose = ['DrillResidue', 'VipMaintenance', 'OperationLockHeld', 'RestartPending'] as const;
-
-/** At most two lines; what does not fit is counted, and is among the findings anyway. */
+/** At most two lines. Further banners are only counted, because they are also listed as findings. */
 export function bannerRows({judgement}: ConsoleState, style: Style, width: number): readonly Row[] {
-  const found = onPurpose.flatMap((code) => (judgement?.findings ?? []).filter((finding) => finding.code === code));
+  const found = bannerCodes.flatMap((code) => (judgement?.findings ?? []).filter((finding) => finding.code === code));
   const [first, second, ...others] = found;
   if (first === undefined) return [];
   const more = others.length === 0 ? '' : `  ${style.text('banner.more', {count: others.length})}`;
@@ -46,18 +44,19 @@ function bannerRow(finding: Finding, more: string, style: Style, width: number):
   return [span(` ${text}${' '.repeat(Math.max(0, width - widthOf(text) - 1))}`, tone)];
 }
 
-// What a large screen has room for below the verdicts: bricks, ways back, opinions, nodes, jobs. Nothing in it moves by itself.
-
-/** At most `size.height` rows; none before there are facts. An idle cluster's block stays as it is. */
-export function figureRows(state: ConsoleState, style: Style, size: Size): readonly Row[] {
+/**
+ * The service details that a large screen shows below the findings, in at most `size.height` rows. They do not change
+ * while the cluster is idle.
+ */
+export function serviceDetailRows(state: ConsoleState, style: Style, size: Size): readonly Row[] {
   if (state.calm === null) return [];
-  // A sparkline grows with time, so this block is drawn without any history.
+  // A sparkline changes with time, so this block is drawn without history.
   const still: ConsoleState = {...state, snapshot: state.calm, series: {series: {}, counts: {}}};
   const context: SectionContext = {state: still, style, hosts: state.summary.controllers, column: 0};
-  return sectionRows(stillSections(context), size, null, style);
+  return sectionRows(detailSections(context), size, null, style);
 }
 
-function stillSections(context: SectionContext): readonly Section[] {
+function detailSections(context: SectionContext): readonly Section[] {
   const {style} = context;
   const title = (
     service: 'mariadb' | 'redis' | 'slurm' | 'glusterfs' | 'keepalived' | 'host',
@@ -68,24 +67,24 @@ function stillSections(context: SectionContext): readonly Section[] {
     lines: section.lines.map((line) => ({...line, key: null})),
   });
   const [, bricks] = glusterSections(context);
-  const [, back] = galeraSections(context);
-  const [, opinions] = redisSections(context);
+  const [, rejoin] = galeraSections(context);
+  const [, sentinels] = redisSections(context);
   const [, , accounting, nodes, badNodes, jobs] = slurmSections(context);
   const [, disks] = hostSections(context);
   const transitions: Section = {title: style.text('vip.transitions'), lines: transitionLines(context, false)};
   return [
     ...(bricks === undefined ? [] : [title('glusterfs', bricks)]),
-    ...(back === undefined ? [] : [title('mariadb', back)]),
-    ...(opinions === undefined ? [] : [title('redis', opinions)]),
+    ...(rejoin === undefined ? [] : [title('mariadb', rejoin)]),
+    ...(sentinels === undefined ? [] : [title('redis', sentinels)]),
     title('keepalived', transitions),
     ...[nodes, badNodes, jobs, accounting].flatMap((one) => (one === undefined ? [] : [title('slurm', one)])),
     ...(disks === undefined ? [] : [title('host', disks)]),
   ];
 }
 
-/** Findings and events keep so many lines of a wide screen, and fewer figures than these are not worth their place. */
-const leastUpper = 9;
-const leastFigures = 10;
+/** The minimum heights on a wide screen: for findings and events, and for the service details to be shown at all. */
+const minFindingsHeight = 9;
+const minDetailsHeight = 10;
 const matrixHeight = services.length + 1;
 
 export function overviewPage({state, style, size}: PageContext): Page {
@@ -105,13 +104,13 @@ export function overviewPage({state, style, size}: PageContext): Page {
   return {rows, items, last: 0};
 }
 
-/** Findings above events, or beside them where the screen is wide. */
+/** Findings above the events, or next to them on a wide screen. */
 function lowerRows({state, style, size}: PageContext, selected: string | null): readonly Row[] {
   if (size.width >= wideColumns) {
-    // The newest and the worst first; the figures get what those leave over.
-    const upper = Math.min(size.height, Math.max(leastUpper, Math.floor(size.height / 3)));
+    // Findings and events come first. The service details get the remaining space.
+    const upper = Math.min(size.height, Math.max(minFindingsHeight, Math.floor(size.height / 3)));
     const room = size.height - upper - 1;
-    const figures = room < leastFigures ? [] : figureRows(state, style, {width: size.width, height: room});
+    const figures = room < minDetailsHeight ? [] : serviceDetailRows(state, style, {width: size.width, height: room});
     const sides = sideRows(
       state,
       style,
@@ -125,7 +124,7 @@ function lowerRows({state, style, size}: PageContext, selected: string | null): 
   return left >= 3 ? [...wanted, [], ...eventBlock(state, style, left - 1, true)] : wanted;
 }
 
-/** Findings at the left, events at the right; exactly as many rows as there is height. */
+/** Findings on the left and events on the right, in exactly `size.height` rows. */
 function sideRows(state: ConsoleState, style: Style, size: Size, selected: string | null): readonly Row[] {
   const left = Math.floor(size.width * 0.58);
   const findings = findingBlock(state, style, {width: left, height: size.height}, selected);
@@ -136,7 +135,7 @@ function sideRows(state: ConsoleState, style: Style, size: Size, selected: strin
   ]);
 }
 
-/** On a low screen the findings get everything; else events keep a few lines. */
+/** On a short screen the findings get all rows. Otherwise a few are reserved for events. */
 function findingRoom(height: number): number {
   return height < 8 ? height : height - Math.min(5, Math.floor(height / 3));
 }
@@ -149,7 +148,7 @@ function findingBlock(
 ): readonly Row[] {
   const keyed = listedFindings(state);
   if (keyed.length === 0) {
-    // A filter that hides everything must not read as a cluster that has nothing to report.
+    // A filter that hides everything must not look like a cluster without problems.
     const hidden = (state.judgement?.findings.length ?? 0) > 0;
     const quiet = state.judgement === null ? 'findings.waiting' : hidden ? 'filter.nothing' : 'findings.none';
     return [[span(`   ${style.text(quiet)}`, 'dim')]];
@@ -160,7 +159,7 @@ function findingBlock(
   );
   const inLines = (maxLines: number) =>
     keyed.map(({key, finding}) => {
-      const sentence = storySentence(finding, state, style);
+      const sentence = rootCauseSentence(finding, state, style);
       const lines = sentence === undefined ? maxLines : Math.max(1, Math.min(2 * maxLines + 1, size.height - 1));
       return findingRows(finding, {style, width: size.width, selected: key === selected, maxLines: lines, sentence});
     });

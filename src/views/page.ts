@@ -1,4 +1,4 @@
-// A page: what one layer shows in the body of the screen, and how far its cursor can go there.
+// The type of a page, which is what one layer draws in the body of the screen, and the layout of the screen.
 
 import type {ConsoleState} from '../state/console-state.ts';
 import type {Row, Size} from './kit/row.ts';
@@ -8,35 +8,33 @@ export type PageContext = {readonly state: ConsoleState; readonly style: Style; 
 
 export type Page = {
   readonly rows: readonly Row[];
-  /** Keys of the items that the cursor can stand on; null for a text that is scrolled. */
+  /** The keys of the selectable items. Null for a text that is scrolled. */
   readonly items: readonly string[] | null;
-  /** The last line at which a scrolled text may begin. */
+  /** The largest scroll offset of a text. */
   readonly last: number;
 };
 
-/** A page that is a text: `lines` from the given line on, with the last page full. */
+/** A scrolled text, starting at the given line. The last page is always full. */
 export function textPage(lines: readonly Row[], line: number, height: number): Page {
   const last = Math.max(0, lines.length - height);
   const first = Math.min(line, last);
   return {rows: lines.slice(first, first + height), items: null, last};
 }
 
-// How the lines of the terminal are shared out between header, body and hints.
-
-/** Below this nothing can be shown that would not mislead. */
-export const smallest = {columns: 60, rows: 15} as const;
+/** A smaller terminal cannot show the cluster without misleading omissions. */
+export const minTerminalSize = {columns: 60, rows: 15} as const;
 
 export type ScreenLayout = {
   readonly header: Size;
-  /** Lines under the header and above the hints; absent on a low screen. */
+  /** Whether there are rules below the header and above the hints. A short screen has none. */
   readonly rules: boolean;
   readonly body: Size;
   readonly hints: Size;
 };
 
-/** null: the terminal is too small. */
+/** Divides the terminal between header, body and hints. Returns null if it is too small. */
 export function screenLayout(columns: number, rows: number): ScreenLayout | null {
-  if (columns < smallest.columns || rows < smallest.rows) return null;
+  if (columns < minTerminalSize.columns || rows < minTerminalSize.rows) return null;
   const rules = rows >= 20;
   const [header, hints] = [2, 1];
   return {

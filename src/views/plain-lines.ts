@@ -1,4 +1,4 @@
-// The console as lines for a screen reader: what changed since the last time, and a page as text without frames and columns' air.
+// The console as plain lines for a screen reader: the changes between two states, and pages without frames or padding.
 
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {findingsOnTop, keyFindings} from '../state/lists.ts';
@@ -9,10 +9,10 @@ import {feedRow} from './kit/feed-rows.ts';
 import type {Row} from './kit/row.ts';
 import {type Style, toAscii} from './kit/style.ts';
 
-/** Wide enough that little is cut, high enough that nothing is scrolled away. */
+/** Wide enough that little is cut, and tall enough that nothing scrolls. */
 const page = {width: 120, height: 300} as const;
 
-/** What an operator should hear of between two states; nothing where nothing changed. */
+/** The lines that announce the changes between two states. */
 export function changeLines(before: ConsoleState, after: ConsoleState, style: Style): readonly string[] {
   const first = before.judgement === null && after.judgement !== null;
   return [
@@ -23,7 +23,7 @@ export function changeLines(before: ConsoleState, after: ConsoleState, style: St
   ].map((line) => plainText(line, style));
 }
 
-/** The two lines of the header, and what is found, worst first. */
+/** The header, the services and the findings, most severe first. */
 export function overviewLines(state: ConsoleState, style: Style): readonly string[] {
   const findings = state.judgement?.findings ?? [];
   const services = Object.entries(state.judgement?.services ?? {}).flatMap(([name, {level, line}]) =>
@@ -38,11 +38,11 @@ export function overviewLines(state: ConsoleState, style: Style): readonly strin
 
 export type PlainPage = {
   readonly lines: readonly string[];
-  /** What a typed number opens: the first is number 1. */
+  /** The items that can be opened by typing their number, starting at 1. */
   readonly items: readonly string[];
 };
 
-/** The page on top as text. What can be opened is said once, with its number; lists are nothing but that. */
+/** The top page as text. Each item that can be opened is printed once, with its number. */
 export function pageLines(state: ConsoleState, style: Style): PlainPage {
   const layer = topLayer(state);
   const {rows, items} = bodyPage({state, style, size: page});
@@ -57,12 +57,12 @@ export function pageLines(state: ConsoleState, style: Style): PlainPage {
   return {lines, items: named.map(({item}) => item)};
 }
 
-/** Pages that are nothing but a list of what can be opened. */
+/** Pages that consist only of items that can be opened. */
 function isList(kind: string): boolean {
   return ['actions', 'choose', 'runs', 'sites', 'incidents'].includes(kind);
 }
 
-/** What an entry is, in a sentence; undefined for one that the page's text tells already. */
+/** Describes an item in a sentence. Returns undefined if the page's text already covers it. */
 function itemName(item: string, state: ConsoleState, style: Style): string | undefined {
   const name = item.slice(item.indexOf(':') + 1);
   if (item.startsWith('finding:')) {
@@ -127,7 +127,7 @@ function rowText(row: Row): string {
   return row.map(({text}) => text).join('');
 }
 
-/** Without what is there for the eye alone: frames, rules, bars, and runs of spaces. */
+/** Removes purely visual elements: frames, rules, bars and runs of spaces. */
 function plainText(text: string, style: Style): string {
   const words = text
     .replace(/[┌┐└┘│─█░›▏●○]/g, ' ')

@@ -1,4 +1,4 @@
-// A plan, or the reasons against one: what would be done, what may be lost, and what it takes to run it.
+// The plan page. It shows a plan with its risk, its steps and how to run it, or the reasons for a refusal.
 
 import type {EvidenceTable, Plan, PlanResult, Step} from '../core/plan.ts';
 import {formatAge} from '../core/quantity.ts';
@@ -15,8 +15,6 @@ import {clean, widthOf, wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
 
-// A plan that could be run: what it amounts to, its warnings, its steps, and at the bottom what it takes to run it.
-
 type Block = {readonly key: string; rows(selected: boolean): readonly Row[]};
 type Verdicts = ReadonlyMap<string, StepPreview['verdict']>;
 
@@ -28,25 +26,28 @@ export function fullPlanPage(
 ): Page {
   const inner = {width: size.width - frameCost.columns, height: size.height - frameCost.rows};
   const blocks = blocksOf(plan, preview, layer.showSame, style, inner.width);
-  const frame = titleOf(plan, style, size.width);
+  const frame = planTitle(plan, style, size.width);
   const head = [...frame.rest(inner.width), ...planHead(state, plan, preview, layer, style, inner.width)];
   const table = tableRows(plan.evidence, style, inner.width, Math.floor(inner.height / 3));
-  const ask = askRows(state, layer, plan, style, inner.width);
-  // Whoever confirms must know that there is more than a filter shows.
+  const runHint = runHintRows(state, layer, plan, style, inner.width);
+  // The operator must know that the plan has more steps than the filter shows.
   const filtered: readonly Row[] =
     layer.cursor.filter === '' ? [] : [[span(style.text('filter.plan', {filter: layer.cursor.filter}), 'warning')]];
-  const room = Math.max(1, inner.height - table.length - head.length - filtered.length - ask.length);
+  const room = Math.max(1, inner.height - table.length - head.length - filtered.length - runHint.length);
   const {rows: list, items} = filteredList(blocks, layer.cursor, room);
   const filler = Array.from({length: Math.max(0, room - list.length)}, (): Row => []);
   return {
-    rows: frameRows(frame.title, [...table, ...head, ...filtered, ...list, ...filler, ...ask], size.width, style),
+    rows: frameRows(frame.title, [...table, ...head, ...filtered, ...list, ...filler, ...runHint], size.width, style),
     items,
     last: 0,
   };
 }
 
-/** A title that does not fit into the frame stands whole below it: the cause of a bootstrap is at its end. */
-function titleOf(plan: Plan, style: Style, width: number) {
+/**
+ * A title that does not fit into the frame is shown in full below it, because its end may matter, as with the cause of
+ * a bootstrap.
+ */
+function planTitle(plan: Plan, style: Style, width: number) {
   const tone = ({safe: 'plain', disruptive: 'warning', destructive: 'critical'} as const)[plan.danger];
   const right = style.text(`danger.${plan.danger}`);
   const text = style.read(plan.title);
@@ -57,7 +58,7 @@ function titleOf(plan: Plan, style: Style, width: number) {
   return {title: {left, right, tone}, rest};
 }
 
-/** Warnings stand above the steps; what is only good to know stands below them. */
+/** Warnings are listed above the steps, and informational notes below them. */
 function blocksOf(
   plan: Plan,
   preview: readonly StepPreview[],
@@ -67,7 +68,7 @@ function blocksOf(
 ): readonly Block[] {
   const verdicts: Verdicts = new Map(preview.map((one) => [one.step, one.verdict]));
   const shown = plan.steps.filter((step) => showSame || verdicts.get(step.id) !== 'same');
-  // A plan that changes nothing shows what it looked at, not an empty page.
+  // A plan that changes nothing lists all its steps instead of an empty page.
   const steps = shown.length > 0 ? shown : plan.steps;
   const keyed = keyFindings(plan.notes);
   const note = ({key, finding}: KeyedFinding): Block => ({
@@ -154,7 +155,7 @@ function noticePage({style, size}: PageContext, title: string, lines: readonly s
   return {rows: frameRows({left: title, tone}, rows, size.width, style), items: [], last: 0};
 }
 
-/** A refusal is as clear as a plan: every unmet condition, and what to do about it. */
+/** Lists every unmet condition and what to do about it. */
 function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result: PlanResult): Page {
   const keyed = keyFindings(result.kind === 'refusal' ? result.findings : []);
   const items = keyed.map((one) => one.key);
@@ -180,8 +181,6 @@ function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result
   return {rows: frameRows(title, [...table, ...list], size.width, style), items, last: 0};
 }
 
-// Above a plan's steps: how much, and what may be lost. Below them: what it takes to run it.
-
 function planHead(
   state: ConsoleState,
   plan: Plan,
@@ -190,21 +189,21 @@ function planHead(
   style: Style,
   width: number,
 ): readonly Row[] {
-  const lose = wrap(`${style.text('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
-  const loseTone = plan.danger === 'safe' ? 'plain' : plan.danger === 'disruptive' ? 'warning' : 'critical';
+  const riskLines = wrap(`${style.text('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
+  const riskTone = plan.danger === 'safe' ? 'plain' : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return [
     ...evidenceRows(layer, style, width),
     ...overrideRows(layer, style, width),
     [span(countLine(plan, preview, style))],
-    ...lose.map((line): Row => [span(line, loseTone)]),
+    ...riskLines.map((line): Row => [span(line, riskTone)]),
     ...hiddenRows(preview, layer, style),
-    ...unseenRows(state, preview, style, width),
+    ...noPreviewRows(state, preview, style, width),
     ...(allSame(plan, preview) ? [[span(style.text('plan.all-same'), 'ok')] satisfies Row] : []),
     [],
   ];
 }
 
-/** The third answer of an action: this small plan collects what is missing, then it is asked again. */
+/** Explains that this plan only collects evidence, after which the action is planned again. */
 function evidenceRows(layer: PlanLayer, style: Style, width: number): readonly Row[] {
   const {status} = layer;
   if (status.kind !== 'planned' && status.kind !== 'starting') return [];
@@ -214,7 +213,7 @@ function evidenceRows(layer: PlanLayer, style: Style, width: number): readonly R
   return lines.flatMap((line) => wrap(line, width)).map((line) => [span(line, 'warning')]);
 }
 
-/** What was overridden stands above everything else, as what it is. */
+/** Overridden refusals are shown at the top, as critical. */
 function overrideRows({request}: PlanLayer, style: Style, width: number): readonly Row[] {
   if (request.overrides.length === 0) return [];
   const text = `${style.text('plan.overridden')}: ${request.overrides.join(', ')}`;
@@ -237,15 +236,15 @@ function countLine(plan: Plan, preview: readonly StepPreview[], style: Style): s
   });
 }
 
-/** What is not shown is counted: a list that is shorter than it says would be a riddle. */
+/** Counts the hidden steps, to explain why the list is shorter than the total. */
 function hiddenRows(preview: readonly StepPreview[], layer: PlanLayer, style: Style): readonly Row[] {
   const count = preview.filter((one) => one.verdict === 'same').length;
   const hidden = !layer.showSame && count > 0 && count < preview.length;
   return hidden ? [[span(style.text('plan.hidden', {count}), 'dim')]] : [];
 }
 
-/** A console that can only watch does not look what each step would change: nobody should take that for no change. */
-function unseenRows(
+/** A --watch console does not preview steps. Say so, or the missing preview could be read as "no changes". */
+function noPreviewRows(
   {mode}: ConsoleState,
   preview: readonly StepPreview[],
   style: Style,
@@ -259,8 +258,8 @@ function allSame(plan: Plan, preview: readonly StepPreview[]): boolean {
   return plan.steps.length > 0 && preview.length >= plan.steps.length && preview.every((one) => one.verdict === 'same');
 }
 
-/** Always the last line of a plan: how to run it, or why it cannot be run from here. */
-function askRows(state: ConsoleState, layer: PlanLayer, plan: Plan, style: Style, width: number): readonly Row[] {
+/** The last line of a plan: how to run it, or why it cannot be run in this mode. */
+function runHintRows(state: ConsoleState, layer: PlanLayer, plan: Plan, style: Style, width: number): readonly Row[] {
   const rule: Row = [span(style.glyphs.rule.repeat(width), 'dim')];
   if (layer.status.kind === 'starting') return [rule, [span(style.text('plan.starting'), 'accent')]];
   if (state.mode.kind === 'watch') {
@@ -269,32 +268,35 @@ function askRows(state: ConsoleState, layer: PlanLayer, plan: Plan, style: Style
   return [rule, [span(style.text(plan.danger === 'safe' ? 'plan.ask-safe' : 'plan.ask-typed'), 'operate')]];
 }
 
-// What was seen of each candidate, above the plan or the refusal that rests on it: nobody should have to believe a decision.
-
 const gap = 2;
 
 /**
- * As a table where it fits; else every candidate as a sentence of its columns, for a column that is cut may be the one that
- * decides. At most `most` rows; that there are more is said.
+ * Draws the evidence as a table if it fits. Otherwise each candidate becomes a sentence, because a truncated column
+ * could be the decisive one. At most `most` rows are drawn, with a note if there are more.
  */
-export function tableRows(table: EvidenceTable | undefined, style: Style, width: number, most: number): readonly Row[] {
+export function tableRows(
+  table: EvidenceTable | undefined,
+  style: Style,
+  width: number,
+  maxRows: number,
+): readonly Row[] {
   if (table === undefined || table.rows.length === 0) return [];
-  return rowsOf(spoken(table, style), style, width, most);
+  return layOutTable(translateTable(table, style), style, width, maxRows);
 }
 
-/** Heads and what judges say in cells, in the reader's language; names and what programs say stay. */
-function spoken({head, rows}: EvidenceTable, style: Style): EvidenceTable<string> {
+/** Translates the headers and labels. Names and the output of programs are unchanged. */
+function translateTable({head, rows}: EvidenceTable, style: Style): EvidenceTable<string> {
   return {head: head.map(style.read), rows: rows.map((cells) => cells.map(style.read))};
 }
 
-function rowsOf(table: EvidenceTable<string>, style: Style, width: number, most: number): readonly Row[] {
+function layOutTable(table: EvidenceTable<string>, style: Style, width: number, maxRows: number): readonly Row[] {
   const widths = table.head.map((name, column) =>
     Math.max(widthOf(name), ...table.rows.map((row) => widthOf(clean(row[column] ?? '')))),
   );
   const total = widths.reduce((sum, one) => sum + one + gap, 0);
   const rows = total <= width ? asTable(table, widths, style) : asSentences(table, style, width);
-  if (rows.length <= most) return [...rows, []];
-  return [...rows.slice(0, Math.max(1, most - 1)), [span(style.text('plan.table-more'), 'dim')], []];
+  if (rows.length <= maxRows) return [...rows, []];
+  return [...rows.slice(0, Math.max(1, maxRows - 1)), [span(style.text('plan.table-more'), 'dim')], []];
 }
 
 function asTable({head, rows}: EvidenceTable<string>, widths: readonly number[], style: Style): readonly Row[] {
@@ -306,7 +308,7 @@ function asTable({head, rows}: EvidenceTable<string>, widths: readonly number[],
 /** `server1: seqno 42, safe to bootstrap no, …` */
 function asSentences({head, rows}: EvidenceTable<string>, style: Style, width: number): readonly Row[] {
   return rows.flatMap((cells) => {
-    // Where the first column is only the mark of the one that was chosen, the name is the second.
+    // If the first column only marks the chosen candidate, the name is in the second.
     const names = head[0] === '' ? 2 : 1;
     const name = cells.slice(0, names).join(' ').trim();
     const texts = cells

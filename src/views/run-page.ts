@@ -1,4 +1,4 @@
-// The page of a run: what it is, how far, what each controller does now, what failed, and every step.
+// The run page: the progress of a run, the current step of each host, the failures, and the list of all steps.
 
 import {concat, firstLine, type Text} from '../core/message.ts';
 import type {Step} from '../core/plan.ts';
@@ -7,7 +7,7 @@ import type {HostName} from '../core/service.ts';
 import type {RunState} from '../state/console-deps.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {keyFindings} from '../state/lists.ts';
-import {countSteps, isGoingOn, type RunView, type StepState, type StepView} from '../state/run-view.ts';
+import {countSteps, isInProgress, type RunView, type StepState, type StepView} from '../state/run-view.ts';
 import {t} from '../text/phrases.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
@@ -17,23 +17,26 @@ import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
 
-// How a run ended that did not come to its end: what failed and what is true now, as the first entries of the run's list.
+export type RunStep = {readonly id: string; readonly on: HostName; readonly title: Text; readonly view: StepView};
 
-export type Located = {readonly id: string; readonly on: HostName; readonly title: Text; readonly view: StepView};
-
-export function stepsIn(run: RunView, wanted: (view: StepView) => boolean): readonly Located[] {
-  return (run.plan?.steps ?? []).flatMap(({id, on, title}): readonly Located[] => {
+export function stepsIn(run: RunView, wanted: (view: StepView) => boolean): readonly RunStep[] {
+  return (run.plan?.steps ?? []).flatMap(({id, on, title}): readonly RunStep[] => {
     const view = run.steps[id];
     return view !== undefined && wanted(view) ? [{id, on, title, view}] : [];
   });
 }
 
-export function badSteps(run: RunView): readonly Located[] {
+export function unsuccessfulSteps(run: RunView): readonly RunStep[] {
   return stepsIn(run, ({state}) => state === 'failed' || state === 'unknown');
 }
 
-/** A step that did not end well, with the first of what was seen. */
-export function badStepRows({on, title, view}: Located, style: Style, width: number, selected = false): readonly Row[] {
+/** A step that failed or has an unknown outcome, with the first line of what was observed. */
+export function unsuccessfulStepRows(
+  {on, title, view}: RunStep,
+  style: Style,
+  width: number,
+  selected = false,
+): readonly Row[] {
   const level = view.state === 'failed' ? 'critical' : 'unknown';
   const saw = wrap(style.read(firstLine(view.saw)), width - 6).slice(0, 2);
   return [
@@ -45,14 +48,20 @@ export function badStepRows({on, title, view}: Located, style: Style, width: num
   ];
 }
 
-/** Entries of a list, not rows of the head: however much there is to say, all of it can be read on a small screen. */
+/**
+ * The failed steps and the summary of a finished run. They are list entries, so that they can be scrolled on a small
+ * screen.
+ */
 export function endEntries(run: RunView, style: Style, width: number): readonly ListEntry[] {
   if (run.finished === null) return [];
-  const bad = badSteps(run).map(
-    (step): ListEntry => ({key: `bad:${step.id}`, rows: (selected) => badStepRows(step, style, width, selected)}),
+  const bad = unsuccessfulSteps(run).map(
+    (step): ListEntry => ({
+      key: `bad:${step.id}`,
+      rows: (selected) => unsuccessfulStepRows(step, style, width, selected),
+    }),
   );
   const title: Row = [span(`   ${style.text('run.account')}`, 'strong')];
-  const lines = factsOf(run, style).flatMap((line) => wrap(line, width - 6));
+  const lines = summaryLines(run, style).flatMap((line) => wrap(line, width - 6));
   const facts = lines.map(
     (line, index): ListEntry => ({
       key: `fact:${index}`,
@@ -65,9 +74,9 @@ export function endEntries(run: RunView, style: Style, width: number): readonly 
   return [...bad, ...facts];
 }
 
-/** Lines of the account without those that tell once more, with all of their output, which steps did not end well. */
-function factsOf(run: RunView, style: Style): readonly string[] {
-  const account = badSteps(run).reduce(
+/** The Runner's summary without the failed steps and their output, which are listed separately. */
+function summaryLines(run: RunView, style: Style): readonly string[] {
+  const account = unsuccessfulSteps(run).reduce(
     (text, {on, title, view}) => {
       const how = view.state === 'unknown' ? t('outcome unknown') : t('failed');
       return text.replace(style.read(concat`${on}: ${title}: ${how}: ${view.saw}`), () => '');
@@ -76,8 +85,6 @@ function factsOf(run: RunView, style: Style): readonly string[] {
   );
   return account.split('\n').filter((line) => line.trim() !== '');
 }
-
-// The upper part of the run page: state, progress, what has failed so far, and each controller's present step.
 
 export function runHead(run: RunView, style: Style, size: Size): readonly Row[] {
   const state = run.finished?.result ?? (run.fault === null ? 'running' : 'orphaned');
@@ -96,9 +103,11 @@ export function runHead(run: RunView, style: Style, size: Size): readonly Row[] 
     [span(` ${byLine(run, style)}`, 'dim')] satisfies Row,
     progressRow(run, style, width),
     ...faultRows(run, style, width),
-    // Once it has ended they are entries of the list below (`endEntries`), where all of them can be read.
-    ...(run.finished === null ? badSteps(run).flatMap((step) => badStepRows(step, style, width)) : []),
-    ...(isGoingOn(run) ? hostRows(run, style, width) : []),
+    // After the run has finished, `endEntries` lists the failed steps instead.
+    ...(run.finished === null
+      ? unsuccessfulSteps(run).flatMap((step) => unsuccessfulStepRows(step, style, width))
+      : []),
+    ...(isInProgress(run) ? hostRows(run, style, width) : []),
   ];
   return rows.length <= most ? rows : [...rows.slice(0, most - 1), [span(`   ${style.glyphs.ellipsis}`, 'dim')]];
 }
@@ -106,7 +115,7 @@ export function runHead(run: RunView, style: Style, size: Size): readonly Row[] 
 function elapsed(run: RunView): string {
   if (run.finished !== null) return formatDuration(run.finished.tookMs);
   if (run.startedAt === null || run.latestAt === null) return '';
-  // Whole seconds: a run that waits draws at most once a second.
+  // Rounded to whole seconds, so that a waiting run is drawn at most once a second.
   return formatDuration(Math.floor((run.latestAt - run.startedAt) / 1000) * 1000);
 }
 
@@ -143,12 +152,12 @@ function faultRows({fault}: RunView, style: Style, width: number): readonly Row[
   return wrap(style.read(fault), width - 4).map((line): Row => [span(`   ${line}`, 'critical')]);
 }
 
-/** A line a controller: the step it is in and what that waits for. */
+/** One line per host, with its current step and what that step is waiting for. */
 function hostRows(run: RunView, style: Style, width: number): readonly Row[] {
   const hosts = [...new Set(run.plan?.steps.map((step) => step.on) ?? [])];
   const widest = Math.min(16, Math.max(6, ...hosts.map((host) => host.length)));
-  const begun = Object.keys(run.stages).length > 0;
-  if (!begun) return [[span(`   ${style.text('run.locking')}`, 'dim')]];
+  const hasStarted = Object.keys(run.stages).length > 0;
+  if (!hasStarted) return [[span(`   ${style.text('run.locking')}`, 'dim')]];
   return hosts.flatMap((host): readonly Row[] => {
     const now = stepsIn(run, (view) => view.state === 'running').find((step) => step.on === host);
     const head = [span('   '), cell(host, widest + 1, style)];
@@ -160,7 +169,7 @@ function hostRows(run: RunView, style: Style, width: number): readonly Row[] {
     if (now.view.line === '') return [doing];
     const line = style.read(now.view.line);
     const whole: Row = [...doing, span(`  ${line}`, 'dim')];
-    // What a step waits for, and until when, is what an operator wants to read: it gets a line of its own if it must.
+    // What a step is waiting for must not be cut, so it moves to its own line if necessary.
     if (rowWidth(whole) <= width) return [whole];
     return [doing, [span(' '.repeat(widest + 6)), span(line, 'dim')]];
   });
@@ -179,9 +188,9 @@ export function runPage({state, style, size}: PageContext, layer: LayerOf<'run'>
   }
   const notes = keyFindings(run.notes);
   const end = endEntries(run, style, size.width);
-  const among = layer.cursor.item === null || end.some(({key}) => key === layer.cursor.item);
+  const isSummarySelected = layer.cursor.item === null || end.some(({key}) => key === layer.cursor.item);
   const above: readonly Row[] =
-    end.length === 0 || among ? [] : [[span(`   ${style.text('run.end-above')}`, 'accent')]];
+    end.length === 0 || isSummarySelected ? [] : [[span(`   ${style.text('run.end-above')}`, 'accent')]];
   const head = [...runHead(run, style, size), ...above];
   const entries: readonly ListEntry[] = [
     ...end,
@@ -197,7 +206,7 @@ export function runPage({state, style, size}: PageContext, layer: LayerOf<'run'>
   return {rows: [...head, ruleRow(size.width, style), ...rows], items, last: 0};
 }
 
-/** One entry a step; the first step of a stage carries the stage's title above it. */
+/** One entry per step. The first step of a stage also carries the stage's title. */
 function stepEntries(run: RunView, style: Style, width: number): readonly ListEntry[] {
   const plan = run.plan;
   if (plan === null) return [];
@@ -250,8 +259,6 @@ function stepRow(step: Step, view: StepView | undefined, {style, width, hostWidt
     cell(outcome, right, style, tone),
   ];
 }
-
-// Words, signs and tones for the states of steps and runs.
 
 const stepTones: Readonly<Record<StepState, Tone>> = {
   waiting: 'dim',

@@ -1,10 +1,10 @@
-// The history: what was run from this machine, by whom, why, when, how long it took and how it ended.
+// The run history: the runs that were started from this host, with their operator, reason, time and result.
 
 import {formatDuration, formatMoment} from '../core/quantity.ts';
 import type {RunSummary} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {orderOf} from '../state/lists.ts';
+import {currentSortOrder} from '../state/lists.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
@@ -31,7 +31,7 @@ export function runsPage({state, style, size}: PageContext, layer: LayerOf<'runs
 
 function orderRuns(layer: LayerOf<'runs'>): (a: RunSummary, b: RunSummary) => number {
   const newest = (a: RunSummary, b: RunSummary): number => b.startedAt - a.startedAt;
-  const order = orderOf(layer);
+  const order = currentSortOrder(layer);
   if (order === 'result') return (a, b) => a.state.localeCompare(b.state) || newest(a, b);
   return order === 'actor' ? (a, b) => a.actor.localeCompare(b.actor) || newest(a, b) : newest;
 }
@@ -57,7 +57,7 @@ type RunRowOptions = {
   readonly actorWidth: number;
 };
 
-/** One line; under the cursor also why it was run, whole, and what became of an orphan. */
+/** One line per run. The selected run also shows its full title and reason, and how to unlock it if it is orphaned. */
 function runRows(run: RunSummary, selected: boolean, {state, style, width, actorWidth}: RunRowOptions): readonly Row[] {
   const line: Row = [
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),

@@ -1,4 +1,4 @@
-// The screen as plain text: for a ticket, and to see whether a newer state looks any different.
+// The screen as plain text, for saving it and for detecting whether a new state looks different.
 
 import type {ConsoleState} from '../state/console-state.ts';
 import {bodyPage} from './body-page.ts';
@@ -26,9 +26,10 @@ export function screenText(state: ConsoleState, style: Style): string {
   return `${lines.join('\n')}\n`;
 }
 
-// Keeps the last state as long as a newer one looks the same: then React, Yoga and Ink have nothing to do at all.
-
-/** Facts that move below what a cell rounds to cost a few string operations here instead of a whole frame. */
+/**
+ * Returns the previous state for as long as a new one looks the same, so that React, Yoga and Ink do no work. A fact
+ * that changes below the displayed precision then costs a few string operations instead of a frame.
+ */
 export function stablePicture(style: Style): (state: ConsoleState) => ConsoleState {
   let last: {readonly given: ConsoleState; readonly appearance: string; readonly shown: ConsoleState} | undefined;
   return (state) => {
@@ -40,7 +41,7 @@ export function stablePicture(style: Style): (state: ConsoleState) => ConsoleSta
   };
 }
 
-/** Every visible line, or null where one cannot be made: then the panes themselves say what is wrong. */
+/** All visible lines. Returns null if drawing throws, and the panes then display the error. */
 function appearanceOf(state: ConsoleState, style: Style): string | null {
   const layout = screenLayout(state.size.columns, state.size.rows);
   const width = state.size.columns;

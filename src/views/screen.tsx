@@ -1,17 +1,15 @@
-// The whole screen as a function of the state: header, body, notice, hints. Exactly as large as the terminal.
+// The whole screen as a function of the state: header, body, notice and hints. It is exactly as large as the terminal.
 
 import {Box, Text} from 'ink';
 import {Component, createContext, type ReactNode, useContext} from 'react';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {bodyPage} from './body-page.ts';
-import {breadcrumbRow, headerRows, timeLine} from './header.ts';
+import {breadcrumbRow, headerRows, replayTimeline} from './header.ts';
 import {hintsRow, promptNoticeRow} from './hints.ts';
 import {blankRow, paintRow, type Row, ruleRow, type Size, span} from './kit/row.ts';
 import {makeStyle, type Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
-import {screenLayout, smallest} from './page.ts';
-
-// A Block: exactly so many lines of exactly so many cells. Everything on the screen is made of these.
+import {minTerminalSize, screenLayout} from './page.ts';
 
 export const StyleContext = createContext<Style>(makeStyle({theme: 'mono', glyphs: 'ascii', language: 'en'}));
 
@@ -19,14 +17,16 @@ export function useStyle(): Style {
   return useContext(StyleContext);
 }
 
-/** Draws `rows`; missing ones are blank, surplus ones are absent. No row can shrink or be printed over another. */
+/**
+ * Draws exactly `size.height` lines: missing rows are blank and extra rows are dropped. No row can shrink or overlap.
+ */
 export function Block({rows, size}: {readonly rows: readonly Row[]; readonly size: Size}): ReactNode {
   const style = useStyle();
   const lines = Array.from({length: size.height}, (_, index) => paintRow(rows[index] ?? blankRow, size.width, style));
   return (
     <Box flexDirection="column" flexShrink={0} width={size.width} height={size.height}>
       {lines.map((line, index) => (
-        // Lines have no identity but their place.
+        // A line is identified only by its position.
         <Box key={index} flexShrink={0} width={size.width} height={1}>
           <Text wrap="truncate">{line}</Text>
         </Box>
@@ -35,18 +35,19 @@ export function Block({rows, size}: {readonly rows: readonly Row[]; readonly siz
   );
 }
 
-// Keeps a pane that throws from taking the console with it: it shows its error, the rest lives on.
-
 type Props = {
   readonly size: Size;
   readonly style: Style;
-  /** What the pane is drawn from: when it is another, the pane is tried again. */
+  /** The input of the pane. When it changes, a failed pane is drawn again. */
   readonly drawnFrom: unknown;
   readonly children: ReactNode;
 };
 type State = {readonly error: Error | null};
 
-/** Mount it with a `key` that changes with the page, and when the operator asks for another try. */
+/**
+ * Shows the error of a pane that throws, so that the rest of the console keeps working. Mount it with a `key` that
+ * changes with the page and with each manual retry.
+ */
 export class PaneBoundary extends Component<Props, State> {
   override state: State = {error: null};
 
@@ -55,7 +56,7 @@ export class PaneBoundary extends Component<Props, State> {
   }
 
   override componentDidUpdate(before: Props): void {
-    // The fault may have been in the data. One try for each new state: a pane that throws again shows its error again.
+    // The error may have been caused by the data, so retry once for each new state.
     if (this.state.error !== null && before.drawnFrom !== this.props.drawnFrom) this.setState({error: null});
   }
 
@@ -96,7 +97,7 @@ export function Screen({state, style}: {readonly state: ConsoleState; readonly s
   );
 }
 
-/** A pane in a boundary of its own; another page or another try mounts it anew. */
+/** Wraps a pane in its own error boundary, which is mounted again for another page or a retry. */
 function Guarded({state, size, pane: Pane}: PaneProps & {readonly pane: (props: PaneProps) => ReactNode}): ReactNode {
   const style = useStyle();
   return (
@@ -119,7 +120,7 @@ function Hints({state, size}: PaneProps): ReactNode {
   return <Block rows={[hintsRow(state, useStyle(), size.width)]} size={size} />;
 }
 
-/** A low screen has no line to spare: a notice stands where the hints are, for its few seconds. */
+/** A short screen has no line for notices, so a notice temporarily replaces the hints. */
 function HintsOrNotice({state, size}: PaneProps): ReactNode {
   const style = useStyle();
   const hints = hintsRow(state, style, size.width);
@@ -139,10 +140,12 @@ function NoticeLine({state, size}: PaneProps): ReactNode {
 function lineAboveHints(state: ConsoleState, width: number, style: Style): Row {
   const notice = noticeRow(state, style, width);
   if (notice !== null) return notice;
-  return state.replay === null ? ruleRow(width, style) : timeLine(state.replay, state.zoneOffsetMinutes, width, style);
+  return state.replay === null
+    ? ruleRow(width, style)
+    : replayTimeline(state.replay, state.zoneOffsetMinutes, width, style);
 }
 
-/** What the prompt has to say comes before a notice; null: nothing is said. */
+/** A message from the prompt takes precedence over a notice. Returns null if there is neither. */
 function noticeRow({notice, prompt}: ConsoleState, style: Style, width: number): Row | null {
   const prompted = prompt === null ? null : promptNoticeRow(prompt, style, width);
   if (prompted !== null || notice === null) return prompted;
@@ -151,8 +154,8 @@ function noticeRow({notice, prompt}: ConsoleState, style: Style, width: number):
 
 function TooSmall({size}: {readonly size: Size}): ReactNode {
   const text = useStyle().text('small.size', {
-    needColumns: smallest.columns,
-    needRows: smallest.rows,
+    needColumns: minTerminalSize.columns,
+    needRows: minTerminalSize.rows,
     columns: size.width,
     rows: size.height,
   });

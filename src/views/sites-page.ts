@@ -1,11 +1,11 @@
-// All clusters of this console, one line each: verdict, what may still be lost, who has the VIP, and how old that is.
+// The list of clusters, with the health, fault tolerance, VIP owner and data age of each.
 
 import {compareLevels} from '../core/finding.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {SiteSummary} from '../state/console-state.ts';
 import {staleMs} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {orderOf} from '../state/lists.ts';
+import {currentSortOrder} from '../state/lists.ts';
 import {vipText} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';
@@ -36,12 +36,12 @@ export function sitesPage({state, style, size}: PageContext, layer: LayerOf<'sit
 }
 
 function orderSites(layer: LayerOf<'sites'>): (a: SiteSummary, b: SiteSummary) => number {
-  if (orderOf(layer) === 'name') return (a, b) => a.name.localeCompare(b.name);
-  return (a, b) => compareLevels(weight(a), weight(b)) || a.name.localeCompare(b.name);
+  if (currentSortOrder(layer) === 'name') return (a, b) => a.name.localeCompare(b.name);
+  return (a, b) => compareLevels(sortLevel(a), sortLevel(b)) || a.name.localeCompare(b.name);
 }
 
-/** A cluster that has not answered yet is not known to be well. */
-function weight({level}: SiteSummary): 'ok' | 'warning' | 'critical' | 'unknown' | 'info' {
+/** A cluster without probe results is sorted as unknown, not as healthy. */
+function sortLevel({level}: SiteSummary): 'ok' | 'warning' | 'critical' | 'unknown' | 'info' {
   return level === null ? 'unknown' : level === 'none' ? 'info' : level;
 }
 
@@ -60,7 +60,7 @@ function siteRow(site: SiteSummary, {selected, style, nameWidth, now, current}: 
     span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent'),
     cell(site.name, nameWidth, style, selected ? 'strong' : 'plain'),
     cell(`${style.glyphs.level[level]} ${style.text(`level.${level}`)}`, 14, style, toneOfLevel(level)),
-    cell(site.tolerance === null ? style.glyphs.dash : String(site.tolerance), 10, style, loseTone(site)),
+    cell(site.tolerance === null ? style.glyphs.dash : String(site.tolerance), 10, style, toleranceTone(site)),
     cell(site.vip === null ? style.glyphs.dash : vipText(site.vip, style), 18, style, vipTone(site.vip)),
     cell(age, 8, style, 'dim'),
     ...(site.openAlerts > 0 ? [span(` ${style.text('alerts.open', {count: site.openAlerts})}`, 'warning')] : []),
@@ -70,17 +70,17 @@ function siteRow(site: SiteSummary, {selected, style, nameWidth, now, current}: 
   ];
 }
 
-/** In the header's tones: only an address that nobody or more than one has is a fault of its own. */
+/** As in the header, only a VIP with no owner or with several owners is critical. */
 function vipTone(location: SiteSummary['vip']): 'plain' | 'dim' | 'critical' {
   if (location === null || location === 'unknown' || location === 'unused') return 'dim';
   return location === 'nowhere' || location.length > 1 ? 'critical' : 'plain';
 }
 
-/** Fresh answers show no number that moves: a quiet list stands still. */
+/** Fresh results show a constant text, so that the list of quiet clusters stays still. */
 function ageText(age: number): string {
   return age < staleMs ? `<${formatAge(staleMs)}` : formatAge(age);
 }
 
-function loseTone({tolerance}: SiteSummary): 'warning' | 'plain' {
+function toleranceTone({tolerance}: SiteSummary): 'warning' | 'plain' {
   return tolerance !== null && tolerance <= 0 ? 'warning' : 'plain';
 }

@@ -1,4 +1,5 @@
-// Steps in full, of a plan and of a run: what each does, what proves it, what was seen, and the commands that were sent.
+// The details of a step in a plan or a run: its operation, its checks and its result. Also the page that lists the
+// commands of a run.
 
 import {quoteArgv} from '../core/argv.ts';
 import type {Check, Operation, RedisWord} from '../core/operation.ts';
@@ -16,9 +17,7 @@ import type {Tone} from './kit/theme.ts';
 import {type Page, type PageContext, textPage} from './page.ts';
 import {stepSign, stepTone} from './run-page.ts';
 
-// What an operation does, in one line and in full. Secrets are references and show as •••.
-
-/** One line: kind and what it is about. */
+/** The kind of the operation and its target, in one line. */
 export function operationLine(operation: Operation): string {
   switch (operation.kind) {
     case 'file':
@@ -70,7 +69,10 @@ function unitText(operation: Extract<Operation, {kind: 'unit'}>): string {
     .join(', ');
 }
 
-/** The texts that an operation carries: content, statements, commands, the look that says whether it is needed. */
+/**
+ * The body of an operation: file content, statements, commands, or the check that makes it unnecessary. Secrets are
+ * references, and are shown as •••.
+ */
 export function operationDetail(operation: Operation): string {
   switch (operation.kind) {
     case 'file':
@@ -93,7 +95,7 @@ export function operationDetail(operation: Operation): string {
   }
 }
 
-/** What is done to the target, and what is armed there to take it back. */
+/** The faults that a drill injects, and the script that reverts them. */
 function drillText({injections, restore, ttlSeconds}: Extract<Operation, {kind: 'drill'}>['spec']): string {
   const done = injections.map((each) =>
     each.via === 'power' ? `${each.on}: power off` : `${each.on}:\n${each.script}`,
@@ -135,7 +137,7 @@ export function checkText({name, on, args}: Check): string {
   return [name, ...words, ...(on === undefined ? [] : [`on ${on}`])].join(' ');
 }
 
-/** A title and a text below it; nothing for an empty text. Lines of a diff get their tones. */
+/** A title with a text below it, or nothing for an empty text. The lines of a diff are coloured. */
 export function sectionRows(title: string, text: string, width: number): readonly Row[] {
   const trimmed = text.replace(/\s+$/, '');
   if (trimmed === '') return [];
@@ -151,8 +153,6 @@ function diffTone(line: string): Tone {
   if (line.startsWith('+')) return 'added';
   return line.startsWith('-') ? 'removed' : 'plain';
 }
-
-// One step of a plan in full, with the difference that it would make.
 
 export function planStepPage({state, style, size}: PageContext, id: string): Page {
   const status = planBeneath(state)?.status;
@@ -175,8 +175,6 @@ export function planStepPage({state, style, size}: PageContext, id: string): Pag
   return textPage(lines, topLayer(state).cursor.line, size.height);
 }
 
-// One step of a run: what it does, what was seen, what it changed.
-
 export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step'>): Page {
   const run = state.run?.runId === layer.runId ? state.run : null;
   const step = run?.plan?.steps.find((one) => one.id === layer.step);
@@ -184,10 +182,10 @@ export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step
     return {rows: [[span(`   ${style.text('plan.step-gone')}`, 'dim')]], items: null, last: 0};
   }
   const view = run.steps[step.id];
-  const state_ = view?.state ?? 'waiting';
+  const stepState = view?.state ?? 'waiting';
   const took = view === undefined || view.tookMs === null ? '' : `  ${formatDuration(view.tookMs)}`;
   const lines = [
-    [span(` ${stepSign(state_, style)} ${style.text(`step.state.${state_}`)}${took}`, stepTone(state_))],
+    [span(` ${stepSign(stepState, style)} ${style.text(`step.state.${stepState}`)}${took}`, stepTone(stepState))],
     ...(view?.line ? [[span(`   ${style.read(view.line)}`, 'dim' as const)]] : []),
     ...stepRows(step, run.plan, style, size.width),
     ...sectionRows(style.text('run.saw'), style.read(view?.saw ?? ''), size.width),
@@ -195,8 +193,6 @@ export function stepPage({state, style, size}: PageContext, layer: LayerOf<'step
   ];
   return textPage(lines, layer.cursor.line, size.height);
 }
-
-// Everything that a run did, step by step, as the command that it was; and which of it has a way back.
 
 export function commandsPage({state, style, size}: PageContext, layer: LayerOf<'commands'>): Page {
   const run = state.run?.runId === layer.runId ? state.run : null;
@@ -234,6 +230,6 @@ function commandRows(step: Step, run: RunView, style: Style, width: number): rea
   ];
   const command = wrap(operationLine(step.operation), width - 8).map((line): Row => [span('      '), span(line)]);
   if (step.undo === undefined || !isUndoable(step, run)) return [head, ...command];
-  const back = style.text('commands.undo', {operation: operationLine(step.undo)});
-  return [head, ...command, ...wrap(back, width - 8).map((line): Row => [span('      '), span(line, 'accent')])];
+  const rollback = style.text('commands.undo', {operation: operationLine(step.undo)});
+  return [head, ...command, ...wrap(rollback, width - 8).map((line): Row => [span('      '), span(line, 'accent')])];
 }

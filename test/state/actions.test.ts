@@ -6,7 +6,7 @@ import type {Finding} from '../../src/core/finding.ts';
 import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
-import {menuOf} from '../../src/state/reduce-action.ts';
+import {sortActionMenu} from '../../src/state/reduce-action.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildPlan, buildState} from './builders/state.ts';
 
@@ -53,7 +53,7 @@ const keyOf = (finding: Finding): string => keyFindings([finding])[0]?.key ?? ''
 
 describe('the menu of actions', () => {
   it('offers first what concerns the service under the cursor, and everything else after it', () => {
-    expect(menuOf([stopAll, bootstrap, failover], 'keepalived').map(({id}) => id)).toEqual([
+    expect(sortActionMenu([stopAll, bootstrap, failover], 'keepalived').map(({id}) => id)).toEqual([
       'failover-vip',
       'stop',
       'bootstrap-galera',

@@ -3,7 +3,14 @@
 import {describe, expect, it} from 'vitest';
 import type {Level} from '../../src/core/finding.ts';
 import type {Judgement} from '../../src/core/verdict.ts';
-import {type AlertRecord, alertLimit, alertsBetween, foldAlerts, isOpen, withAlert} from '../../src/state/alerts.ts';
+import {
+  type AlertRecord,
+  alertLimit,
+  alertsBetween,
+  foldAlerts,
+  isUnacknowledged,
+  withAlert,
+} from '../../src/state/alerts.ts';
 import {type ConsoleEvent, type Effect, topLayer} from '../../src/state/console-state.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
@@ -69,7 +76,7 @@ describe('an alert', () => {
     expect(topLayer(after(asked, [command('accept')]))).toMatchObject({kind: 'acknowledge', fault: true});
     const typed = after(asked, [{type: 'typed', text: 'fan swapped', at: startOfTest}]);
     const {state, effects} = reduce(typed, command('accept'));
-    expect(state.alerts.filter(isOpen)).toEqual([]);
+    expect(state.alerts.filter(isUnacknowledged)).toEqual([]);
     expect(effects).toMatchObject([
       {type: 'keep-alert', record: {kind: 'acknowledged', subject: 'mariadb', by: {comment: 'fan swapped'}}},
     ]);
@@ -89,7 +96,7 @@ describe('an alert', () => {
     ]);
     const kept = effects.flatMap((effect) => (effect.type === 'keep-alert' ? [effect.record] : []));
     const records: readonly AlertRecord[] = typed.alerts.toReversed().map((alert) => ({kind: 'raised', alert}));
-    expect(foldAlerts([...records, ...kept]).filter(isOpen)).toMatchObject([{level: 'critical'}]);
+    expect(foldAlerts([...records, ...kept]).filter(isUnacknowledged)).toMatchObject([{level: 'critical'}]);
   });
 
   it('is never dropped for room before one that was acknowledged', () => {
@@ -103,7 +110,7 @@ describe('an alert', () => {
       alerts = withAlert(alerts, {...one, id: `${count}`, subject, level: count % 3 === 0 ? 'warning' : 'critical'});
     }
     expect(alerts.length).toBeLessThanOrEqual(alertLimit);
-    expect(alerts.filter(isOpen).length).toBe(5);
+    expect(alerts.filter(isUnacknowledged).length).toBe(5);
   });
 });
 

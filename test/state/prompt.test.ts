@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {type ConsoleEvent, topLayer} from '../../src/state/console-state.ts';
 import {listedFindings, matchesFilter} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
-import {historyLimit, remembered} from '../../src/state/reduce-text.ts';
+import {addToHistory, historyLimit} from '../../src/state/reduce-text.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';
 
@@ -102,9 +102,9 @@ describe('a command', () => {
   });
 
   it('keeps a bounded history, each line once', () => {
-    const many = Array.from({length: 500}, (_, index) => `line ${index}`).reduce<readonly string[]>(remembered, []);
+    const many = Array.from({length: 500}, (_, index) => `line ${index}`).reduce<readonly string[]>(addToHistory, []);
     expect(many).toHaveLength(historyLimit);
-    expect(remembered(['b', 'a'], 'a')).toEqual(['a', 'b']);
+    expect(addToHistory(['b', 'a'], 'a')).toEqual(['a', 'b']);
   });
 });
 

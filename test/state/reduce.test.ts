@@ -8,7 +8,7 @@ import {
   type Effect,
   type Extent,
   feedLimit,
-  operateLapseMs,
+  operateModeTimeoutMs,
   topLayer,
 } from '../../src/state/console-state.ts';
 import {reduce} from '../../src/state/reduce.ts';
@@ -106,8 +106,8 @@ describe('watch and operate', () => {
     const asking = after(buildState({mode: 'operate'}), [...plannedAs('disruptive'), command('yes')]);
     expect(topLayer(asking).kind).toBe('confirm');
     const tick = (ms: number): ConsoleEvent => ({type: 'tick', at: startOfTest + ms, zoneOffsetMinutes: 0});
-    expect(after(asking, [tick(operateLapseMs - 1)]).mode.kind).toBe('operate');
-    const lapsed = after(asking, [tick(operateLapseMs)]);
+    expect(after(asking, [tick(operateModeTimeoutMs - 1)]).mode.kind).toBe('operate');
+    const lapsed = after(asking, [tick(operateModeTimeoutMs)]);
     expect(lapsed.mode).toEqual({kind: 'watch', locked: false});
     expect(lapsed.layers.map((layer) => layer.kind)).not.toContain('confirm');
     expect(lapsed.notice?.text).toBe('notice.lapsed');
@@ -115,16 +115,16 @@ describe('watch and operate', () => {
 
   it('does not start anything with the key that comes after the fifteen minutes', () => {
     const planned = after(buildState({mode: 'operate'}), plannedAs('safe'));
-    const {effects, state} = play(planned, [command('yes', {}, startOfTest + operateLapseMs)]);
+    const {effects, state} = play(planned, [command('yes', {}, startOfTest + operateModeTimeoutMs)]);
     expect(effects).toEqual([]);
     expect(state.mode.kind).toBe('watch');
   });
 
   it('stays in operate mode as long as keys come', () => {
-    const at = startOfTest + operateLapseMs - 1000;
+    const at = startOfTest + operateModeTimeoutMs - 1000;
     const state = after(buildState({mode: 'operate'}), [
       command('down', {}, at),
-      {type: 'tick', at: at + operateLapseMs - 1000, zoneOffsetMinutes: 0},
+      {type: 'tick', at: at + operateModeTimeoutMs - 1000, zoneOffsetMinutes: 0},
     ]);
     expect(state.mode.kind).toBe('operate');
   });

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {RunEvent} from '../../src/core/run-event.ts';
-import {countSteps, emptyRunView, foldRun, isGoingOn} from '../../src/state/run-view.ts';
+import {countSteps, emptyRunView, foldRun, isInProgress} from '../../src/state/run-view.ts';
 import {buildPlan} from './builders/state.ts';
 
 const plan = buildPlan('safe', 4);
@@ -41,7 +41,7 @@ describe('a run from its journal', () => {
       'step-1': {state: 'running'},
     });
     expect(countSteps(whole)).toMatchObject({changed: 1, unchanged: 0, failed: 0, total: 4});
-    expect(isGoingOn(whole)).toBe(true);
+    expect(isInProgress(whole)).toBe(true);
   });
 
   it('reads the same journal twice without counting anything twice', () => {
@@ -62,6 +62,6 @@ describe('a run from its journal', () => {
     });
     expect(countSteps(ended)).toMatchObject(counts);
     expect(ended.finished?.account?.toString()).toContain('server2 the old one');
-    expect(isGoingOn(ended)).toBe(false);
+    expect(isInProgress(ended)).toBe(false);
   });
 });

@@ -2,7 +2,7 @@
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
 import type {ConsoleEvent} from '../../src/state/console-state.ts';
-import {createStore, dataGapMs} from '../../src/state/store.ts';
+import {createStore, minUpdateIntervalMs} from '../../src/state/store.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {buildState} from './builders/state.ts';
 
@@ -41,7 +41,7 @@ describe('announcing', () => {
       store.dispatch(judged({tolerance: count}));
       vi.advanceTimersByTime(10);
     }
-    vi.advanceTimersByTime(dataGapMs);
+    vi.advanceTimersByTime(minUpdateIntervalMs);
     expect(shown.mock.calls.length).toBeLessThanOrEqual(6);
     expect(store.shown().judgement?.tolerance).toBe(99);
   });

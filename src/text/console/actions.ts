@@ -1,4 +1,4 @@
-// Words of acting: the menu of actions, the dialogs about a plan, the run pane and the page of a drill.
+// Texts of the action menu, the plan and confirmation dialogs, and the run and drill pages.
 
 import type {Message} from '../../core/message.ts';
 
@@ -59,8 +59,6 @@ export const actionTexts = {
     ko: '상태 정보 수집 완료: {action} 다시 계획하는 중',
   },
 } as const satisfies Readonly<Record<string, Message>>;
-
-// Words of the dialogs: phases, plan, confirmation, operate mode, quitting.
 
 export const dialogTexts = {
   'phases.title': {en: 'choose the setup phases to apply', ko: '단계: 적용할 범위'},
@@ -184,8 +182,6 @@ export const dialogTexts = {
   'notice.failed': {en: '{what}', ko: '{what}'},
 } as const satisfies Readonly<Record<string, Message>>;
 
-// Words of the run pane and the list of runs.
-
 export const runTexts = {
   'runs.title': {en: 'runs', ko: '실행 목록'},
   'runs.none': {en: 'no runs are recorded on this host', ko: '이 서버에 기록된 실행이 없음'},
@@ -231,8 +227,6 @@ export const runTexts = {
   'step.state.unknown': {en: 'unknown', ko: '확인 불가'},
   'step.state.skipped': {en: 'skipped', ko: '건너뜀'},
 } as const satisfies Readonly<Record<string, Message>>;
-
-// Words of the page of a drill.
 
 export const drillTexts = {
   'notice.no-drill': {

@@ -1,4 +1,4 @@
-// Words of the overview and of getting around: header, panes, prompts, filters, events, the log and a replay.
+// Texts of the header, the overview, navigation, events, the log page and the replay.
 
 import type {Message} from '../../core/message.ts';
 
@@ -107,8 +107,6 @@ export const overviewTexts = {
   },
 } as const satisfies Readonly<Record<string, Message>>;
 
-// Words of getting around: prompts, filters, orders, breadcrumbs, events and their acknowledgement, several clusters.
-
 export const moveTexts = {
   'prompt.command': {en: 'tab complete · ↑ history · esc close', ko: 'tab 완성 · ↑ 이전 · esc 닫기'},
   'prompt.filter': {en: '! invert · ⏎ apply · esc cancel', ko: '! 제외 · ⏎ 적용 · esc 취소'},
@@ -211,8 +209,6 @@ export const moveTexts = {
   'crumb.incident': {en: 'incident', ko: '장애'},
 } as const satisfies Readonly<Record<string, Message>>;
 
-// Words of the log's page.
-
 export const logTexts = {
   'crumb.logs': {en: 'logs', ko: '로그'},
   'crumb.log-filter': {en: 'filter', ko: '필터'},
@@ -233,8 +229,6 @@ export const logTexts = {
   'logs.span.6h': {en: 'last 6 hours', ko: '최근 6시간'},
   'logs.span.1d': {en: 'last day', ko: '최근 1일'},
 } as const satisfies Readonly<Record<string, Message>>;
-
-// Words of a replay: the time line, and what a recording cannot do.
 
 export const replayTexts = {
   'replay.playing': {en: 'REPLAY {speed}x', ko: '재생 {speed}배'},

@@ -1,4 +1,4 @@
-// Words of the services' panes and screens: titles of sections, rows and facts, and remarks.
+// Texts of the service and controller pages: titles of sections, rows and facts.
 
 import type {Message} from '../../core/message.ts';
 
@@ -189,8 +189,9 @@ export const serviceTexts = {
   'host.versions': {en: 'versions', ko: '버전'},
 } as const satisfies Readonly<Record<string, Message>>;
 
-// Titles of the facts in the service panes: `fact.SERVICE.KEY` or `fact.KEY`. A key without a title is shown as words.
-
+/**
+ * Titles of facts, as `fact.SERVICE.KEY` or `fact.KEY`. A fact without a title is shown as its key, split into words.
+ */
 export const factTexts = {
   'fact-value.yes': {en: 'yes', ko: '예'},
   'fact-value.no': {en: 'no', ko: '아니요'},

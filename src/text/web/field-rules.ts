@@ -1,4 +1,5 @@
-// What a field takes, in one sentence with an example: said where a value is refused, never the pattern that it was tried against.
+// One sentence per input rule, with an example. A rejected value is explained with this, never with the pattern that it
+// failed.
 
 import {fill, type Language, type Message, type Params} from '../../core/message.ts';
 
@@ -58,7 +59,7 @@ export const fieldRules = {
   longest: {en: 'must have at most {limit} characters', ko: '{limit}자 이하여야 합니다'},
   'one-of': {en: 'must be one of: {values}', ko: '다음 중 하나여야 합니다: {values}'},
   unknown: {en: 'unknown field: {values}', ko: '알 수 없는 항목입니다: {values}'},
-  /** Where nobody has said more. */
+  /** The fallback for a check that names no rule. */
   form: {en: 'the format is not valid', ko: '형식이 올바르지 않습니다'},
   number: {en: 'a number is expected, for example 4', ko: '숫자를 입력하십시오. 예: 4'},
   readable: {en: 'the file does not exist, or you have no permission to read it', ko: '읽을 수 있는 파일이 아닙니다'},
@@ -68,18 +69,18 @@ export type FieldRule = keyof typeof fieldRules;
 
 const mark = 'expects ';
 
-/** For the message of a schema's check: `z.string().regex(…, expects('memory'))`. */
+/** Names a rule in the message of a schema check: `z.string().regex(…, expects('memory'))`. */
 export function expects(rule: FieldRule): string {
   return `${mark}${rule}`;
 }
 
-/** The rule that a check's message names; undefined: it is a message of another kind. */
+/** The rule that a check's message names, or undefined for any other message. */
 export function ruleIn(message: string): FieldRule | undefined {
   const name = message.startsWith(mark) ? message.slice(mark.length) : '';
   return isRule(name) ? name : undefined;
 }
 
-/** The sentence for `params.rule`, in that language; undefined where there is none. */
+/** The sentence for `params.rule`, or undefined if there is none. */
 export function ruleText(params: Params, language: Language): string | undefined {
   const rule = String(params['rule'] ?? '');
   return isRule(rule) ? fill(fieldRules[rule], language, params) : undefined;

@@ -1,12 +1,11 @@
-// All refusals of the web services by code: status and words. A service adds a table of its own here.
+// All refusals of the web services by code, with their HTTP status and message. Each service adds its own table here.
 
 import {fill, type Language, type Params} from '../../core/message.ts';
 import {ruleText} from './field-rules.ts';
 import {appRefusals, fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
 import {authRefusals, type RefusalStatus, type RefusalText, sessionRefusals} from './session-refusals.ts';
 
-// Reasons that stand inside of a refusal's sentence (`{why}`), in Korean: a service gives them in English, as they are logged.
-
+/** The Korean for the reasons that fill `{why}`. Services pass them in English, which is how they are logged. */
 const inKorean: Readonly<Record<string, string>> = {
   'too short': '너무 짧습니다',
   'too long': '너무 깁니다',
@@ -21,7 +20,7 @@ const inKorean: Readonly<Record<string, string>> = {
   'it has no shell': '로그인 셸이 없습니다',
 };
 
-/** What a program said itself stays as it is. */
+/** A reason without a translation, such as the output of a program, is returned unchanged. */
 export function reasonInKorean(english: string): string {
   return inKorean[english] ?? english;
 }
@@ -37,7 +36,7 @@ export const refusals = {
 
 export type RefusalCode = keyof typeof refusals;
 
-/** What the client is told: the status, and the sentences in its language. */
+/** The HTTP status and the message for the client, in its language. */
 export function refusalSentence(
   code: RefusalCode,
   params: Params,

@@ -170,8 +170,6 @@ const storage = {
 
 export const fileRefusals = {...paths, ...storage} as const satisfies RefusalTable;
 
-// Refusals of the service Jobs, and of the helper that acts as a Unix account for Jobs and Files.
-
 const account = {
   'account-unfit': {
     status: 403,
@@ -195,7 +193,7 @@ const account = {
       ko: '{node}에서 systemctl status hpcha-as.socket을 확인하십시오',
     },
   },
-  // Not 503: nginx would ask the other controllers, who would start as many helpers, and share what overloads this one.
+  // Not 503: nginx would retry on the other controllers, and the overload would spread to them.
   'helper-busy': {
     status: 429,
     what: {en: 'too many requests are in progress', ko: '동시에 처리 중인 요청이 너무 많습니다'},
@@ -290,8 +288,6 @@ const jobs = {
 } as const satisfies RefusalTable;
 
 export const workRefusals = {...account, ...jobs} as const satisfies RefusalTable;
-
-// Refusals of the services Metrics and Realtime: live data, history, logs.
 
 export const liveRefusals = {
   'live-away': {

@@ -1,4 +1,4 @@
-// Refusals about the request itself and who is asking, those of the service Auth, and the shape of every table of refusals.
+// Refusals about the request and its session, the refusals of the Auth service, and the type of a refusal table.
 
 import type {Message} from '../../core/message.ts';
 
@@ -109,8 +109,6 @@ export const sessionRefusals = {
   },
 } as const satisfies RefusalTable;
 
-// Refusals of the service Auth: signing in, passwords, users.
-
 export const authRefusals = {
   'sign-in-failed': {
     status: 401,
@@ -217,9 +215,7 @@ export const authRefusals = {
   },
 } as const satisfies RefusalTable;
 
-// Why a web service says no: the shape of one entry of the table of refusals (refusals.ts).
-
-/** The HTTP statuses of the contract (docs/architecture.md#errors); 408 and 500 are the server's own. */
+/** The HTTP statuses of the API (docs/architecture.md#errors). 408 and 500 come from the server itself. */
 export type RefusalStatus = 400 | 401 | 403 | 404 | 408 | 409 | 413 | 422 | 429 | 500 | 502 | 503;
 
 /** `{name}` in a text is filled from the refusal's parameters. */

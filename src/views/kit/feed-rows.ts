@@ -1,4 +1,4 @@
-// One event of the feed as one line: when, where, what changed into what.
+// Draws an entry of the event feed as one line: its time, its location and the change.
 
 import {formatClock} from '../../core/quantity.ts';
 import type {VipLocation} from '../../core/verdict.ts';

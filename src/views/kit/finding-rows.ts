@@ -1,4 +1,4 @@
-// A finding as one or two lines: sign, what is wrong, and what helps.
+// Draws a finding as a few lines, and formats its suggested fix.
 
 import type {Finding} from '../../core/finding.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
@@ -12,17 +12,19 @@ export type FindingRowOptions = {
   readonly width: number;
   readonly selected: boolean;
   readonly maxLines: number;
-  /** Instead of the finding's own. */
+  /** Replaces the finding's own message. */
   readonly sentence?: string | undefined;
 };
 
-/** The sentence names its place if its template does; if not, the place stands before it. */
+/** The finding's message, prefixed with its host unless the message already names it. */
 export function findingSentence(finding: Finding, style: Style): string {
   const text = clean(style.finding(finding));
   return finding.where === 'cluster' || text.includes(finding.where) ? text : `${finding.where}: ${text}`;
 }
 
-/** At most `maxLines` lines; the last one is cut if the sentence is longer. The key for more stands at the right. */
+/**
+ * At most `maxLines` lines, the last of which is cut if necessary. The selected finding shows the key for its details.
+ */
 export function findingRows(finding: Finding, options: FindingRowOptions): readonly Row[] {
   const {style, width, selected, maxLines} = options;
   const why: Row = selected
@@ -41,14 +43,15 @@ export function findingRows(finding: Finding, options: FindingRowOptions): reado
   ]);
 }
 
-/** Only what is critical shouts with its whole sentence; the others speak by their sign. */
+/** Only a critical finding colours its whole message. The others colour only their symbol. */
 function lineTone(finding: Finding): 'critical' | 'plain' {
   return finding.level === 'critical' ? 'critical' : 'plain';
 }
 
-// What helps against a finding: the key that opens its plan where there is such an action, else the command.
-
-/** The same words that the key takes (state/reduce-action.ts): an action's id, or `start` for the phase of its service. */
+/**
+ * The key that plans the fix, or else the command to run. It interprets `remedy` like the key's handler in
+ * state/reduce-action.ts: an action ID, or `start` for the setup phase of the service.
+ */
 export function remedyText(remedy: string, state: ConsoleState, style: Style): string {
   const [word = ''] = remedy.split(' ', 1);
   if (word === 'start' || word === 'setup') return style.text('remedy.start');

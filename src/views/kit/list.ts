@@ -1,16 +1,14 @@
-// A list whose entries `/` filters by what they show: the entries that fit, and the keys that the cursor can stand on.
+// A scrollable list that `/` filters by its displayed text. An item is shown completely or not at all.
 
 import type {Cursor} from '../../state/layers.ts';
 import {indexOfItem, matchesFilter} from '../../state/lists.ts';
 import type {Row} from './row.ts';
 
-// Which part of a list is shown. Items are whole or absent: rows are never squeezed.
-
 export type Window = {readonly first: number; readonly end: number};
 
 /**
- * The items of the given heights that fit into `height` around the selected one: from the top as long as that shows it,
- * else scrolled so that it is the last one.
+ * The range of items that fits into `height` and includes the selected one. It starts at the top if possible, and
+ * otherwise ends with the selected item.
  */
 export function windowOf(heights: readonly number[], height: number, selected: number): Window {
   let first = 0;
@@ -43,7 +41,9 @@ export type ListEntry = {
 
 export type FilteredList = {readonly rows: readonly Row[]; readonly items: readonly string[]; readonly hidden: number};
 
-/** At most `height` rows around the cursor. An entry matches by all that it can show, also what it shows only under the cursor. */
+/**
+ * At most `height` rows around the cursor. The filter also matches text that an entry shows only when it is selected.
+ */
 export function filteredList(entries: readonly ListEntry[], cursor: Cursor, height: number): FilteredList {
   const shown = entries.filter((entry) => cursor.filter === '' || matchesFilter(cursor.filter, textOf(entry)));
   const items = shown.map(({key}) => key);

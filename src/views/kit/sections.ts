@@ -1,31 +1,31 @@
-// A page made of sections: under each other where the screen is narrow, side by side where it is wide; lines are whole or absent.
+// Lays out sections and tables: stacked on a narrow screen, and in two panes on a wide one.
 
 import {cell, fitRow, type Row, rowWidth, type Size, span} from './row.ts';
 import type {Style} from './style.ts';
 
-/** One line of a section. `key` makes it something that the cursor can stand on. */
+/** One line of a section. A line with a `key` is selectable. */
 export type Line = {readonly key: string | null; readonly row: (width: number, here: boolean) => Row};
 
 export type Section = {
   readonly title: string;
-  /** Dim at the right of the title: what it was asked of, or how old it is. */
+  /** Shown dimmed to the right of the title, such as the queried host or the age of the data. */
   readonly note?: string;
   readonly lines: readonly Line[];
 };
 
-type Located = {readonly section: Section; readonly line: Line; readonly first: boolean};
+type PlacedLine = {readonly section: Section; readonly line: Line; readonly first: boolean};
 
-/** From this width on two panes are more than one. */
-export const twoPanes = 160;
+/** From this width on, sections are laid out in two panes. */
+export const twoPaneMinWidth = 160;
 const gutter = 3;
-const between = 3;
+const paneGap = 3;
 
-/** Keys of all lines in the order in which the cursor walks through them. */
+/** The keys of all selectable lines, in cursor order. */
 export function sectionItems(sections: readonly Section[]): readonly string[] {
   return sections.flatMap((section) => section.lines.flatMap((line) => (line.key === null ? [] : [line.key])));
 }
 
-/** Sections with only those lines whose visible text is wanted; heads stay, a section without any line goes. */
+/** Keeps the lines whose visible text matches, and the headers. A section without a matching line is dropped. */
 export function filterSections(sections: readonly Section[], wants: (text: string) => boolean): readonly Section[] {
   return sections.flatMap((section): readonly Section[] => {
     const lines = section.lines.filter((line) => line.key === null || wants(textOf(section, line)));
@@ -33,13 +33,13 @@ export function filterSections(sections: readonly Section[], wants: (text: strin
   });
 }
 
-/** The section's title is searched too: `/bricks` leaves the bricks. */
+/** The section's title is searched too, so that `/bricks` keeps the whole section of bricks. */
 function textOf({title}: Section, line: Line): string {
   const shown = line.row(unlimited, false).map((piece) => piece.text);
   return `${title} ${shown.join('')}`;
 }
 
-/** Wide enough for every figure to show itself whole. */
+/** A width at which no value is cut. */
 const unlimited = 300;
 
 /** At most `size.height` rows of exactly `size.width` cells, with the selected line among them. */
@@ -50,9 +50,9 @@ export function sectionRows(
   style: Style,
 ): readonly Row[] {
   const shown = sections.filter((section) => section.lines.length > 0);
-  if (size.width < twoPanes || shown.length < 2) return paneRows(shown, size, selected, style);
-  const left = Math.floor((size.width - between) / 2);
-  const right = size.width - between - left;
+  if (size.width < twoPaneMinWidth || shown.length < 2) return paneRows(shown, size, selected, style);
+  const left = Math.floor((size.width - paneGap) / 2);
+  const right = size.width - paneGap - left;
   const cut = balancedCut(shown);
   const panes = [
     paneRows(shown.slice(0, cut), {width: left, height: size.height}, selected, style),
@@ -61,12 +61,12 @@ export function sectionRows(
   const height = Math.max(panes[0].length, panes[1].length);
   return Array.from({length: height}, (_, index) => [
     ...fitRow(panes[0][index] ?? [], left, style),
-    span(' '.repeat(between)),
+    span(' '.repeat(paneGap)),
     ...fitRow(panes[1][index] ?? [], right, style),
   ]);
 }
 
-/** Where to cut the sections in two so that neither pane is much longer than the other; their order stays. */
+/** The index at which to divide the sections into two panes of similar height, keeping their order. */
 function balancedCut(sections: readonly Section[]): number {
   const heights = sections.map((section) => section.lines.length + 2);
   const total = heights.reduce((sum, height) => sum + height, 0);
@@ -83,7 +83,7 @@ function balancedCut(sections: readonly Section[]): number {
 
 function paneRows(sections: readonly Section[], size: Size, selected: string | null, style: Style): readonly Row[] {
   const flat = sections.flatMap((section) =>
-    section.lines.map((line, index): Located => ({section, line, first: index === 0})),
+    section.lines.map((line, index): PlacedLine => ({section, line, first: index === 0})),
   );
   const at = Math.max(
     0,
@@ -92,7 +92,7 @@ function paneRows(sections: readonly Section[], size: Size, selected: string | n
   const blocks = flat.map((each, index) => blockRows(each, index > 0, {size, selected, style}));
   const total = blocks.reduce((sum, block) => sum + block.length, 0);
   if (total <= size.height) return blocks.flat();
-  // What does not fit is counted, above or below: nobody may take a part for the whole.
+  // Hidden lines are counted, so that a partial view is not taken for the whole.
   const room = size.height - 1;
   const above = (index: number): readonly Row[] => headRows(flat[index], size.width, style);
   let first = 0;
@@ -101,13 +101,13 @@ function paneRows(sections: readonly Section[], size: Size, selected: string | n
   while (end < blocks.length && above(first).length + linesOf(blocks, first, end + 1) <= room) end += 1;
   const hidden = blocks.length - end + first;
   const rows = blocks.slice(first, end).flat();
-  // A block that begins the view needs no empty line above its title.
+  // The first visible block needs no empty line above its title.
   const trimmed = rows[0] !== undefined && rowWidth(rows[0]) === 0 ? rows.slice(1) : rows;
   return [...above(first), ...trimmed, [span(`   ${style.text('service.more-lines', {count: hidden})}`, 'dim')]];
 }
 
-/** Where a view begins inside of a section: its title and its head again, so that every figure still has a name above it. */
-function headRows(located: Located | undefined, width: number, style: Style): readonly Row[] {
+/** If the view starts inside a section, repeats its title and header, so that every value keeps its label. */
+function headRows(located: PlacedLine | undefined, width: number, style: Style): readonly Row[] {
   if (located === undefined || located.first) return [];
   const {section} = located;
   const heads = section.lines.slice(
@@ -125,9 +125,9 @@ function linesOf(blocks: readonly (readonly Row[])[], from: number, to: number):
   return sum;
 }
 
-/** A section's title goes with its first line. */
+/** A section's title is part of the block of its first line. */
 function blockRows(
-  {section, line, first}: Located,
+  {section, line, first}: PlacedLine,
   spaced: boolean,
   {size, selected, style}: {readonly size: Size; readonly selected: string | null; readonly style: Style},
 ): readonly Row[] {
@@ -150,13 +150,15 @@ function titleRow({title, note}: Section, width: number, style: Style): Row {
 export type Column = {
   readonly title: string;
   readonly align?: 'left' | 'right';
-  /** Takes what is left over, and is cut first where there is too little. */
+  /** This column takes the remaining width, and is cut first when space runs out. */
   readonly grow?: true;
 };
 
 export type TableCell = {readonly text: string; readonly tone?: Parameters<typeof cell>[3]};
 
-/** A table with a head; columns as wide as their contents. Where there is too little room the last columns are absent. */
+/**
+ * A table with a header, whose columns are as wide as their contents. The last columns are dropped if they do not fit.
+ */
 export function tableLines(
   columns: readonly Column[],
   rows: readonly {readonly key: string | null; readonly cells: readonly TableCell[]}[],
@@ -178,8 +180,8 @@ export function tableLines(
   return [head, ...rows.map(({key, cells}): Line => ({key, row: lineOf(cells)}))];
 }
 
-/** The least that a growing column may shrink to before others are left out. */
-const leastGrow = 10;
+/** The minimum width of a growing column. Below it, other columns are dropped instead. */
+const minGrowWidth = 10;
 
 function fittedWidths(columns: readonly Column[], natural: readonly number[], width: number): readonly number[] {
   const widths = [...natural];
@@ -188,7 +190,7 @@ function fittedWidths(columns: readonly Column[], natural: readonly number[], wi
   while (widths.length > 1 && needed() > width) {
     const over = needed() - width;
     const growing = grow >= 0 && grow < widths.length ? (widths[grow] ?? 0) : 0;
-    if (growing - over >= Math.min(leastGrow, growing)) {
+    if (growing - over >= Math.min(minGrowWidth, growing)) {
       widths[grow] = growing - over;
       return widths;
     }

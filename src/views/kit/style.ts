@@ -1,4 +1,4 @@
-// How a screen looks and speaks: theme, signs and language in one object that every screen function is given.
+// The Style that every view receives: the theme, the symbols and the language.
 
 import type {ThemeName} from '../../core/command.ts';
 import type {CellLevel, Finding, FindingLevel} from '../../core/finding.ts';
@@ -7,10 +7,9 @@ import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
 import {type Theme, themes} from './theme.ts';
 
-// The signs on the screen, in Unicode and in ASCII for locales that have nothing else. All are one cell wide.
-
 export type GlyphSetName = 'unicode' | 'ascii';
 
+/** The symbols on the screen. Each is one cell wide. */
 export type GlyphSet = {
   readonly name: GlyphSetName;
   readonly level: Readonly<Record<FindingLevel | CellLevel, string>>;
@@ -25,10 +24,10 @@ export type GlyphSet = {
   readonly caret: string;
   readonly full: string;
   readonly empty: string;
-  /** Eight heights of a sparkline, lowest first, and what stands for a moment that nobody saw. */
+  /** The eight heights of a sparkline, lowest first. `gap` stands for a missing measurement. */
   readonly spark: readonly [string, string, string, string, string, string, string, string];
   readonly gap: string;
-  /** One of the controllers that may still be lost, and one that may not any more. */
+  /** The fault tolerance meter: one failure that is still tolerated, and one that no longer is. */
   readonly pip: {readonly left: string; readonly gone: string};
   /** Corners and sides of a frame: top left, top right, bottom left, bottom right, horizontal, vertical. */
   readonly frame: readonly [string, string, string, string, string, string];
@@ -76,7 +75,7 @@ const ascii: GlyphSet = {
 
 export const glyphSets: Readonly<Record<GlyphSetName, GlyphSet>> = {unicode, ascii};
 
-/** Texts of the catalogue use a few signs themselves; where the locale has none they become ASCII. */
+/** Replaces the symbols that occur in the console's texts, for locales without UTF-8. */
 export function toAscii(text: string): string {
   return text
     .replaceAll('…', '...')
@@ -96,7 +95,7 @@ export type Style = {
   readonly language: Language;
   /** A text of the console's own catalogue. */
   text<Id extends UiTextId>(id: Id, ...params: ParamsOf<(typeof uiTexts)[Id]>): string;
-  /** A text that came with the data in both languages: a judge's word or line. */
+  /** Translates a bilingual text that came with the data, such as the label of a cell. */
   readonly read: (text: Text | Message) => string;
   finding(finding: Finding): string;
 };
@@ -107,7 +106,7 @@ export type StyleOptions = {
   readonly language: Language;
 };
 
-/** A locale without UTF-8 has no Hangul either: there the texts are English. */
+/** A locale without UTF-8 cannot display Hangul, so it always gets English. */
 export function makeStyle(options: StyleOptions): Style {
   const ascii = options.glyphs === 'ascii';
   const language = ascii ? 'en' : options.language;

@@ -1,4 +1,5 @@
-// Text in terminal cells: cleaned, measured, cut and wrapped by display width, never by `.length` (CJK names are wide).
+// Cleans, measures, cuts and wraps text by its display width. `.length` would be wrong, because CJK characters are
+// wide.
 
 import stringWidth from 'string-width';
 
@@ -6,8 +7,8 @@ const printableAscii = /^[\x20-\x7e]*$/;
 const segmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
 /**
- * Without anything that could move the cursor, change colours or turn the direction of text. `transport` strips what
- * comes from controllers once; this is the second net, right before the screen.
+ * Removes anything that could move the cursor, change colours or change the text direction. `transport` already strips
+ * the output of controllers. This is a second defence, immediately before drawing.
  */
 export function clean(text: string): string {
   if (printableAscii.test(text)) return text;
@@ -17,22 +18,22 @@ export function clean(text: string): string {
     .replace(/[\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g, '');
 }
 
-/** The same words stand on the screen again and again, and measuring one costs as much as drawing it. */
-const measured = new Map<string, number>();
-const mostMeasured = 4096;
+/** Caches widths, because the same words recur in every frame and measuring one costs as much as drawing it. */
+const widthCache = new Map<string, number>();
+const maxCachedWidths = 4096;
 
-/** Cells that the text takes. */
+/** The display width in terminal cells. */
 export function widthOf(text: string): number {
   if (printableAscii.test(text)) return text.length;
-  const known = measured.get(text);
+  const known = widthCache.get(text);
   if (known !== undefined) return known;
-  if (measured.size >= mostMeasured) measured.clear();
+  if (widthCache.size >= maxCachedWidths) widthCache.clear();
   const width = stringWidth(text);
-  measured.set(text, width);
+  widthCache.set(text, width);
   return width;
 }
 
-/** At most `width` cells: what does not fit is cut and marked with `ellipsis` (one cell). */
+/** At most `width` cells. A longer text is cut and ends with `ellipsis`, which is one cell wide. */
 export function cut(text: string, width: number, ellipsis: string): string {
   if (width <= 0) return '';
   if (widthOf(text) <= width) return text;
@@ -48,14 +49,14 @@ export function cut(text: string, width: number, ellipsis: string): string {
   return taken + ellipsis;
 }
 
-/** Exactly `width` cells: cut or filled with spaces. */
+/** Cuts or pads the text to exactly `width` cells. */
 export function fit(text: string, width: number, ellipsis: string, align: 'left' | 'right' = 'left'): string {
   const short = cut(text, width, ellipsis);
   const space = ' '.repeat(Math.max(0, width - widthOf(short)));
   return align === 'left' ? short + space : space + short;
 }
 
-/** Lines of at most `width` cells, broken at spaces where there are any; a longer word is broken where the line ends. */
+/** Wraps at spaces into lines of at most `width` cells. A longer word is broken at the end of the line. */
 export function wrap(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = '';

@@ -1,9 +1,9 @@
-// Themes: what each meaning looks like. Screens name meanings (tones), never colours; NO_COLOR is a theme of its own.
+// Themes map tones to colours. Views use only tones, never colours. NO_COLOR selects the `mono` theme.
 
 import type {ThemeName} from '../../core/command.ts';
 import type {CellLevel, FindingLevel} from '../../core/finding.ts';
 
-/** Meanings that a piece of text can have on a screen. */
+/** The meanings that a span of text can have. */
 export const tones = [
   'plain',
   'strong',
@@ -23,7 +23,9 @@ export const tones = [
 export type Tone = (typeof tones)[number];
 export type Theme = Readonly<Record<Tone, (text: string) => string>>;
 
-/** SGR on and off. Ink ignores NO_COLOR and drops bold with FORCE_COLOR=0, so this is done here. */
+/**
+ * Wraps text in SGR sequences. Ink is not used for this, because it ignores NO_COLOR and drops bold with FORCE_COLOR=0.
+ */
 function sgr(on: string, off: string): (text: string) => string {
   return (text) => `\x1b[${on}m${text}\x1b[${off}m`;
 }
@@ -33,7 +35,7 @@ const bold = sgr('1', '22');
 const dim = sgr('2', '22');
 const boldIn = (colour: string) => sgr(`1;${colour}`, '22;39');
 
-// The sixteen colours of the terminal's own palette: they are readable on whatever background the operator has chosen.
+// This theme uses the terminal's own 16-colour palette, which is readable on the background that the operator chose.
 const dark: Theme = {
   plain,
   strong: bold,
@@ -66,7 +68,8 @@ const mono: Theme = {
   removed: plain,
 };
 
-// On white the palette's yellow, green and cyan cannot be read: fixed dark colours of the 256, none of them by brightness alone.
+// The palette's yellow, green and cyan are unreadable on white, so this theme uses fixed dark colours from the
+// 256-colour palette.
 const fixed = (colour: number): string => `38;5;${colour}`;
 const light: Theme = {
   plain,
@@ -84,7 +87,7 @@ const light: Theme = {
   removed: sgr(fixed(160), '39'),
 };
 
-/** White or black on a field of colour: for poor displays and poor eyes. Nothing is dim. */
+/** White or black on a coloured background, for poor displays and low vision. This theme dims nothing. */
 const onField = (foreground: number, background: number) => sgr(`1;${foreground};${background}`, '22;39;49');
 const contrast: Theme = {
   plain,
@@ -104,7 +107,7 @@ const contrast: Theme = {
 
 export const themes: Readonly<Record<ThemeName, Theme>> = {dark, light, contrast, mono};
 
-/** The tone of a level's words. A healthy cluster is almost without colour, so `ok` words stay plain. */
+/** The tone for text of a level. `ok` stays plain, so that a healthy cluster is almost without colour. */
 export function toneOfLevel(level: FindingLevel | CellLevel): Tone {
   return level === 'ok' ? 'plain' : level;
 }

@@ -1,4 +1,4 @@
-// Facts of a service as text: their order, titles, units and values.
+// Formats the facts of a service: their order, titles, units and values.
 
 import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {ServiceId} from '../../core/service.ts';
@@ -12,7 +12,7 @@ import type {Tone} from '../kit/theme.ts';
 export type FactDefinition = {
   readonly key: string;
   readonly unit: Unit;
-  /** Also shown in the overview's cell where that is wide enough. Never a number that moves by itself all the time. */
+  /** Also shown in a wide overview cell. Not for values that change constantly. */
   readonly brief?: true;
 };
 
@@ -20,7 +20,9 @@ type Entry = string | readonly [string, Unit] | readonly [string, Unit, 'brief']
 
 const webLatencies: readonly Entry[] = webServices.map(({name}): Entry => [`${name}_ms`, 'ms']);
 
-/** In the order in which an operator asks: does it work, is it complete, how much is behind, how is it built. */
+/**
+ * Ordered by what an operator checks first: whether it works, whether it is complete, its lag, and its configuration.
+ */
 const order: Readonly<Partial<Record<ServiceId, readonly Entry[]>>> = {
   glusterfs: [
     'brick',
@@ -167,7 +169,7 @@ function define(entry: Entry): FactDefinition {
   return brief === 'brief' ? {key, unit, brief: true} : {key, unit};
 }
 
-/** Endings that name a unit, for facts without a definition. */
+/** Key suffixes that imply a unit, for facts without a definition. */
 const endings: readonly (readonly [RegExp, Unit])[] = [
   [/_?bytes$/i, 'bytes'],
   [/_?percent$/i, 'percent'],
@@ -183,7 +185,7 @@ function unitOf(key: string, service: ServiceId): Unit {
   return known?.unit ?? endings.find(([pattern]) => pattern.test(key))?.[1] ?? 'text';
 }
 
-/** The definitions of those keys: known ones in their order, then the others as they come. */
+/** The definitions for these keys: the known ones in their fixed order, then the rest in the given order. */
 export function definitionsOf(service: ServiceId, keys: ReadonlySet<string>): readonly FactDefinition[] {
   const known = factDefinitions[service].filter((definition) => keys.has(definition.key));
   const named = new Set(known.map((definition) => definition.key));
@@ -191,18 +193,16 @@ export function definitionsOf(service: ServiceId, keys: ReadonlySet<string>): re
   return [...known, ...others];
 }
 
-// The title of a fact: from the catalogue, or its key written as words.
-
-/** `fact.redis.lag`, else `fact.lag`, else `lastCommitted` as `last committed`. */
+/** Looks up `fact.redis.lag`, then `fact.lag`. Without a title, `lastCommitted` is shown as `last committed`. */
 export function factTitle(service: ServiceId, key: string, style: Style): string {
-  // A controller with two Redis instances tells the second one's facts under the same names.
+  // The facts of a controller's second Redis instance have the same keys with this prefix.
   if (key.startsWith('second.')) return style.text('fact.second', {title: factTitle(service, key.slice(7), style)});
   return (
     uiTextIfAny(style.language, `fact.${service}.${key}`) ?? uiTextIfAny(style.language, `fact.${key}`) ?? asText(key)
   );
 }
 
-/** Units are said with the value, so the ending that names one goes. */
+/** The unit is shown with the value, so a suffix that names it is removed. */
 function asText(key: string): string {
   return key
     .replace(/(Bytes|_bytes|Percent|_percent|Seconds|_seconds|Ms|_ms)$/, '')
@@ -211,14 +211,12 @@ function asText(key: string): string {
     .toLowerCase();
 }
 
-// A fact as text: with its unit, and never as an empty cell.
-
 export type Fact = string | number | boolean | null;
 export type Unit = 'text' | 'count' | 'bytes' | 'percent' | 'ms' | 'seconds' | 'age' | 'flag';
 
 export type FactText = {readonly text: string; readonly tone: Tone};
 
-/** `null` and `undefined`: there is no such fact there (no SQL error, no lag of a master). */
+/** Null and undefined mean that the fact does not apply, such as the lag of a master. They are shown as a dash. */
 export function factValue(fact: Fact | undefined, unit: Unit, style: Style): FactText {
   if (fact === undefined) return {text: style.glyphs.dash, tone: 'dim'};
   if (fact === null) return {text: style.glyphs.dash, tone: 'dim'};
@@ -227,7 +225,7 @@ export function factValue(fact: Fact | undefined, unit: Unit, style: Style): Fac
   return {text: numberText(fact, unit), tone: 'plain'};
 }
 
-/** Seqnos are 64 bits wide and come as text; they are grouped like any other count. */
+/** Seqnos have 64 bits and arrive as text. Their digits are grouped like those of any other count. */
 function textValue(fact: string, unit: Unit, style: Style): string {
   if (fact === '') return style.glyphs.dash;
   return unit === 'count' && /^\d{4,}$/.test(fact) ? fact.replace(/\B(?=(\d{3})+(?!\d))/g, ' ') : fact;
@@ -252,8 +250,7 @@ function numberText(value: number, unit: Unit): string {
   }
 }
 
-// A few facts of one cell in one line, for the wide overview.
-
+/** A few facts of one cell in one line, for the wide overview. */
 export function factSummary(service: ServiceId, cell: Cell | undefined, style: Style): string {
   if (cell === undefined || cell.reading !== 'seen') return '';
   const {facts} = cell;

@@ -1,4 +1,4 @@
-// Small makers of figures for the service screens: every one says what is not known, and none is ever empty.
+// Formatters for the values on the service pages. None returns an empty text: an unknown value is shown as such.
 
 import type {UnitFacts} from '../../core/facts/host.ts';
 import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
@@ -11,17 +11,15 @@ import {widthOf} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';
 import type {FactText} from './facts.ts';
 
-// A sparkline and a bar: figures as a line of signs, in Unicode and in ASCII.
-
 /**
- * Exactly `width` signs, the newest at the right; moments before the first value are blank, moments that nobody saw have a
- * sign of their own. Several values that share a sign show the largest: a peak is never lost. `most`: the value of the
- * highest sign; by default the largest value, so that only the shape is told.
+ * Exactly `width` symbols, with the newest on the right. The time before the first value is blank, and a missing
+ * measurement has its own symbol. Values that share a symbol show their maximum, so that no peak is lost. `most` is the
+ * value of the tallest symbol, and defaults to the largest value.
  */
-export function sparkline(values: readonly (number | null)[], width: number, style: Style, most?: number): string {
+export function sparkline(values: readonly (number | null)[], width: number, style: Style, maximum?: number): string {
   const {spark, gap} = style.glyphs;
   const bins = binned(values, width);
-  const top = most ?? Math.max(0, ...bins.map((value) => value ?? 0));
+  const top = maximum ?? Math.max(0, ...bins.map((value) => value ?? 0));
   const signs = bins.map((value) => {
     if (value === null) return gap;
     const height = top <= 0 ? 0 : Math.ceil((Math.min(value, top) / top) * (spark.length - 1));
@@ -33,7 +31,7 @@ export function sparkline(values: readonly (number | null)[], width: number, sty
 function binned(values: readonly (number | null)[], width: number): readonly (number | null)[] {
   const each = Math.ceil(values.length / Math.max(1, width));
   if (each <= 1) return values;
-  // Counted from the newest, so that the last sign always stands for now.
+  // Bins are counted from the newest value, so that the last symbol always represents the present.
   const bins: (number | null)[] = [];
   for (let end = values.length; end > 0; end -= each) bins.unshift(largest(values.slice(Math.max(0, end - each), end)));
   return bins;
@@ -44,7 +42,7 @@ function largest(values: readonly (number | null)[]): number | null {
   return seen.length === 0 ? null : Math.max(...seen);
 }
 
-/** Exactly `width` signs of which `share` (0…1) are full; anything above nothing fills at least one. */
+/** Exactly `width` symbols, of which `share` (0 to 1) are filled. Any share above 0 fills at least one. */
 export function bar(share: number, width: number, style: Style): string {
   const whole = Math.round(Math.min(1, Math.max(0, share)) * width);
   const filled = share > 0 ? Math.max(1, whole) : 0;
@@ -55,7 +53,7 @@ export type SectionContext = {
   readonly state: ConsoleState;
   readonly style: Style;
   readonly hosts: readonly HostName[];
-  /** The column of the cursor in tables with a column a controller; 0 for none. */
+  /** The selected controller column, or 0 for none. */
   readonly column: number;
 };
 
@@ -75,13 +73,13 @@ export function bytes(value: number | null | undefined, style: Style): FactText 
   return value === null || value === undefined ? text(style.glyphs.dash, 'dim') : text(formatBytes(value));
 }
 
-/** yes or no; `bad` names the answer that an operator should not overlook. null: nobody said. */
+/** `bad` is the value to highlight as a warning. Null and undefined are shown as unknown. */
 export function yesNo(value: boolean | null | undefined, style: Style, bad?: boolean): FactText {
   if (value === null || value === undefined) return text(style.glyphs.level.unknown, 'unknown');
   return text(style.text(value ? 'fact-value.yes' : 'fact-value.no'), value === bad ? 'warning' : 'plain');
 }
 
-/** systemd's word; anything but active stands out, a unit that does not exist is a dash. */
+/** The unit's systemd state. Any state but active is highlighted, and a missing unit is a dash. */
 export function unit(facts: UnitFacts | null | undefined, style: Style): FactText {
   if (facts === null || facts === undefined || facts.active === 'not-found') return text(style.glyphs.dash, 'dim');
   const {active, restarts} = facts;
@@ -89,18 +87,18 @@ export function unit(facts: UnitFacts | null | undefined, style: Style): FactTex
   return text(word, active === 'active' ? 'plain' : active === 'failed' ? 'critical' : 'warning');
 }
 
-/** The figure of now and behind it how it went, as long as there is room; in narrow columns the figure alone. */
+/** The current value, followed by a sparkline if there is room. */
 export function withHistory(values: Series['values'], shown: string, style: Style, room: number): FactText {
   const width = Math.min(15, values.length, room - widthOf(shown) - 2);
   return text(width < 3 ? shown : `${shown} ${sparkline(values, width, style)}`);
 }
 
-/** A bar of how full something is, and the figure; in narrow columns the figure alone. */
+/** The value, preceded by a usage bar if there is room. */
 export function withBar(share: number, shown: string, style: Style, room: number): string {
   return widthOf(shown) + 8 <= room ? `${bar(share, 6, style)} ${shown}` : shown;
 }
 
-export function seriesHere(
+export function measurementHistory(
   {state}: SectionContext,
   service: ServiceId,
   figure: string,
@@ -110,13 +108,13 @@ export function seriesHere(
   return {values, newest: newestOf(values)};
 }
 
-/** A rate a second with as many digits as it deserves. */
+/** A rate per second, with one decimal below 10. */
 export function rateText(perSecond: number, style: Style): string {
   const rounded = perSecond >= 10 ? Math.round(perSecond) : Math.round(perSecond * 10) / 10;
   return style.text('service.per-second', {count: formatCount(rounded)});
 }
 
-/** What was seen of a shared reading: now, or last and then with a remark for the section's title. */
+/** The value of a cluster-wide reading, or its last known value, with a note for the section title. */
 export function sharedValue<T extends {readonly askedOf: HostName}>(
   reading: Reading<T> | undefined,
   {state, style}: SectionContext,
@@ -132,14 +130,14 @@ export function sharedValue<T extends {readonly askedOf: HostName}>(
   return {value: reading.last.value, stale: true, note};
 }
 
-/** The controller that has this address; the bare address where it is none of ours. */
+/** The name of the controller with this IP address, or the address itself if it belongs to none. */
 export function nameOfAddress({state}: SectionContext, address: string): string {
   const known = Object.entries(state.judgement?.controllers ?? {}).find(([, one]) => one.address === address);
   return known?.[0] ?? address;
 }
 
-/** An uptime, in minutes at most: nobody needs its seconds, and they would move all the time. */
-export function upText(seconds: number): string {
+/** An uptime without seconds, which would make the screen change constantly. */
+export function uptimeText(seconds: number): string {
   if (seconds < 3600) return `${Math.floor(seconds / 60)} m`;
   return seconds < 2 * 86_400 ? formatDuration(Math.floor(seconds / 60) * 60_000) : `${Math.floor(seconds / 86_400)} d`;
 }

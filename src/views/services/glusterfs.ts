@@ -1,4 +1,4 @@
-// The screen of GlusterFS: who sees whom, the bricks, how healing goes, what quorum asks for, and every mount.
+// The GlusterFS page: mounts, bricks, heal progress, peer connections and volume options.
 
 import {entryOf} from '../../cluster/glusterfs.ts';
 import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
@@ -15,9 +15,9 @@ import {
   bar,
   bytes,
   count,
+  measurementHistory,
   orDash,
   type SectionContext,
-  seriesHere,
   sharedValue,
   sparkline,
   text,
@@ -25,8 +25,6 @@ import {
   yesNo,
 } from './figures.ts';
 import {type HostRow, hostTableLines} from './host-table.ts';
-
-// The bricks of a Gluster volume as a table: does each serve, what is left to heal on it, how full its disk is.
 
 type Volume = NonNullable<GlusterVolumeFacts['volume']>;
 
@@ -79,7 +77,7 @@ function brickCells(
   ];
 }
 
-/** What the volume told of its size; where it was not asked for that, the file system under the brick. */
+/** The size that the volume status reports, or else that of the file system that holds the brick. */
 function diskOf(
   {state}: SectionContext,
   {host, path, sizeBytes, freeBytes}: GlusterBrickFacts,
@@ -96,16 +94,16 @@ function selfHealOf({state}: SectionContext, host: HostName): boolean | undefine
   return reading?.kind === 'seen' ? reading.value.selfHealProcess : undefined;
 }
 
-type BrickSign = {
+type BrickStatus = {
   readonly level: 'ok' | 'warning' | 'unknown';
   readonly word: 'online' | 'offline' | 'no-client' | 'untold' | 'unheard';
 };
 
 /**
- * The volume's word on a brick is up to a look of the volume old, and nobody's word at all once that look fails: what was judged of
- * the brick since then counts before it, and a controller that is silent now makes an "online" unknown.
+ * The volume status can be one probe interval old, and is stale once that probe fails. Newer findings about the brick
+ * therefore take precedence, and an online brick on an unresponsive controller is shown as unknown.
  */
-function brickState({state}: SectionContext, brick: GlusterBrickFacts, stale: boolean): BrickSign {
+function brickState({state}: SectionContext, brick: GlusterBrickFacts, stale: boolean): BrickStatus {
   const judged = state.judgement?.findings.filter(({where}) => where === brick.host) ?? [];
   const isFound = (code: string): boolean => judged.some((finding) => finding.code === code);
   if (isFound('GlusterBrickUnseen')) return {level: 'unknown', word: 'unheard'};
@@ -172,7 +170,10 @@ function mountRows({style}: SectionContext): readonly HostRow<'glusterfs'>[] {
   ];
 }
 
-/** N×N: a row says whom that controller sees. A difference from the mirrored place is a one-way network. */
+/**
+ * An N×N table in which each row shows the peers as that controller sees them. An asymmetry indicates a one-way network
+ * fault.
+ */
 function peerLines(context: SectionContext): readonly Line[] {
   const {style, hosts} = context;
   if (context.state.snapshot === null) return [];
@@ -181,13 +182,13 @@ function peerLines(context: SectionContext): readonly Line[] {
     columns,
     hosts.map((from) => ({
       key: readingItem('glusterfs', from, 'peers'),
-      cells: [{text: from, tone: 'strong' as const}, ...hosts.map((to) => sight(context, from, to))],
+      cells: [{text: from, tone: 'strong' as const}, ...hosts.map((to) => peerCell(context, from, to))],
     })),
     style,
   );
 }
 
-function sight(context: SectionContext, from: HostName, to: HostName): TableCell {
+function peerCell(context: SectionContext, from: HostName, to: HostName): TableCell {
   const {state, style} = context;
   const {level} = style.glyphs;
   if (from === to) return {text: style.text('gluster.self'), tone: 'dim'};
@@ -195,14 +196,14 @@ function sight(context: SectionContext, from: HostName, to: HostName): TableCell
   if (reading === undefined || reading.kind === 'none') return {text: style.glyphs.dash, tone: 'dim'};
   const value = reading.kind === 'seen' ? reading.value : reading.last?.value;
   if (value === undefined) return {text: `${level.unknown} ${style.text('gluster.unheard')}`, tone: 'unknown'};
-  const seen = sightOf(context, value, to);
-  // What it saw before it fell silent is no sight of now.
+  const seen = peerStatus(context, value, to);
+  // The view from before the probe failed may no longer be true.
   if (reading.kind === 'lost') return {text: `${level.unknown} ${seen.word}`, tone: 'dim'};
   if (!isRunning(value.unit)) return {text: `${level.unknown} ${style.text('gluster.unheard')}`, tone: 'unknown'};
   return {text: `${level[seen.level]} ${seen.word}`, tone: seen.level === 'ok' ? 'plain' : seen.level};
 }
 
-function sightOf(
+function peerStatus(
   {state, style}: SectionContext,
   {peers}: GlusterFacts,
   to: HostName,
@@ -220,7 +221,7 @@ function sightOf(
 
 function healLines(context: SectionContext): readonly Line[] {
   const {style, state} = context;
-  const {values} = seriesHere(context, 'glusterfs', 'heal_pending', 'cluster');
+  const {values} = measurementHistory(context, 'glusterfs', 'heal_pending', 'cluster');
   const fact = state.judgement?.services.glusterfs.facts['heal_pending'];
   const pending = typeof fact === 'number' ? fact : null;
   const line = (id: string, title: string, show: (width: number) => FactText): Line => ({
@@ -243,11 +244,11 @@ function healLines(context: SectionContext): readonly Line[] {
   ];
 }
 
-/** When it ends is only said of what was seen to fall: a heal that stands still has no end. */
+/** An end time is estimated only while the number of pending entries is falling. */
 function trendText(context: SectionContext, pending: number | null): FactText {
   const {style} = context;
   if (pending === 0) return text(style.text('gluster.trend-none'), 'dim');
-  const trend = trendOf(seriesHere(context, 'glusterfs', 'heal_pending', 'cluster').values);
+  const trend = trendOf(measurementHistory(context, 'glusterfs', 'heal_pending', 'cluster').values);
   switch (trend.kind) {
     case 'unknown':
       return text(style.text('gluster.trend-unknown'), 'dim');
@@ -266,7 +267,7 @@ function tenth(value: number): string {
   return formatCount(Math.round(value * 10) / 10);
 }
 
-/** What decides about writes, heals and time, in this order; then whatever else was set. */
+/** The options that affect writes, healing and timeouts. Any other option that is set is listed after them. */
 const shownOptions = [
   'cluster.quorum-type',
   'cluster.quorum-count',

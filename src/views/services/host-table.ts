@@ -1,11 +1,11 @@
-// A table with a column a controller: what was read now, and dimmed and marked what was read last where a reading got lost.
+// A table with one column per controller. If a probe fails, its last known values are shown dimmed and marked.
 
 import {formatAge} from '../../core/quantity.ts';
 import {notAsked, type Reading} from '../../core/reading.ts';
 import type {HostName, ServiceId} from '../../core/service.ts';
 import {type PerHostFacts, type PerHostProbe, readingOf} from '../../core/snapshot.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
-import {staleMs, wordKey} from '../../state/last-seen.ts';
+import {cellKey, staleMs} from '../../state/last-seen.ts';
 import {anyHost, readingItem} from '../../state/reduce-pages.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import type {Line} from '../kit/sections.ts';
@@ -20,25 +20,25 @@ export type HostTableContext<P extends PerHostProbe> = {
   readonly service: ServiceId;
   readonly probe: P;
   readonly hosts: readonly HostName[];
-  /** The column of the cursor: 0 for the whole row. */
+  /** The selected column, or 0 for the whole row. */
   readonly column: number;
 };
 
-/** One row: a title, and how the facts of a controller read in it. null: there is no such fact there. */
+/** One row: its title, and a formatter for the facts of a controller that returns null if the fact does not apply. */
 export type HostRow<P extends PerHostProbe> = {
   readonly id: string;
   readonly title: string;
-  /** `room`: cells that there are; a figure may add a bar or its history where that fits. */
+  /** `room` is the available width. A value may add a bar or a sparkline if that fits. */
   readonly show: (facts: PerHostFacts[P], host: HostName, room: number) => FactText | null;
 };
 
-const narrowest = 9;
-const widest = 34;
-const labelMost = 24;
+const minColumnWidth = 9;
+const maxColumnWidth = 34;
+const maxLabelWidth = 24;
 
 /**
- * The head, the row of verdicts (`state`), and a line a row of facts; rows of which nobody has a fact are left out. Without any
- * facts only what the judge says of each.
+ * The header, the status row (if `options.state` is set), and one line per row of facts. A row for which no controller
+ * has a value is omitted.
  */
 export function hostTableLines<P extends PerHostProbe>(
   context: HostTableContext<P>,
@@ -46,14 +46,14 @@ export function hostTableLines<P extends PerHostProbe>(
   options: {readonly state: boolean} = {state: true},
 ): readonly Line[] {
   const {style, service} = context;
-  const label = Math.min(labelMost, Math.max(10, ...rows.map(({title}) => widthOf(title)))) + 2;
+  const label = Math.min(maxLabelWidth, Math.max(10, ...rows.map(({title}) => widthOf(title)))) + 2;
   const line = (id: string, title: string, show: (host: HostName, width: number) => Row): Line => ({
     key: readingItem(service, anyHost, id),
     row: (width, here) => {
       const shown = shownHosts(context, width - label);
       return [
         cell(title, label - 1, style, here ? 'strong' : 'dim'),
-        ...shown.hosts.flatMap((host) => [mark(context, host, here), ...show(host, shown.width)]),
+        ...shown.hosts.flatMap((host) => [cursorMark(context, host, here), ...show(host, shown.width)]),
       ];
     },
   });
@@ -68,7 +68,9 @@ export function hostTableLines<P extends PerHostProbe>(
       ];
     },
   };
-  const known = rows.filter((row) => context.hosts.some((host) => shownFact(context, row, host, widest) !== null));
+  const known = rows.filter((row) =>
+    context.hosts.some((host) => shownFact(context, row, host, maxColumnWidth) !== null),
+  );
   if (known.length === 0 && !options.state) return [];
   return [
     head,
@@ -84,24 +86,28 @@ export function hostTableLines<P extends PerHostProbe>(
   ];
 }
 
-/** The cursor stands before the cell of its column. */
-function mark<P extends PerHostProbe>({column, hosts, style}: HostTableContext<P>, host: HostName, here: boolean) {
+/** The cursor is drawn in front of the selected cell. */
+function cursorMark<P extends PerHostProbe>(
+  {column, hosts, style}: HostTableContext<P>,
+  host: HostName,
+  here: boolean,
+) {
   const on = here && column > 0 && hosts[column - 1] === host;
   return span(on ? style.glyphs.cursor : ' ', 'accent');
 }
 
-/** As many controllers as there is room for, with the one under the cursor among them. */
+/** As many controllers as fit, always including the selected one. */
 function shownHosts<P extends PerHostProbe>(
   {hosts, column}: HostTableContext<P>,
   room: number,
 ): {readonly hosts: readonly HostName[]; readonly width: number} {
-  const most = Math.max(1, Math.floor(room / narrowest));
-  const first = Math.max(0, Math.min(column - most, hosts.length - most));
-  const shown = hosts.slice(first, first + most);
-  return {hosts: shown, width: Math.max(1, Math.min(widest, Math.floor(room / Math.max(1, shown.length))))};
+  const capacity = Math.max(1, Math.floor(room / minColumnWidth));
+  const first = Math.max(0, Math.min(column - capacity, hosts.length - capacity));
+  const shown = hosts.slice(first, first + capacity);
+  return {hosts: shown, width: Math.max(1, Math.min(maxColumnWidth, Math.floor(room / Math.max(1, shown.length))))};
 }
 
-/** A controller whose reading got lost is marked over its column, with how old its last answer is. */
+/** A controller whose probe failed is marked in the header, with the age of its last result. */
 function headCell<P extends PerHostProbe>(context: HostTableContext<P>, host: HostName, width: number) {
   const {state, style} = context;
   const reading = readingAt(context, host);
@@ -109,8 +115,8 @@ function headCell<P extends PerHostProbe>(context: HostTableContext<P>, host: Ho
     return cell(`${host} ${formatAge(state.now - reading.at)}`, width, style, 'unknown');
   }
   if (reading.kind !== 'lost') return cell(host, width, style, 'strong');
-  const gone = state.judgement?.controllers[host]?.confirmedLost === true;
-  const tone = gone ? 'critical' : 'unknown';
+  const isConfirmedDown = state.judgement?.controllers[host]?.confirmedLost === true;
+  const tone = isConfirmedDown ? 'critical' : 'unknown';
   const age = reading.last === undefined ? '' : ` ${formatAge(Math.max(0, state.now - reading.last.at))}`;
   return cell(`${style.glyphs.level[tone]} ${host}${age}`, width, style, tone);
 }
@@ -121,7 +127,7 @@ function stateCell<P extends PerHostProbe>(
   width: number,
 ): Row {
   const seen = state.judgement?.services[service].controllers[host];
-  return cellSpans(seen, {now: state.now, style, width, lastWord: state.lastWords[wordKey(service, host)]});
+  return cellSpans(seen, {now: state.now, style, width, lastWord: state.lastWords[cellKey(service, host)]});
 }
 
 function readingAt<P extends PerHostProbe>(
@@ -131,7 +137,9 @@ function readingAt<P extends PerHostProbe>(
   return state.snapshot === null ? notAsked : readingOf(state.snapshot, probe, host);
 }
 
-/** null: nothing is known of it there. What was read before it got lost is dim and begins with a question mark. */
+/**
+ * Returns null if there is no value. A value from before the probe failed is dimmed and starts with a question mark.
+ */
 function shownFact<P extends PerHostProbe>(
   context: HostTableContext<P>,
   {show}: HostRow<P>,

@@ -1,4 +1,4 @@
-// The screen of the machines themselves: load, memory, clock, disks, units, and what is pending or left over.
+// The hosts page: load, memory, clock, disks, units, pending restarts and leftovers.
 
 import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
 import {formatBytes, formatCount} from '../../core/quantity.ts';
@@ -6,7 +6,17 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Section} from '../kit/sections.ts';
 import {type FactText, factTitle} from './facts.ts';
-import {orDash, type SectionContext, seriesHere, text, unit, upText, withBar, withHistory, yesNo} from './figures.ts';
+import {
+  measurementHistory,
+  orDash,
+  type SectionContext,
+  text,
+  unit,
+  uptimeText,
+  withBar,
+  withHistory,
+  yesNo,
+} from './figures.ts';
 import {type HostRow, hostTableLines} from './host-table.ts';
 
 export function hostSections(context: SectionContext): readonly Section[] {
@@ -32,7 +42,7 @@ function vitalRows(context: SectionContext): readonly HostRow<'host'>[] {
   const title = (key: string): string => factTitle('host', key, style);
   return [
     row('load', style.text('host.load-row'), ({load1, cpus}, host, room) => {
-      const {values} = seriesHere(context, 'host', 'load1', host);
+      const {values} = measurementHistory(context, 'host', 'load1', host);
       const shown = style.text('host.load-of', {load: load1.toFixed(1), cpus});
       return {...withHistory(values, shown, style, room), tone: load1 > 4 * cpus ? 'warning' : 'plain'};
     }),
@@ -50,7 +60,7 @@ function vitalRows(context: SectionContext): readonly HostRow<'host'>[] {
       leftovers.length === 0 ? null : listText(leftovers, context),
     ),
     row('lock', style.text('host.lock'), ({locked}) => (locked ? text(style.text('host.lock-held'), 'warning') : null)),
-    row('up', title('uptime_seconds'), ({uptimeSeconds}) => text(upText(uptimeSeconds))),
+    row('up', title('uptime_seconds'), ({uptimeSeconds}) => text(uptimeText(uptimeSeconds))),
     row('reach', style.text('host.reach'), (_facts, host) => {
       const reach = state.snapshot === null ? undefined : readingOf(state.snapshot, 'reach', host);
       if (reach?.kind !== 'seen') return null;

@@ -1,4 +1,4 @@
-// The screen of the virtual address: who holds it, what every daemon and every neighbour table says, and the last changes.
+// The keepalived page: the VIP owner, the VRRP state and ARP entry of each controller, and recent state changes.
 
 import type {KeepalivedFacts} from '../../core/facts/services.ts';
 import {formatAge, formatClock} from '../../core/quantity.ts';
@@ -46,7 +46,7 @@ function daemonRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
     ),
     ...checkRows(context),
     row('mac', title('mac'), ({mac}) => orDash(mac, style)),
-    row('believes', style.text('vip.believes'), (facts) => beliefText(context, facts)),
+    row('believes', style.text('vip.believes'), (facts) => arpTargetText(context, facts)),
     row('neighbour', title('neighbourState'), ({neighbourState}) =>
       orDash(neighbourState, style, neighbourState === 'FAILED' ? 'warning' : 'plain'),
     ),
@@ -54,7 +54,7 @@ function daemonRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
   ];
 }
 
-/** A row a functional check: a daemon with a failing one must not hold the address. */
+/** One row per health check. A controller with a failing check must not hold the VIP. */
 function checkRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
   const {style, state, hosts} = context;
   const {snapshot} = state;
@@ -77,8 +77,10 @@ function checkRows(context: SectionContext): readonly HostRow<'keepalived'>[] {
   );
 }
 
-/** The MAC in its neighbour table as a name: which controller would its packets for the address go to. */
-function beliefText(context: SectionContext, {neighbourMac, vipOn}: KeepalivedFacts): FactText | null {
+/**
+ * Resolves the MAC address in a controller's ARP entry for the VIP to the controller that would receive its packets.
+ */
+function arpTargetText(context: SectionContext, {neighbourMac, vipOn}: KeepalivedFacts): FactText | null {
   const {style, state} = context;
   if (vipOn !== null) return text(style.text('gluster.self'), 'dim');
   if (neighbourMac === null) return text(style.text('vip.nobody-known'), 'dim');
@@ -95,10 +97,13 @@ function beliefText(context: SectionContext, {neighbourMac, vipOn}: KeepalivedFa
   return text(owner, holds ? 'plain' : 'warning');
 }
 
-/** What differs by less is the time that asking took, not another clock: it would make the times tremble. */
+/** Clock skew is rounded to this, because smaller differences are probe latency and would make the times jitter. */
 const clockGrainMs = 5000;
 
-/** Of all controllers together, newest first, with how long ago unless a picture is wanted that stands still; ages by each one's own clock, so that a wrong clock misleads nobody. */
+/**
+ * The state changes of all controllers, newest first. Times are corrected for each controller's clock skew. With `aged`
+ * set to false the age column is omitted, so that the table does not change with time.
+ */
 export function transitionLines(context: SectionContext, aged = true): readonly Line[] {
   const {style, state, hosts} = context;
   const {snapshot} = state;

@@ -1,4 +1,4 @@
-// The screen of MariaDB Galera: what every server says of the group, how far each one is, and how each would come back.
+// The MariaDB Galera page: each member's view of the cluster, its replication progress, and how it would rejoin.
 
 import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-figures.ts';
 import type {GaleraFacts} from '../../core/facts/services.ts';
@@ -10,11 +10,11 @@ import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';
 import {
   count,
+  measurementHistory,
   nameOfAddress,
   orDash,
   rateText,
   type SectionContext,
-  seriesHere,
   text,
   unit,
   withHistory,
@@ -27,11 +27,11 @@ export function galeraSections(context: SectionContext): readonly Section[] {
   const table = {...context, service: 'mariadb', probe: 'mariadb'} as const;
   return [
     {title: style.text('galera.members'), lines: hostTableLines(table, [...groupRows(context), ...flowRows(context)])},
-    {title: style.text('galera.return'), lines: hostTableLines(table, returnRows(context), {state: false})},
+    {title: style.text('galera.return'), lines: hostTableLines(table, rejoinRows(context), {state: false})},
   ];
 }
 
-/** What each server says of the group: differences between the columns are what a split looks like. */
+/** Each member's view of the cluster. Differences between the columns indicate a split. */
 function groupRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const {style} = context;
   const title = (key: string): string => factTitle('mariadb', key, style);
@@ -41,11 +41,11 @@ function groupRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
       return orDash(component, style, component === 'Primary' ? 'plain' : 'critical');
     }),
     row('size', title('cluster_size'), ({status}) => orDash(status?.['wsrep_cluster_size'], style)),
-    row('sees', style.text('galera.sees'), ({status}) => orDash(seenMembers(context, status), style)),
+    row('sees', style.text('galera.sees'), ({status}) => orDash(visibleMembers(context, status), style)),
     row('uuid', title('cluster_uuid'), ({status}) => orDash(status?.['wsrep_cluster_state_uuid']?.slice(0, 8), style)),
     row('view', style.text('galera.view'), ({status}) => orDash(status?.['wsrep_cluster_conf_id'], style)),
     row('committed', title('last_committed'), ({status}) => grouped(status?.['wsrep_last_committed'], style)),
-    row('behind', style.text('galera.behind'), ({status}) => behind(context, status?.['wsrep_last_committed'])),
+    row('behind', style.text('galera.behind'), ({status}) => commitsBehind(context, status?.['wsrep_last_committed'])),
   ];
 }
 
@@ -54,13 +54,13 @@ function flowRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const title = (key: string): string => factTitle('mariadb', key, style);
   return [
     row('rate', style.text('galera.rate'), (_facts, host, room) => {
-      const {values, newest} = seriesHere(context, 'mariadb', 'last_committed', host);
+      const {values, newest} = measurementHistory(context, 'mariadb', 'last_committed', host);
       return newest === null
         ? text(style.text('service.not-measured'), 'dim')
         : withHistory(values, rateText(newest, style), style, room);
     }),
     row('flow', title('flow_control_percent'), (_facts, host, room) => {
-      const {values, newest} = seriesHere(context, 'mariadb', 'flow_control_percent', host);
+      const {values, newest} = measurementHistory(context, 'mariadb', 'flow_control_percent', host);
       if (newest === null) return text(style.text('service.not-measured'), 'dim');
       const shown = withHistory(values, `${formatCount(newest)} %`, style, room);
       return {...shown, tone: newest >= 10 ? 'warning' : 'plain'};
@@ -77,8 +77,8 @@ function flowRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   ];
 }
 
-/** IST or SST, for each as it stands now; and what its own files say, which is what a bootstrap is decided by. */
-function returnRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
+/** Whether each member would rejoin by IST or SST, and the values in its grastate.dat that decide a bootstrap. */
+function rejoinRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
   const {style} = context;
   const all = forecastHosts(context);
   const forecast = (host: HostName): ReturnForecast => {
@@ -111,21 +111,21 @@ function grouped(seqno: string | undefined, style: Style): FactText {
   return orDash(seqno?.replace(/\B(?=(\d{3})+(?!\d))/g, ' '), style);
 }
 
-/** `server1 server2 +1`: an entry without an address is an arbitrator. */
-function seenMembers(context: SectionContext, status: GaleraFacts['status']): string | null {
+/** `server1 server2 +1`. An entry without an address is an arbitrator. */
+function visibleMembers(context: SectionContext, status: GaleraFacts['status']): string | null {
   const listed = status?.['wsrep_incoming_addresses'];
   if (listed === undefined) return null;
   const addresses = listed.split(',').map((entry) => entry.trim().replace(/:\d+$/, ''));
   const names = addresses
     .filter((entry) => entry !== '' && entry !== 'AUTO')
     .map((entry) => nameOfAddress(context, entry));
-  const shown = commonPrefixCut(names.sort(), context.state.summary.controllers);
+  const shown = withoutCommonPrefix(names.sort(), context.state.summary.controllers);
   const nameless = addresses.length - names.length;
   return nameless > 0 ? `${shown} +${nameless}` : shown;
 }
 
-/** `server1 server2 server3` as `1 2 3` where all controllers are called alike: what differs is what counts. */
-function commonPrefixCut(names: readonly string[], hosts: readonly HostName[]): string {
+/** Shortens `server1 server2 server3` to `1 2 3` if all controller names differ only in their number. */
+function withoutCommonPrefix(names: readonly string[], hosts: readonly HostName[]): string {
   const [first = ''] = hosts;
   const stem = first.replace(/\d+$/, '');
   const alike =
@@ -135,8 +135,8 @@ function commonPrefixCut(names: readonly string[], hosts: readonly HostName[]): 
   return names.map((name) => (alike && name.startsWith(stem) ? name.slice(stem.length) : name)).join(' ');
 }
 
-/** Commits that this server lacks, compared with the newest one that was seen now. */
-function behind({state, style}: SectionContext, committed: string | undefined): FactText {
+/** The number of commits by which this member trails the most advanced one that was read. */
+function commitsBehind({state, style}: SectionContext, committed: string | undefined): FactText {
   const {snapshot} = state;
   if (committed === undefined || !/^\d+$/.test(committed) || snapshot === null) return orDash(null, style);
   const all = state.summary.controllers.flatMap((host) => {

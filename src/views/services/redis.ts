@@ -1,4 +1,5 @@
-// The screen of Redis: every instance, then what every sentinel thinks, or in cluster mode the slot map and every node's opinion.
+// The Redis page: all instances, followed by the view of each Sentinel, or in cluster mode by the slot map and the view
+// of each node.
 
 import type {RedisClusterNodeFacts, RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/services.ts';
 import {formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
@@ -11,25 +12,23 @@ import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';
 import {
   count,
+  measurementHistory,
   nameOfAddress,
   orDash,
   rateText,
   type SectionContext,
-  seriesHere,
   text,
   unit,
-  upText,
+  uptimeText,
   withHistory,
   yesNo,
 } from './figures.ts';
 import {type HostRow, hostTableLines} from './host-table.ts';
 
-// What each part of Redis thinks of the others: every sentinel's opinion, the slot map, and every node's view of the cluster.
+/** A controller's Redis facts. `stale` marks the last known ones of a controller whose probe failed. */
+export type RedisHost = {readonly host: HostName; readonly facts: RedisFacts; readonly stale: boolean};
 
-/** A controller's Redis as it was heard now, or last before it fell silent. */
-export type Received = {readonly host: HostName; readonly facts: RedisFacts; readonly stale: boolean};
-
-export function opinionLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
+export function sentinelLines(context: SectionContext, received: readonly RedisHost[]): readonly Line[] {
   const {style} = context;
   const columns = [
     {title: style.text('redis.from')},
@@ -45,20 +44,20 @@ export function opinionLines(context: SectionContext, received: readonly Receive
     columns,
     received.map(({host, facts, stale}) => ({
       key: readingItem('redis', host, 'sentinel'),
-      cells: marked([{text: host, tone: 'strong'}, ...opinionCells(context, facts.sentinel)], stale, style),
+      cells: markIfStale([{text: host, tone: 'strong'}, ...sentinelCells(context, facts.sentinel)], stale, style),
     })),
     style,
   );
 }
 
-/** What was said before the controller fell silent is dim and marked. */
-function marked(cells: readonly TableCell[], stale: boolean, style: Style): readonly TableCell[] {
+/** Dims and marks stale values. */
+function markIfStale(cells: readonly TableCell[], stale: boolean, style: Style): readonly TableCell[] {
   if (!stale) return cells;
   const {unknown} = style.glyphs.level;
   return cells.map((one, index) => ({text: index === 0 ? `${unknown} ${one.text}` : one.text, tone: 'dim'}));
 }
 
-function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): readonly TableCell[] {
+function sentinelCells(context: SectionContext, sentinel: SentinelFacts | null): readonly TableCell[] {
   const {style} = context;
   const dash: TableCell = {text: style.glyphs.dash, tone: 'dim'};
   if (sentinel === null) return [dash];
@@ -81,14 +80,14 @@ function opinionCells(context: SectionContext, sentinel: SentinelFacts | null): 
   ];
 }
 
-/** As the first node that answers has it; whether the others agree is the next section's business. */
-export function slotLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
+/** The slot map according to the first node that responds. The next section shows whether the others agree. */
+export function slotLines(context: SectionContext, received: readonly RedisHost[]): readonly Line[] {
   const {style} = context;
-  const teller =
+  const source =
     received.find(({stale, facts}) => !stale && facts.instances.some((one) => one.clusterNodes !== null)) ??
     received[0];
-  const nodes = teller?.facts.instances.find((one) => one.clusterNodes !== null)?.clusterNodes ?? [];
-  if (teller === undefined || nodes.length === 0) return [];
+  const nodes = source?.facts.instances.find((one) => one.clusterNodes !== null)?.clusterNodes ?? [];
+  if (source === undefined || nodes.length === 0) return [];
   const columns = [
     {title: style.text('redis.node')},
     {title: style.text('redis.count'), align: 'right' as const},
@@ -113,13 +112,16 @@ export function slotLines(context: SectionContext, received: readonly Received[]
         {text: [...flags, node.linkState].join(' '), tone: bad ? 'warning' : 'plain'},
         {text: role},
       ];
-      return {key: readingItem('redis', teller.host, `slots ${name(node)}`), cells: marked(cells, teller.stale, style)};
+      return {
+        key: readingItem('redis', source.host, `slots ${name(node)}`),
+        cells: markIfStale(cells, source.stale, style),
+      };
     }),
     style,
   );
 }
 
-export function viewLines(context: SectionContext, received: readonly Received[]): readonly Line[] {
+export function viewLines(context: SectionContext, received: readonly RedisHost[]): readonly Line[] {
   const {style} = context;
   const columns = [
     {title: style.text('redis.node')},
@@ -141,7 +143,7 @@ export function viewLines(context: SectionContext, received: readonly Received[]
         orDash(info?.['cluster_known_nodes'], style),
         orDash(info?.['cluster_current_epoch'], style),
       ];
-      return {key: readingItem('redis', host, `view ${instance.port}`), cells: marked(cells, stale, style)};
+      return {key: readingItem('redis', host, `view ${instance.port}`), cells: markIfStale(cells, stale, style)};
     }),
   );
   return tableLines(columns, rows, style);
@@ -161,7 +163,7 @@ export function redisSections(context: SectionContext): readonly Section[] {
     ]),
   };
   if (reporting.length === 0) return [instances];
-  if (!clustered) return [instances, {title: style.text('redis.opinions'), lines: opinionLines(context, reporting)}];
+  if (!clustered) return [instances, {title: style.text('redis.opinions'), lines: sentinelLines(context, reporting)}];
   return [
     instances,
     {title: style.text('redis.slots'), lines: slotLines(context, reporting)},
@@ -169,10 +171,10 @@ export function redisSections(context: SectionContext): readonly Section[] {
   ];
 }
 
-function reportedHosts({state, hosts}: SectionContext): readonly Received[] {
+function reportedHosts({state, hosts}: SectionContext): readonly RedisHost[] {
   const {snapshot} = state;
   if (snapshot === null) return [];
-  return hosts.flatMap((host): readonly Received[] => {
+  return hosts.flatMap((host): readonly RedisHost[] => {
     const reading = readingOf(snapshot, 'redis', host);
     if (reading.kind === 'seen') return [{host, facts: reading.value, stale: false}];
     const last = reading.kind === 'lost' ? reading.last : undefined;
@@ -180,7 +182,7 @@ function reportedHosts({state, hosts}: SectionContext): readonly Received[] {
   });
 }
 
-/** Of the first or the second instance of each controller. */
+/** The rows for the first or the second instance of each controller. */
 function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean): readonly HostRow<'redis'>[] {
   const {style} = context;
   const row = (
@@ -228,7 +230,7 @@ function instanceRows(context: SectionContext, index: 0 | 1, clustered: boolean)
     ),
     row('unit', title('unit'), (instance) => unit(instance.unit, style)),
     row('up', title('uptimeSeconds'), (_instance, info) =>
-      info['uptime_in_seconds'] === undefined ? null : text(upText(Number(info['uptime_in_seconds']))),
+      info['uptime_in_seconds'] === undefined ? null : text(uptimeText(Number(info['uptime_in_seconds']))),
     ),
     row('version', title('version'), (_instance, info) =>
       orDash(info['valkey_version'] ?? info['redis_version'], style),
@@ -260,7 +262,7 @@ function numberText(value: string | undefined, style: Style): FactText {
 function behindText(context: SectionContext, host: HostName, room: number): FactText | null {
   const lag = context.state.judgement?.services.redis.controllers[host]?.facts['lagBytes'];
   if (typeof lag !== 'number') return null;
-  const {values} = seriesHere(context, 'redis', 'lagBytes', host);
+  const {values} = measurementHistory(context, 'redis', 'lagBytes', host);
   return withHistory(values, formatBytes(lag), context.style, room);
 }
 
@@ -273,7 +275,7 @@ function opsText(
   if (now === undefined) return null;
   const shown = rateText(Number(now), context.style);
   if (index === 1) return text(shown);
-  return withHistory(seriesHere(context, 'redis', 'opsPerSecond', host).values, shown, context.style, room);
+  return withHistory(measurementHistory(context, 'redis', 'opsPerSecond', host).values, shown, context.style, room);
 }
 
 function memoryText(info: Readonly<Record<string, string>>, style: Style): FactText | null {

@@ -1,4 +1,4 @@
-// The page of one service: its verdict, its findings worst first, and the sections that belong to it.
+// The page of one service: its status, its findings by severity, and its sections.
 
 import type {ServiceId} from '../../core/service.ts';
 import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
@@ -23,10 +23,8 @@ import {galeraSections} from './mariadb.ts';
 import {redisSections} from './redis.ts';
 import {slurmSections} from './slurm.ts';
 
-// Everything that the judge tells of a service, by its name in the JSON: a row a fact, a column a controller, then the cluster's.
-
-const labelMost = 28;
-const narrowest = 8;
+const maxLabelWidth = 28;
+const minColumnWidth = 8;
 
 export function allFactLines({state, style, hosts}: SectionContext, service: ServiceId): readonly Line[] {
   const verdict = state.judgement?.services[service];
@@ -36,11 +34,11 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   const own = definitionsOf(service, keys);
   const shared = definitionsOf(service, new Set(displayedFactKeys(verdict.facts, verdict.facts)));
   const titles = [...own, ...shared].map(({key}) => factTitle(service, key, style));
-  const label = Math.min(labelMost, Math.max(10, ...titles.map(widthOf))) + 2;
+  const label = Math.min(maxLabelWidth, Math.max(10, ...titles.map(widthOf))) + 2;
   const line = (id: string, location: string, key: string, values: readonly FactText[]): Line => ({
     key: readingItem(service, location, id),
     row: (width, here) => {
-      const shown = values.slice(0, Math.max(1, Math.floor((width - label) / narrowest)));
+      const shown = values.slice(0, Math.max(1, Math.floor((width - label) / minColumnWidth)));
       const each = Math.min(36, Math.floor((width - label) / shown.length));
       return [
         cell(factTitle(service, key, style), label - 1, style, here ? 'strong' : 'dim'),
@@ -55,7 +53,7 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   const head: Line = {
     key: null,
     row: (width) => {
-      const shown = hosts.slice(0, Math.max(1, Math.floor((width - label) / narrowest)));
+      const shown = hosts.slice(0, Math.max(1, Math.floor((width - label) / minColumnWidth)));
       const each = Math.min(36, Math.floor((width - label) / shown.length));
       return [span(' '.repeat(label)), ...shown.flatMap((host) => [cell(host, each - 1, style, 'strong'), span(' ')])];
     },
@@ -76,7 +74,7 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   ];
 }
 
-/** What a lost controller said last is no fact of now: the sections above show it, dimmed and with its age. */
+/** Stale values are not shown here. The sections above show them dimmed and with their age. */
 function shownFact(seen: Cell | undefined, {key, unit}: FactDefinition, style: Style): FactText {
   if (seen === undefined || seen.reading === 'lost') return {text: style.glyphs.level.unknown, tone: 'dim'};
   return factValue(seen.facts[key], unit, style);
@@ -92,7 +90,7 @@ const builders: Readonly<Partial<Record<ServiceId, (context: SectionContext) => 
   host: hostSections,
 };
 
-/** The sections of a service, and at their end everything that was read. */
+/** The service's own sections, followed by the table of all values. */
 export function serviceSections(context: SectionContext, service: ServiceId): readonly Section[] {
   const facts = {title: context.style.text('service.all-facts'), lines: allFactLines(context, service)};
   return [...(builders[service]?.(context) ?? []), facts];
@@ -117,7 +115,7 @@ export function servicePage({state, style, size, service}: PageContext & {readon
   const above = [
     titleRow(service, verdict, style, size.width),
     ...(findings.length > 0 ? [ruleRow(size.width, style), ...windowRows(findings, findingHeight, at)] : []),
-    // A filter that hides everything must not read as a screen that knows nothing.
+    // Say so when the filter hides everything. An empty page would look like missing data.
     ...(items.length === 0 && cursor.filter !== '' ? [[span(`   ${style.text('filter.nothing')}`, 'dim')]] : []),
   ];
   const room = {width: size.width, height: Math.max(0, size.height - above.length)};

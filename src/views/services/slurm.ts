@@ -1,4 +1,4 @@
-// The screen of Slurm: controllers, who is in control, accounting with its queue, nodes, jobs and partitions.
+// The Slurm page: controllers, failover, accounting, nodes, jobs and partitions.
 
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
@@ -14,9 +14,9 @@ import {type Fact, type FactText, factTitle} from './facts.ts';
 import {
   bar,
   count,
+  measurementHistory,
   orDash,
   type SectionContext,
-  seriesHere,
   sharedValue,
   sparkline,
   text,
@@ -25,9 +25,7 @@ import {
 } from './figures.ts';
 import {type HostRow, hostTableLines} from './host-table.ts';
 
-// What Slurm has to do and with what: nodes by state, nodes that cannot work, jobs by state, partitions.
-
-/** Cells of a summary that is not of now. */
+/** Dims the cells of a stale summary. */
 export type Dim = (cells: readonly TableCell[]) => readonly TableCell[];
 
 const goodStates: ReadonlySet<string> = new Set(['idle', 'allocated', 'mixed', 'completing', 'planned', 'reserved']);
@@ -76,7 +74,7 @@ function shareLines(
   return tableLines(columns, rows, style);
 }
 
-export function badNodeLines({style}: SectionContext, facts: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
+export function unavailableNodeLines({style}: SectionContext, facts: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   if (facts.badNodes.length === 0) return [];
   const columns = [
     {title: style.text('slurm.node')},
@@ -174,7 +172,7 @@ export function slurmSections(context: SectionContext): readonly Section[] {
     control,
     {title: style.text('slurm.accounting'), note, lines: accountingLines(context, value)},
     {title: style.text('slurm.nodes-title'), note, lines: nodeLines(context, value, dimmed)},
-    {title: style.text('slurm.bad-nodes'), note, lines: badNodeLines(context, value, dimmed)},
+    {title: style.text('slurm.bad-nodes'), note, lines: unavailableNodeLines(context, value, dimmed)},
     {title: style.text('slurm.jobs-title'), note, lines: jobLines(context, value, dimmed)},
     {title: style.text('slurm.usage-title'), note, lines: usageLines(context, value, dimmed)},
     {title: style.text('slurm.waiting-title'), note, lines: waitingLines(context, value, dimmed)},
@@ -256,16 +254,16 @@ function controlLines(context: SectionContext): readonly Line[] {
   const [age, timeout] = [numberOf(facts['heartbeatAgeSeconds']), numberOf(facts['controllerTimeoutSeconds'])];
   const holder = facts['inControl'];
   const isLeased = usesSlurmLease(facts);
-  const who: Titled = {
+  const active: Titled = {
     id: 'holder',
     title: style.text(isLeased ? 'slurm.by-lease' : 'slurm.by-heartbeat'),
-    value: typeof holder === 'string' ? text(holder, 'strong') : nobodyText(context, age),
+    value: typeof holder === 'string' ? text(holder, 'strong') : noActiveControllerText(context, age),
   };
-  if (isLeased) return titledLines(context, [who, ...leaseRows(context, facts['leaseHolder'], timeout)]);
-  if (age === null || timeout === null) return titledLines(context, [who]);
+  if (isLeased) return titledLines(context, [active, ...leaseRows(context, facts['leaseHolder'], timeout)]);
+  if (age === null || timeout === null) return titledLines(context, [active]);
   const left = Math.max(0, Math.round(timeout - age));
   const over = age > timeout;
-  // A countdown that begins anew with every beat would only flicker: it is shown once beats are missing.
+  // A countdown that restarts with every heartbeat would flicker, so it is shown only once heartbeats are missing.
   const missing = age > timeout / 2;
   const params = {left, timeout, age: Math.round(age)};
   const sentence = over
@@ -273,7 +271,7 @@ function controlLines(context: SectionContext): readonly Line[] {
     : missing
       ? text(`${bar(left / timeout, 12, style)} ${style.text('slurm.takeover-in', params)}`, 'warning')
       : text(formatDuration(timeout * 1000), 'plain');
-  return titledLines(context, [who, {id: 'takeover', title: style.text('slurm.takeover'), value: sentence}]);
+  return titledLines(context, [active, {id: 'takeover', title: style.text('slurm.takeover'), value: sentence}]);
 }
 
 function leaseRows(
@@ -292,13 +290,13 @@ function leaseRows(
   ];
 }
 
-/** Nobody is in control only where a heartbeat was read, or where every slurmctld is known not to run. */
-function nobodyText({style, state}: SectionContext, age: number | null): FactText {
+/** Shows "none" only if a heartbeat was read or every slurmctld is known to be stopped. Otherwise it is unknown. */
+function noActiveControllerText({style, state}: SectionContext, age: number | null): FactText {
   const cells = Object.values(state.judgement?.services.slurm.controllers ?? {});
-  const mayControl = cells.some(({reading, level, facts}) =>
+  const mayBeActive = cells.some(({reading, level, facts}) =>
     reading === 'lost' ? level === 'unknown' : facts['slurmctld'] === 'active',
   );
-  return age === null && mayControl
+  return age === null && mayBeActive
     ? text(style.text('level.unknown'), 'unknown')
     : text(style.text('service.none'), 'critical');
 }
@@ -306,7 +304,7 @@ function nobodyText({style, state}: SectionContext, age: number | null): FactTex
 function accountingLines(context: SectionContext, {dbdAnswers, dbdQueue}: SlurmClusterFacts): readonly Line[] {
   const {style, state} = context;
   const limit = numberOf(state.judgement?.services.slurm.facts['dbdQueueLimit']);
-  const {values} = seriesHere(context, 'slurm', 'dbdQueue', 'cluster');
+  const {values} = measurementHistory(context, 'slurm', 'dbdQueue', 'cluster');
   const answers = dbdAnswers === null ? text(style.text('slurm.dbd-off'), 'dim') : yesNo(dbdAnswers, style, false);
   if (dbdQueue === null) {
     return titledLines(context, [
@@ -332,10 +330,10 @@ function accountingLines(context: SectionContext, {dbdAnswers, dbdQueue}: SlurmC
   ]);
 }
 
-/** How long until slurmctld begins to throw records away (slurm.conf manual, MaxDBDMsgs), at the rate of the last minutes. */
+/** The time until slurmctld starts to discard records (MaxDBDMsgs in slurm.conf), at the rate of the last minutes. */
 function countdown(context: SectionContext, room: number): FactText {
   const {style} = context;
-  const trend = trendOf(seriesHere(context, 'slurm', 'dbdQueue', 'cluster').values);
+  const trend = trendOf(measurementHistory(context, 'slurm', 'dbdQueue', 'cluster').values);
   if (trend.kind !== 'rising') return text(style.text('slurm.full-never'), 'dim');
   const eta = formatDuration((Math.max(0, room) / trend.perSecond) * 1000);
   const rate = formatCount(Math.round(trend.perSecond * 10) / 10);
