@@ -1,4 +1,4 @@
-// Test projects: pure and component tests, screens in a pty, pages in a browser, and real controllers in labs.
+// The test projects: pure and component tests, screens in a pty, pages in a browser, and real controllers in labs.
 
 import {readFileSync} from 'node:fs';
 import {defineConfig, type Plugin} from 'vitest/config';
@@ -29,7 +29,7 @@ const onLab = {
   isolate: false,
 };
 
-/** Files that mostly wait come first, while `npm test` has other work for the processors. */
+/** Runs the files that mostly wait first, while `npm test` has other work for the CPUs. */
 class WaitingFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const waits = ({moduleId}: TestSpecification): number =>
@@ -59,9 +59,9 @@ export default defineConfig({
             'node_modules/**',
           ],
           testTimeout: 60_000,
-          // A tenth less processor time.
+          // These options save about 10 % of the CPU time.
           execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
-          // Modules are read once a worker instead of once a file: two thirds of the time. No test may leave a change in one.
+          // Modules are loaded once per worker, which is much faster. No test may leave a module's state changed.
           isolate: false,
         },
       },
@@ -81,7 +81,7 @@ export default defineConfig({
         test: {
           name: 'package',
           include: ['test/package/**/*.test.ts'],
-          // It gets the processors only while nobody else wants them.
+          // This project runs at low priority, so it needs long timeouts.
           testTimeout: 900_000,
           hookTimeout: 900_000,
           fileParallelism: false,
@@ -98,7 +98,7 @@ export default defineConfig({
         },
       },
       {
-        // All on one cluster, deployed once.
+        // These tests share one cluster, which is deployed once.
         extends: true,
         test: {
           name: 'cluster',
@@ -107,7 +107,7 @@ export default defineConfig({
         },
       },
       {
-        // On the same cluster: what has to happen within a moment. `npm test` runs no other lab beside these.
+        // Tests with tight deadlines, on the same cluster. `npm test` runs no other lab at the same time.
         extends: true,
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },
@@ -117,7 +117,7 @@ export default defineConfig({
         test: {name: 'chaos', include: ['test/lab/chaos/**/*.test.ts'], ...onLab, testTimeout: 1_800_000},
       },
       {
-        // On bare machines.
+        // Tests on freshly installed machines.
         extends: true,
         test: {
           name: 'machines',
@@ -126,7 +126,7 @@ export default defineConfig({
         },
       },
       {
-        // Deployments that go wrong, on a lab of their own.
+        // Deployments that fail, in a separate lab.
         extends: true,
         test: {name: 'faults', include: ['test/lab/faults/**/*.test.ts'], ...onLab, globalSetup: []},
       },

@@ -1,5 +1,6 @@
-// `npm run bench`: the table of docs/limits.md#speed; ends with 1 where an aim is missed. With `--name LAB` of a deployed lab: `--deployed`
-// leaves out the deployment, `--console` measures the console under strain instead, `--web` the web services under load.
+// `npm run bench` measures the table in docs/limits.md#speed, and exits with 1 if a target is missed. With `--name LAB`
+// of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load, and `--web` the
+// web services under load.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';
@@ -19,23 +20,23 @@ const {values: flags} = parseArgs({
     name: {type: 'string', default: 'bench'},
     keep: {type: 'boolean', default: false},
     deployed: {type: 'boolean', default: false},
-    /** Only the console's figures; needs a lab that is deployed and green. */
+    /** Measures only the console. It needs a deployed, healthy lab. */
     console: {type: 'boolean', default: false},
-    /** Only the web services under load; needs the same. */
+    /** Measures only the web services under load. It needs a deployed, healthy lab. */
     web: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
-    /** The lab is built in an empty folder, as on a machine that never had one. */
+    /** Builds the lab in an empty directory, as on a host that never had one. */
     'new-machine': {type: 'boolean', default: false},
     /** How often the load is repeated. */
     rounds: {type: 'string', default: '3'},
-    /** Of the web load: requests a second, each measured in turn, and sockets that listen. */
+    /** For `--web`: the request rates per second to measure in turn, and the number of WebSockets. */
     rates: {type: 'string', default: '200'},
     sockets: {type: 'string', default: '500'},
-    /** Of the web load: what is asked for, in turn; one alone tells what it costs. */
+    /** For `--web`: the kinds of request to alternate. Give a single kind to measure its cost. */
     kinds: {type: 'string', default: loadKinds.join()},
-    /** Of the web load: seconds that each round takes. */
+    /** For `--web`: the duration of each round in seconds. */
     seconds: {type: 'string', default: '60'},
-    /** Of the console's figures only these: busy, stalled, logs, changes, memory. */
+    /** For `--console`: measure only these of busy, stalled, logs, changes and memory. */
     only: {type: 'string', multiple: true, default: []},
   },
 });
@@ -59,7 +60,7 @@ function figure(name: string, value: number, unit: string, note = ''): void {
 }
 
 async function freshLab(): Promise<string> {
-  // There may be none yet, which `lab down` says with 64.
+  // If there is no lab yet, `lab down` exits with 64.
   await execa(program, ['lab', 'down', '--wipe', '--name', flags.name], {reject: false, timeout: 120_000});
   await hpcha('lab', 'up', '--install-host-packages', '--name', flags.name, '--controllers', '3', '--compute', '1');
   return (await hpcha('lab', 'config', '--name', flags.name)).stdout.trim();
@@ -70,7 +71,7 @@ type PlannedStep = {
   readonly operation: {readonly kind: string; readonly names?: readonly string[]};
 };
 
-/** The floor of a deployment: the plan's own packages, installed by apt-get alone on all hosts at once. */
+/** The baseline of a deployment: installing the plan's packages with plain apt-get on all hosts concurrently. */
 async function rawInstall(config: string): Promise<number> {
   const plan: {readonly steps: readonly PlannedStep[]} = JSON.parse(
     (await hpcha('setup', '--dry-run', '--json', '--config', config)).stdout,
@@ -101,13 +102,13 @@ async function deployment(): Promise<void> {
   const raw = await rawInstall(first);
   const setup = await hpcha('setup', '--yes', '--config', await freshLab());
   if (setup.exitCode !== 0) throw new Error(setup.stdout);
-  row({what: 'setup / apt-get install', value: setup.ms / 1000, unit: 's', floor: raw / 1000, times: 1.8});
+  row({what: 'setup / apt-get install', value: setup.ms / 1000, unit: 's', baseline: raw / 1000, times: 1.8});
   if (flags['new-machine'])
     row({
       what: 'a first lab / debootstrap and download',
       value: (machinesMs + setup.ms) / 1000,
       unit: 's',
-      floor: machinesMs / 1000,
+      baseline: machinesMs / 1000,
       most: 300,
     });
 }
@@ -120,11 +121,11 @@ if (flags.scale) {
   process.exit(0);
 }
 const ready = flags.deployed || flags.console || flags.web;
-// It has every Node read certificates at its start, and so makes each ratio look better.
+// This variable makes every Node process read certificates at start-up, which would flatter each ratio.
 delete process.env['NODE_EXTRA_CA_CERTS'];
-const ownFolder = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
-if (ownFolder !== null) process.env['HPCHA_LAB_DIR'] = join(ownFolder, 'lab');
-if (!flags.console && !flags.web) line('what / its floor', 'reached', 'floor', 'ratio', 'aim');
+const temporaryLabDirectory = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
+if (temporaryLabDirectory !== null) process.env['HPCHA_LAB_DIR'] = join(temporaryLabDirectory, 'lab');
+if (!flags.console && !flags.web) line('measurement / baseline', 'result', 'baseline', 'ratio', 'target');
 if (!ready) {
   await deployment();
   await measure('lab', () => labFigure(flags.name));
@@ -141,4 +142,4 @@ else
     await measure(figures.name, () => figures(given.lab));
 if (!flags.keep && !ready) await hpcha('lab', 'down', '--wipe', '--name', flags.name);
 
-if (ownFolder !== null && !flags.keep) rmSync(ownFolder, {recursive: true});
+if (temporaryLabDirectory !== null && !flags.keep) rmSync(temporaryLabDirectory, {recursive: true});

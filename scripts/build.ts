@@ -1,10 +1,11 @@
-// Bundles the program into dist/: `node scripts/build.ts`. The console is a chunk of its own, so `status` never loads Ink or React.
+// Bundles the program into dist/: `node scripts/build.ts`. The console is a separate chunk, so `status` never loads Ink
+// or React.
 
 import {rmSync} from 'node:fs';
 import {bundle} from './build/bundle.ts';
 
 const result = await bundle({entry: 'src/main.ts', name: 'hpcha-tui', outdir: 'dist', split: true, compact: true});
-// Of chunks that are gone (bin/hpcha-tui).
+// Clear the compile cache (see bin/hpcha-tui), which still holds the chunks of the previous build.
 rmSync('dist/compiled', {recursive: true, force: true});
 const bytes = Object.values(result.metafile.outputs).reduce((sum, output) => sum + output.bytes, 0);
 console.error(

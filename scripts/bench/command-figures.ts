@@ -1,4 +1,4 @@
-// Start and `status`, each beside its floor, and beside what people use instead.
+// Measures start-up and `status` against their baselines and against the usual alternatives.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -17,11 +17,11 @@ import type {HostReader} from '../../src/transport/host.ts';
 import {openTransport} from '../../src/transport/open-transport.ts';
 import {Recorder} from '../../test/support/transcript.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
-import {inTurns, row} from './table.ts';
+import {measureInterleaved, row} from './table.ts';
 
 const [program, packaged] = ['bin/hpcha-tui', 'dist/package/hpcha-tui'];
 
-/** Without execa, whose own milliseconds would make every ratio look better. Up to 3 an exit code is a verdict. */
+/** Avoids execa, whose overhead would flatter every ratio. Exit codes up to 3 are verdicts, not failures. */
 async function run(file: string, ...words: string[]): Promise<void> {
   const [code] = await once(spawn(file, words, {stdio: 'ignore', timeout: 300_000}), 'exit');
   if (code === null || code > (file === program ? 3 : 0))
@@ -29,44 +29,44 @@ async function run(file: string, ...words: string[]): Promise<void> {
 }
 
 export async function startFigures({config}: Lab): Promise<void> {
-  const ms = await inTurns(11, {
+  const ms = await measureInterleaved(11, {
     node: () => run(process.execPath, '-e', '0'),
     version: () => run(program, 'version'),
     help: () => run(program, '--help'),
     check: () => run(program, 'config', 'check', '--config', config),
     packaged: () => run(packaged, 'config', 'check', '--config', config),
   });
-  row({what: 'version / node -e 0', value: ms('version'), unit: 'ms', floor: ms('node'), times: 2});
-  row({what: '--help / node -e 0', value: ms('help'), unit: 'ms', floor: ms('node'), times: 2});
-  row({what: 'config check / version', value: ms('check'), unit: 'ms', floor: ms('version'), times: 2});
-  row({what: 'the same, packaged / checkout', value: ms('packaged'), unit: 'ms', floor: ms('check'), times: 1});
+  row({what: 'version / node -e 0', value: ms('version'), unit: 'ms', baseline: ms('node'), times: 2});
+  row({what: '--help / node -e 0', value: ms('help'), unit: 'ms', baseline: ms('node'), times: 2});
+  row({what: 'config check / version', value: ms('check'), unit: 'ms', baseline: ms('version'), times: 2});
+  row({what: 'the same, packaged / checkout', value: ms('packaged'), unit: 'ms', baseline: ms('check'), times: 1});
   row({
     what: 'packaged program / stripped node',
     value: statSync(packaged).size / 2 ** 20,
     unit: 'MiB',
-    floor: withoutSymbols(readFileSync(process.execPath)).length / 2 ** 20,
+    baseline: withoutSymbols(readFileSync(process.execPath)).length / 2 ** 20,
     most: 110,
   });
 }
 
-/** For each controller's address a script of all that one look reads there. */
+/** Returns, for each controller's address, a shell script with all commands that one status check runs there. */
 async function sameReads(file: string): Promise<readonly (readonly [string, string])[]> {
   const {config, secrets} = await loadConfig(file, {});
   const transport = openTransport(config, {secrets});
   const recorder = new Recorder(transport);
-  const looks: (readonly [string, ReadCommand])[] = [];
+  const sentCommands: (readonly [string, ReadCommand])[] = [];
   const connection = (host: string) => {
-    const faces = recorder.transport.connection(host);
-    const note = (look: ReadCommand): ReadCommand => {
-      looks.push([host, look]);
-      return look;
+    const hostConnection = recorder.transport.connection(host);
+    const note = (command: ReadCommand): ReadCommand => {
+      sentCommands.push([host, command]);
+      return command;
     };
     const reader: HostReader = {
-      ...faces.reader,
-      read: (look, signal) => faces.reader.read(note(look), signal),
-      readAll: (all, signal) => faces.reader.readAll(all.map(note), signal),
+      ...hostConnection.reader,
+      read: (command, signal) => hostConnection.reader.read(note(command), signal),
+      readAll: (all, signal) => hostConnection.reader.readAll(all.map(note), signal),
     };
-    return {...faces, reader};
+    return {...hostConnection, reader};
   };
   await collect(statusProbes, {config, transport: {connection}, now: Date.now}, AbortSignal.timeout(60_000)).finally(
     () => transport.close(),
@@ -75,7 +75,7 @@ async function sameReads(file: string): Promise<readonly (readonly [string, stri
   return config.nodes.controllers.map(({hostname, ip_address}) => {
     const {sql = {}, redis = {}} = recorder.transcript('', 0).hosts[hostname] ?? {};
     const commands = [
-      ...looks.filter(([host]) => host === hostname).map(([, {argv}]) => quoted(argv)),
+      ...sentCommands.filter(([host]) => host === hostname).map(([, {argv}]) => quoted(argv)),
       quoted(['mariadb', '-e', Object.keys(sql).join(';')]),
       ...Object.keys(redis).map((words) => quoted(['redis-cli', '-p', ...words.split(' ')])),
     ];
@@ -112,7 +112,7 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
       ...options,
     );
   const status = ['status', '--json', '--config', config];
-  const cold = await inTurns(5, {
+  const cold = await measureInterleaved(5, {
     status: () => run(program, ...status),
     parallel: () => loop('&'),
     loop: () => loop(';'),
@@ -121,12 +121,12 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
     what: 'status, cold / the same by parallel ssh',
     value: cold('status'),
     unit: 'ms',
-    floor: cold('parallel'),
+    baseline: cold('parallel'),
     times: 1.2,
   });
 
-  // Our own child, so that it ends with this measurement.
-  const keeper = spawn(program, [...status, '--keep'], {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
+  // The monitor is our own child process, so that it stops with this measurement.
+  const monitor = spawn(program, [...status, '--keep'], {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   try {
     for (let tries = 0; tries < 10; tries += 1) {
       await pause(3000);
@@ -141,23 +141,23 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
       join(work, 'master'),
       addresses[0] ?? '',
     ];
-    const kept = await inTurns(9, {
+    const kept = await measureInterleaved(9, {
       status: () => run(program, ...status, '--keep'),
-      floor: () => run(program, 'version').then(() => run('ssh', ...options, ...master, 'true')),
+      baseline: () => run(program, 'version').then(() => run('ssh', ...options, ...master, 'true')),
     });
     row({
       what: 'status --keep, again / version and kept ssh',
       value: kept('status'),
       unit: 'ms',
-      floor: kept('floor'),
+      baseline: kept('baseline'),
       times: 2,
     });
-    keeper.kill();
+    monitor.kill();
 
-    row({what: 'a shell loop over ssh / status', value: cold('loop'), unit: 'ms', floor: cold('status')});
+    row({what: 'a shell loop over ssh / status', value: cold('loop'), unit: 'ms', baseline: cold('status')});
     if (!existsSync('/usr/bin/ansible'))
       await run('apt-get', 'install', '-y', '--no-install-recommends', 'ansible-core');
-    const others = await inTurns(3, {
+    const others = await measureInterleaved(3, {
       ansible: () =>
         run(
           'env',
@@ -178,15 +178,15 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
       what: 'ansible -m script, connections kept / status',
       value: others('ansible'),
       unit: 'ms',
-      floor: others('status'),
+      baseline: others('status'),
     });
   } finally {
-    keeper.kill();
+    monitor.kill();
     rmSync(work, {recursive: true});
   }
 }
 
 export async function labFigure(name: string): Promise<void> {
-  const ms = await inTurns(1, {again: () => run('sh', '-c', 'sh scripts/lab.sh "$0"; [ $? -le 3 ]', name)});
+  const ms = await measureInterleaved(1, {again: () => run('sh', '-c', 'sh scripts/lab.sh "$0"; [ $? -le 3 ]', name)});
   row({what: 'npm run lab, a second time', value: ms('again') / 1000, unit: 's', most: 15});
 }

@@ -1,4 +1,4 @@
-// The console under strain, measured on the child process in a real pty, on a real deployed lab.
+// Measures the console under load, as a child process in a real pty, on a deployed lab.
 
 import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -23,7 +23,7 @@ const groups = {
   memory: ({figure, node, lab}: Given) => soak(figure, node, lab.config),
 } as const;
 
-/** All of them, or those named, one after another, each with a console of its own. */
+/** Runs all measurements, or the named ones, in sequence. Each starts its own console. */
 export async function consoleFigures(given: Given, only: readonly string[] = []): Promise<void> {
   for (const [name, measure] of Object.entries(groups)) {
     if (only.length === 0 || only.includes(name)) await measure(given);
@@ -49,7 +49,7 @@ async function withConsole<T>(
   }
 }
 
-/** An ordinary working hour: a job every two seconds, a row and a file every second, while the overview is open. */
+/** Simulates normal use while the overview is open: a job every two seconds, and a row and a file every second. */
 async function busy(given: Given): Promise<void> {
   const {figure, lab} = given;
   const job = 'for i in $(seq 40); do sbatch -Q -o /dev/null --wrap "sleep 1" || exit 1; sleep 2; done';
@@ -83,7 +83,7 @@ async function busy(given: Given): Promise<void> {
   );
 }
 
-/** The terminal does not read for 8 s, while somebody presses keys. */
+/** The terminal stops reading for 8 s while keys are pressed. */
 async function stalled(given: Given): Promise<void> {
   const {figure} = given;
   await withConsole(given, async (ui, lagFile) => {
@@ -103,7 +103,7 @@ async function stalled(given: Given): Promise<void> {
   });
 }
 
-/** A thousand lines a second, written into the journals of the controllers. */
+/** Writes a thousand lines per second to the controllers' systemd journals. */
 async function logFlood(given: Given): Promise<void> {
   const {figure, lab} = given;
   await withConsole(given, async (ui) => {
@@ -141,7 +141,7 @@ async function logFlood(given: Given): Promise<void> {
   });
 }
 
-/** From the fault to the screen. The clock starts before the fault is made, so the figures are upper bounds. */
+/** Measures the time from a fault to the screen. The clock starts before the fault, so these are upper bounds. */
 async function changes(given: Given): Promise<void> {
   const {figure, lab} = given;
   const owner = (screen: string): string | undefined => /VIP \S+ on (\S+)/.exec(screen)?.[1];
@@ -157,7 +157,7 @@ async function changes(given: Given): Promise<void> {
   });
 }
 
-/** Twelve thousand polls, about an hour of watching three controllers; the first two thousand warm up. */
+/** Runs 12,000 polls, about an hour of monitoring three controllers. The first 2,000 are a warm-up. */
 export async function soak(figure: Figure, node: string, config: string): Promise<void> {
   await bundle({entry: 'scripts/bench/soak-child.ts', name: 'soak-child', outdir: 'dist/bench', split: true});
   const state = mkdtempSync(path.join(tmpdir(), 'hpcha-soak-'));
@@ -170,7 +170,7 @@ export async function soak(figure: Figure, node: string, config: string): Promis
   try {
     for (const until of [2000, 4000, 6000, 8000, 10_000, 12_000]) {
       let lowest = Number.POSITIVE_INFINITY;
-      // The lowest of each stretch: what is left after the collector has been there.
+      // The minimum of each interval approximates the memory left after garbage collection.
       while (polls() < until) {
         await pause(200);
         lowest = Math.min(lowest, ui.rssMiB());

@@ -1,4 +1,4 @@
-// The floor of the console's figures: the smallest Ink program with a list.
+// The baseline for the console's measurements: the smallest Ink program with a list.
 
 import {Box, render, Text, useInput} from 'ink';
 import {useState} from 'react';
@@ -22,5 +22,5 @@ function List() {
 
 render(<List />, {interactive: true, alternateScreen: true, incrementalRendering: true, maxFps: 60});
 
-// Compiled code is only written at an orderly end.
+// Node writes its compile cache only on a normal exit.
 process.on('SIGTERM', () => process.exit());

@@ -1,4 +1,4 @@
-// `npm run bench -- --scale`: time and memory by the size of the site. Each figure in a process of its own; no lab is needed.
+// `npm run bench -- --scale` measures time and memory by cluster size, each in its own process. It needs no lab.
 
 import {mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -46,7 +46,9 @@ function planner(nodes: number, controllers: number): () => Plan {
   return () => planOf(planSetup({snapshot, config, input: allPhases, overrides: []}));
 }
 
-/** Every step is one look that a host answers from memory; the journal is written, read back and folded. */
+/**
+ * Runs a plan whose steps are each one check against an in-memory host. The run log is written, read back and reduced.
+ */
 async function run(plan: Plan): Promise<void> {
   const state = await mkdtemp(join(tmpdir(), 'hpcha-scale-'));
   const journal = openJournal(await makeRunDirectory(state, 'abcd'), systemClock, (text) => text);
@@ -79,7 +81,7 @@ async function run(plan: Plan): Promise<void> {
   if (read?.counts.unchanged !== plan.steps.length) throw new Error(JSON.stringify(read?.counts));
 }
 
-/** Each prepares, and returns what is measured. */
+/** Each entry does its setup and returns the function to measure. */
 const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs: number) => Work>> = {
   'config check': (nodes, controllers) => {
     const text = stringify({cluster: {name: 'test'}, network: {vip: '10.0.0.100'}, ...siteOf(nodes, controllers)});
@@ -108,7 +110,7 @@ const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs:
     const text = Array.from({length: jobs}, (_, index) => row(index + 1)).join('');
     const filter = {phase: 'waiting', user: null, partition: null, name: null, days: 1, offset: 0, limit: 50} as const;
     const active = async () => ({jobs: readActiveJobs(text, mark), isCut: false});
-    // Jobs that wait are not asked of the accounting.
+    // Pending jobs are not looked up in accounting.
     return () => listJobs(filter, {active} as unknown as ListedWith);
   },
 };

@@ -1,4 +1,4 @@
-// The console at 80x24 beside the smallest Ink program: first picture, keys, idleness, faults, memory.
+// Measures the console at 80x24 against the smallest Ink program: first frame, keys, idle load, faults and memory.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -28,31 +28,31 @@ export async function screenFigures(lab: Lab): Promise<void> {
     env: {XDG_STATE_HOME: state, NODE_COMPILE_CACHE: state, NODE_ENV: 'production'},
   };
   const openOurs = () => watchConsole('bin/hpcha-tui', ['--watch', '--config', lab.config], options);
-  const openFloor = () => watchConsole(process.execPath, ['dist/bench/floor.mjs'], options);
+  const openBaseline = () => watchConsole(process.execPath, ['dist/bench/floor.mjs'], options);
   const starts = [];
   for (let round = 0; round < 7; round += 1)
-    starts.push({ours: await firstPicture(openOurs()), floor: await firstPicture(openFloor())});
+    starts.push({ours: await firstFrame(openOurs()), baseline: await firstFrame(openBaseline())});
   row({
-    what: 'first picture / Ink list',
+    what: 'first frame / Ink list',
     value: quantile(starts.map(({ours}) => ours.ms)),
     unit: 'ms',
-    floor: quantile(starts.map(({floor}) => floor.ms)),
+    baseline: quantile(starts.map(({baseline}) => baseline.ms)),
     times: 1.6,
   });
-  const inkMiB = quantile(starts.map(({floor}) => floor.mib));
+  const inkMiB = quantile(starts.map(({baseline}) => baseline.mib));
   row({
     what: 'memory then / Ink list',
     value: quantile(starts.map(({ours}) => ours.mib)),
     unit: 'MiB',
-    floor: inkMiB,
+    baseline: inkMiB,
     most: 100,
   });
-  const [ui, list] = [openOurs(), openFloor()];
+  const [ui, list] = [openOurs(), openBaseline()];
   try {
     await ui.see(isGreen, 180_000);
     await measure('keys', () => keys(ui, list));
     await measure('idle', () => idle(ui));
-    row({what: 'memory, connected / Ink list', value: ui.rssMiB(), unit: 'MiB', floor: inkMiB, most: 150});
+    row({what: 'memory, connected / Ink list', value: ui.rssMiB(), unit: 'MiB', baseline: inkMiB, most: 150});
     await faults(ui, lab);
   } finally {
     await Promise.all([ui.close(), list.close()]);
@@ -60,7 +60,7 @@ export async function screenFigures(lab: Lab): Promise<void> {
   }
 }
 
-async function firstPicture(ui: WatchedConsole) {
+async function firstFrame(ui: WatchedConsole) {
   try {
     return {ms: await ui.see(/q quit/, 60_000), mib: ui.rssMiB()};
   } finally {
@@ -68,8 +68,8 @@ async function firstPicture(ui: WatchedConsole) {
   }
 }
 
-/** By the cursor, and always away from the first row or back to it: any other change of the screen is not the key's. */
-async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> {
+/** Detects a key by the cursor moving off the first row or back to it, so that other screen changes are not counted. */
+async function keys(ours: WatchedConsole, baseline: WatchedConsole): Promise<void> {
   const press = async (ui: WatchedConsole, first: RegExp): Promise<number> => {
     await pause(40);
     const [before, since] = [cursorOn(ui.screen()), performance.now()];
@@ -78,7 +78,7 @@ async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> 
   };
   const times = [];
   for (let round = 0; round < 120; round += 1)
-    times.push([await press(ours, /glusterfs/), await press(floor, /row 0/)] as const);
+    times.push([await press(ours, /glusterfs/), await press(baseline, /row 0/)] as const);
   row({
     what: 'key to screen, p95 / Ink list',
     value: quantile(
@@ -86,7 +86,7 @@ async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> 
       0.95,
     ),
     unit: 'ms',
-    floor: quantile(
+    baseline: quantile(
       times.map(([, ms]) => ms),
       0.95,
     ),
@@ -96,7 +96,7 @@ async function keys(ours: WatchedConsole, floor: WatchedConsole): Promise<void> 
 
 async function idle(ui: WatchedConsole): Promise<void> {
   const top = watchConsole('top', [], {columns: 80, rows: 24});
-  // V8 still compiles what the keys made hot, and then shrinks its heap once.
+  // Wait while V8 compiles the code that the keys made hot, and then shrinks its heap.
   await pause(30_000);
   const [cpu, topCpu, {pieces}] = [ui.cpuMs(), top.cpuMs(), ui.written()];
   await pause(60_000);
@@ -105,17 +105,17 @@ async function idle(ui: WatchedConsole): Promise<void> {
     what: 'idle: share of a core / top',
     value: (ui.cpuMs() - cpu) / 600,
     unit: '%',
-    floor: (top.cpuMs() - topCpu) / 600,
+    baseline: (top.cpuMs() - topCpu) / 600,
     most: 1,
   });
   await top.close();
 }
 
-/** From the moment at which the machine gives the order: it has this one's clock. */
+/** Measures from the moment the lab machine runs the command. It shares this host's clock. */
 async function faults(ui: WatchedConsole, lab: Lab): Promise<void> {
-  const shownAfter = async (host: string, order: string, shows: (screen: string) => boolean): Promise<number> => {
+  const shownAfter = async (host: string, command: string, shows: (screen: string) => boolean): Promise<number> => {
     const [{stdout}, at] = await Promise.all([
-      lab.ssh(host, `date +%s%3N; ${order}`, {timeoutMs: 60_000}),
+      lab.ssh(host, `date +%s%3N; ${command}`, {timeoutMs: 60_000}),
       ui.see(shows, 60_000).then(Date.now),
     ]);
     for (const {name} of (await lab.state()).machines)

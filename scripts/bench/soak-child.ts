@@ -1,7 +1,7 @@
-// The console over readings of a recording, polled a hundred times as often as in life: what weeks of watching leave behind.
-//
-// Everything but the network is real: poller, judges, reducer, series, recorder, Ink. HPCHA_SOAK_CONFIG is the YAML file of a
-// cluster with the recording's controllers; the number of polls so far is written to HPCHA_SOAK_COUNT.
+// Runs the console on recorded readings, polled a hundred times faster than normal, to find memory growth. Everything
+// but the network is real: poller, judges, reducer, series, recorder and Ink.
+// HPCHA_SOAK_CONFIG names a configuration with the recording's controllers. The number of polls so far is written to
+// the file HPCHA_SOAK_COUNT.
 
 import {writeFileSync} from 'node:fs';
 import {startFlightRecorder} from '../../src/cli/console/flight-recorder.ts';
@@ -30,7 +30,7 @@ const snapshots = recording.events.flatMap(({event}) =>
 const probes = ['reach', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'] as const;
 let polls = 0;
 
-/** One poll: the reading that the recording has next, as of now. */
+/** Counts one poll, and returns the recorded reading with the current time. */
 function take<T>(reading: Reading<T> | undefined): Reading<T> {
   polls += 1;
   if (polls % 100 === 0) writeFileSync(setting('HPCHA_SOAK_COUNT'), String(polls));

@@ -1,11 +1,11 @@
-// The table of the bench: each figure beside its floor and its aim. An aim that is missed by more than a tenth makes the exit code 1.
+// Prints each measurement with its baseline and target. Missing a target by more than 10 % sets the exit code to 1.
 
 type Row = {
   readonly what: string;
   readonly value: number;
   readonly unit: string;
-  readonly floor?: number;
-  /** `times`: of the floor; `most`: in the unit. Neither: only told. */
+  readonly baseline?: number;
+  /** The target: `times` is a multiple of the baseline, and `most` an absolute limit. Without either there is none. */
   readonly times?: number;
   readonly most?: number;
 };
@@ -21,22 +21,22 @@ export function line(what: string, ...cells: readonly string[]): void {
   );
 }
 
-export function row({what, value, unit, floor, times, most}: Row): void {
-  const limit = times === undefined ? most : times * (floor ?? Number.NaN);
+export function row({what, value, unit, baseline, times, most}: Row): void {
+  const limit = times === undefined ? most : times * (baseline ?? Number.NaN);
   const isMissed = limit !== undefined && !(value <= 1.1 * limit);
   if (isMissed) process.exitCode = 1;
-  const aim = limit === undefined ? '' : `≤ ${times === undefined ? most : `${times} ×`}`;
+  const target = limit === undefined ? '' : `≤ ${times === undefined ? most : `${times} ×`}`;
   line(
     what,
     `${shown(value)} ${unit}`,
-    floor === undefined ? '' : shown(floor),
-    floor ? `${(value / floor).toFixed(2)} ×` : '',
-    aim,
+    baseline === undefined ? '' : shown(baseline),
+    baseline ? `${(value / baseline).toFixed(2)} ×` : '',
+    target,
     isMissed ? 'MISSED' : '',
   );
 }
 
-/** What cannot be measured counts as missed, and the rest is measured all the same. */
+/** A measurement that fails counts as a missed target. The remaining ones still run. */
 export async function measure(what: string, work: () => Promise<void>): Promise<void> {
   await work().catch((thrown: unknown) => {
     process.exitCode = 1;
@@ -48,8 +48,10 @@ export function quantile(values: readonly number[], at = 0.5): number {
   return values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * at))] ?? Number.NaN;
 }
 
-/** Median milliseconds of each, taken in turns after one round of warming up: a load that comes and goes meets all alike. */
-export async function inTurns<Name extends string>(
+/**
+ * Returns the median milliseconds of each function. They run interleaved after a warm-up, so load affects all alike.
+ */
+export async function measureInterleaved<Name extends string>(
   rounds: number,
   works: Readonly<Record<Name, () => Promise<unknown>>>,
 ): Promise<(name: Name) => number> {

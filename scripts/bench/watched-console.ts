@@ -1,25 +1,25 @@
-// A console in a real pty whose screen, bytes, processor time and memory are watched from outside: the child, never this process.
+// Runs a console in a real pty, and observes its screen, output, CPU time and memory from outside the process.
 
 import {readFileSync} from 'node:fs';
 import {spawn} from '@lydell/node-pty';
 import type {IBuffer} from '@xterm/headless';
 import xterm from '@xterm/headless';
 
-/** /proc/PID/stat counts in these (USER_HZ, always 100 on Linux). */
+/** The unit of /proc/PID/stat (USER_HZ, always 100 on Linux). */
 const ticksPerSecond = 100;
 
 export type WatchedConsole = {
   readonly pid: number;
-  /** Bytes and pieces that the child has written so far. */
+  /** The bytes and the number of writes that the child has output so far. */
   written(): {readonly bytes: number; readonly pieces: number};
-  /** Processor time of the child so far, in milliseconds. */
+  /** The child's CPU time so far, in milliseconds. */
   cpuMs(): number;
   rssMiB(): number;
   screen(): string;
   /** The emulated screen itself, with colours. */
   buffer(): IBuffer;
   press(keys: string): void;
-  /** Resolves with the milliseconds (from the call, or `since`) until the screen fits. */
+  /** Resolves with the milliseconds from the call, or from `since`, until the screen matches. */
   see(wanted: RegExp | ((screen: string) => boolean), timeoutMs: number, since?: number): Promise<number>;
   /** Stops reading the terminal, as a frozen ssh does. */
   stall(): void;
@@ -46,12 +46,12 @@ export function watchConsole(program: string, argv: readonly string[], options: 
   let pieces = 0;
   const waiting = new Set<() => void>();
   const changed = (): void => {
-    for (const look of [...waiting]) look();
+    for (const check of [...waiting]) check();
   };
   let lastPieceAt = 0;
   child.onData((data) => {
     bytes += Buffer.byteLength(data);
-    // A pty hands a large picture on in pieces of 4 KiB; what follows at once belongs to the same write.
+    // A pty delivers a large frame in 4 KiB chunks. Chunks that follow immediately belong to the same write.
     const at = performance.now();
     if (at - lastPieceAt > 15) pieces += 1;
     lastPieceAt = at;
@@ -71,22 +71,22 @@ export function watchConsole(program: string, argv: readonly string[], options: 
     buffer: () => terminal.buffer.active,
     press: (keys) => child.write(keys),
     see(wanted, timeoutMs, since = performance.now()) {
-      const fits = (): boolean => (typeof wanted === 'function' ? wanted(screen()) : wanted.test(screen()));
+      const matches = (): boolean => (typeof wanted === 'function' ? wanted(screen()) : wanted.test(screen()));
       return new Promise((resolve, reject) => {
         const finish = (settle: () => void): void => {
           clearTimeout(timer);
-          waiting.delete(look);
+          waiting.delete(check);
           settle();
         };
-        const look = (): void => {
-          if (fits()) finish(() => resolve(performance.now() - since));
+        const check = (): void => {
+          if (matches()) finish(() => resolve(performance.now() - since));
         };
         const timer = setTimeout(
           () => finish(() => reject(new Error(`never saw ${String(wanted)} in ${timeoutMs} ms:\n${screen()}`))),
           timeoutMs,
         );
-        waiting.add(look);
-        look();
+        waiting.add(check);
+        check();
       });
     },
     stall: () => child.pause(),
@@ -102,7 +102,7 @@ export function watchConsole(program: string, argv: readonly string[], options: 
 /** User and system time of the process and all its threads. */
 export function cpuOf(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  // The second field is the name in parentheses, which may hold spaces.
+  // The second field is the name in parentheses, which may contain spaces.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return ((Number(fields[11]) + Number(fields[12])) * 1000) / ticksPerSecond;
 }

@@ -1,4 +1,4 @@
-// The web services of one controller under load: 500 sockets and 200 requests a second, on a deployed lab.
+// Measures the web services of one controller in a deployed lab, under 500 WebSockets and 200 requests per second.
 
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
@@ -8,39 +8,39 @@ import {machineNamespace} from '../../src/lab/naming.ts';
 import {projectRoot} from '../build/bundle.ts';
 import type {Figure} from './console-figures.ts';
 import type {LoadJob, LoadResult} from './web-load/load-job.ts';
-import {endPeople, makePeople, networkOfPeople, on} from './web-load/people.ts';
-import {type Asked, askedSoFar, type ServiceCost, watchServices} from './web-load/service-costs.ts';
+import {createUsers, on, removeUsers, userNetwork} from './web-load/people.ts';
+import {type ProbeCounters, readProbeCounters, type ServiceCost, watchServices} from './web-load/service-costs.ts';
 
 type Given = {readonly lab: Lab; readonly figure: Figure; readonly node: string};
 
 const host = 'server1';
-/** The compute node's network is where the people sit. */
-const desk = 'node001';
+/** The simulated users connect from the compute node's network. */
+const clientHost = 'node001';
 const withHomes = 24;
 
 export type WebLoad = Pick<LoadJob, 'sockets' | 'seconds' | 'kinds'> & {
   readonly rounds: number;
-  /** Requests a second, each measured in turn: where it stops to hold says more than that it does not. */
+  /** The request rates per second to measure in turn, to find the rate at which the target is missed. */
   readonly rates: readonly number[];
 };
-/** The generator shares the processors with three controllers; being late itself would be counted as theirs. */
+/** The generator shares the CPUs with three controllers, and its own delays would be counted as theirs. */
 const generatorNice = '-5';
 
 /**
- * Everything goes through the controller's own nginx and TLS, from five hundred addresses of a network behind the compute node: one
- * address of each of the people, so that the limits of requests are in force and nobody meets them.
+ * All traffic goes through the controller's nginx and TLS. Each user has its own address in a network behind the
+ * compute node, so the rate limits are active but not reached.
  */
 export async function webFigures(given: Given, {rounds, sockets, rates, seconds, kinds}: WebLoad): Promise<void> {
   const {lab, figure} = given;
   const {index, machines} = await lab.state();
   const address = machines.find(({name}) => name === host)?.address ?? '';
-  const ways = await openWays(index, machines.find(({name}) => name === desk)?.address ?? '');
+  const routes = await addRoutes(index, machines.find(({name}) => name === clientHost)?.address ?? '');
   try {
-    const people = await makePeople(lab, host, Math.max(withHomes, sockets), withHomes);
+    const people = await createUsers(lab, host, Math.max(withHomes, sockets), withHomes);
     const quiet = await whileJobsRun(lab, () =>
       measured(lab, seconds, () => new Promise((go) => setTimeout(go, seconds * 1000))),
     );
-    tellCosts(figure, 'nobody looks', quiet);
+    printCosts(figure, 'no clients', quiet);
     const job: LoadJob = {
       ...{site: `https://${address}`, origin: people.origin, visitors: people.visitors, sockets},
       ...{seconds, kinds, rampPerSecond: 25},
@@ -53,11 +53,11 @@ export async function webFigures(given: Given, {rounds, sockets, rates, seconds,
       );
       for (const {rate, title} of turns.flat()) {
         const loaded = await whileJobsRun(lab, () => measured(lab, seconds, () => generator.round(rate)));
-        tellLoad(figure, title, loaded.value, seconds);
-        tellCosts(figure, title, loaded);
+        printLoad(figure, title, loaded.value, seconds);
+        printCosts(figure, title, loaded);
         figure(
-          `${title}: looks a minute, with clients / without`,
-          loaded.looksAMinute / quiet.looksAMinute,
+          `${title}: probes per minute, with clients / without`,
+          loaded.probesPerMinute / quiet.probesPerMinute,
           'ratio',
           'about 1',
         );
@@ -66,40 +66,40 @@ export async function webFigures(given: Given, {rounds, sockets, rates, seconds,
       generator.end();
     }
   } finally {
-    await ways.close();
-    await endPeople(lab, host, withHomes);
+    await routes.close();
+    await removeUsers(lab, host, withHomes);
   }
 }
 
 type Measured<T> = {
   readonly value: T;
   readonly costs: ReadonlyMap<string, ServiceCost>;
-  readonly looksAMinute: number;
+  readonly probesPerMinute: number;
   readonly clients: number;
 };
 
 async function measured<T>(lab: Lab, seconds: number, work: () => Promise<T>): Promise<Measured<T>> {
-  const before = await askedSoFar(lab, host);
+  const before = await readProbeCounters(lab, host);
   const costs = watchServices(lab, host, seconds);
   const value = await work();
-  const after: Asked = await askedSoFar(lab, host);
+  const after: ProbeCounters = await readProbeCounters(lab, host);
   const minutes = (after.at - before.at) / 60_000;
-  return {value, costs: await costs, looksAMinute: (after.looks - before.looks) / minutes, clients: after.clients};
+  return {value, costs: await costs, probesPerMinute: (after.probes - before.probes) / minutes, clients: after.clients};
 }
 
 /**
- * A job every other second, so that there is something to tell; the same with and without clients. By one session: signing in by ssh every
- * two seconds would be a load of its own.
+ * Submits a job every two seconds to produce events, with and without clients. It uses one SSH session, because a login
+ * every two seconds would add its own load.
  */
 async function whileJobsRun<T>(lab: Lab, work: () => Promise<T>): Promise<T> {
   const mark = '/run/hpcha-bench-jobs';
   const one = 'sbatch -Q -o /dev/null --wrap "sleep 1" || sleep 2; sleep 2';
-  // Not on the controller that is measured, where there is another.
+  // Submit from a controller other than the measured one, if there is one.
   const {machines} = await lab.state();
-  const from = machines.find(({name}) => name !== host && name !== desk)?.name ?? host;
+  const from = machines.find(({name}) => name !== host && name !== clientHost)?.name ?? host;
   await on(lab, from, `touch ${mark}`);
   const submitting = on(lab, from, `for n in $(seq 100); do [ -e ${mark} ] || break; ${one}; done`);
-  // Awaited at the end: until then its failure is nobody's rejection.
+  // It is awaited at the end. Until then its rejection must not count as unhandled.
   submitting.catch(() => undefined);
   try {
     return await work();
@@ -109,23 +109,23 @@ async function whileJobsRun<T>(lab: Lab, work: () => Promise<T>): Promise<T> {
   }
 }
 
-async function openWays(index: number, gateway: string): Promise<{readonly close: () => Promise<void>}> {
-  const here = machineNamespace(index, desk);
+async function addRoutes(index: number, gateway: string): Promise<{readonly close: () => Promise<void>}> {
+  const here = machineNamespace(index, clientHost);
   const there = machineNamespace(index, host);
-  // Every address of that network is this machine's own: it may be connected from without being set.
-  await execa('ip', ['-n', here, 'route', 'replace', 'local', networkOfPeople, 'dev', 'lo']);
-  await execa('ip', ['-n', there, 'route', 'replace', networkOfPeople, 'via', gateway]);
+  // A local route makes every address of that network usable as a source address without configuring it.
+  await execa('ip', ['-n', here, 'route', 'replace', 'local', userNetwork, 'dev', 'lo']);
+  await execa('ip', ['-n', there, 'route', 'replace', userNetwork, 'via', gateway]);
   return {
     close: async () => {
-      await execa('ip', ['-n', there, 'route', 'del', networkOfPeople], {reject: false});
-      await execa('ip', ['-n', here, 'route', 'del', 'local', networkOfPeople, 'dev', 'lo'], {reject: false});
+      await execa('ip', ['-n', there, 'route', 'del', userNetwork], {reject: false});
+      await execa('ip', ['-n', here, 'route', 'del', 'local', userNetwork, 'dev', 'lo'], {reject: false});
     },
   };
 }
 
 function startGenerator(node: string, index: number, job: LoadJob) {
   const program = `${projectRoot}/scripts/bench/web-load/generator.ts`;
-  const argv = ['netns', 'exec', machineNamespace(index, desk), 'nice', '-n', generatorNice, node, program];
+  const argv = ['netns', 'exec', machineNamespace(index, clientHost), 'nice', '-n', generatorNice, node, program];
   const child = spawn('ip', argv, {stdio: ['pipe', 'pipe', 'inherit']});
   const lines = createInterface({input: child.stdout})[Symbol.asyncIterator]();
   const next = async (): Promise<string> => {
@@ -144,7 +144,7 @@ function startGenerator(node: string, index: number, job: LoadJob) {
   };
 }
 
-function tellLoad(
+function printLoad(
   figure: Figure,
   title: string,
   {requests, answers, sockets, loopDelay, cpuSeconds}: LoadResult,
@@ -155,7 +155,7 @@ function tellLoad(
     figure(`${title}: requests, ${kind}, p99`, spread.p99, 'ms', `${kind === 'all' ? 'at most 100; ' : ''}${others}`);
   }
   figure(
-    `${title}: answers other than 200`,
+    `${title}: responses other than 200`,
     sumOf(answers, (name) => !name.endsWith(' 200')),
     '',
     JSON.stringify(answers),
@@ -185,10 +185,10 @@ function sumOf(answers: Readonly<Record<string, number>>, counts: (name: string)
   return Object.entries(answers).reduce((sum, [name, count]) => sum + (counts(name) ? count : 0), 0);
 }
 
-function tellCosts(figure: Figure, title: string, {costs, looksAMinute, clients}: Measured<unknown>): void {
+function printCosts(figure: Figure, title: string, {costs, probesPerMinute, clients}: Measured<unknown>): void {
   for (const [name, cost] of costs) {
     const others = `group ${cost.group.toFixed(0)}, own ${cost.own.toFixed(0)}, ${cost.cpu.toFixed(1)} % of a core`;
     figure(`${title}: ${name}, resident`, cost.resident, 'MiB', `at most 300; ${others}`);
   }
-  figure(`${title}: looks a minute on ${host}`, looksAMinute, '', `${clients} clients`);
+  figure(`${title}: probes per minute on ${host}`, probesPerMinute, '', `${clients} clients`);
 }

@@ -1,4 +1,4 @@
-// The one esbuild configuration of this project: the program, the single executable and the screen tests all use it.
+// The esbuild configuration shared by the program, the single executable and the screen tests.
 
 import {existsSync, readdirSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
@@ -19,13 +19,13 @@ export type BundleOptions = {
   readonly name: string;
   readonly outdir: string;
   /**
-   * true: dynamic imports become files of their own. false: one file, as a single executable needs it;
-   * what is imported dynamically is then still evaluated only when it is asked for.
+   * If true, dynamic imports become separate files. If false, the result is one file, as the single executable
+   * requires. Dynamically imported modules are then still evaluated only on first use.
    */
   readonly split: boolean;
-  /** Leaves out blanks and comments. Names stay: the program shows some, and a stack is to be read. */
+  /** Removes whitespace and comments. Names are kept, because the program prints some and stack traces need them. */
   readonly compact?: boolean;
-  /** Ink as it is published: for the floor of the bench. */
+  /** Leaves Ink unpatched, for the baseline of the bench. */
   readonly plainInk?: boolean;
 };
 
@@ -36,12 +36,12 @@ const banner = [
 ].join('');
 
 /**
- * A run that is going on still loads chunks of the build that it was started from. Names carry a hash of the content, so old ones
- * lie beside new ones, and go only when no run can be that old.
+ * A run in progress still loads chunks of the build that started it. Chunk names contain a content hash, so old chunks
+ * can stay next to new ones until no run can be that old.
  */
 const staleMs = 24 * 60 * 60 * 1000;
 
-/** Writes `outdir/name.mjs` and its chunks. A build that fails breaks nothing, and one that succeeds breaks no running program. */
+/** Writes `outdir/name.mjs` and its chunks. Neither a failed nor a successful build breaks a running program. */
 export async function bundle(options: BundleOptions): Promise<BuildResult<{metafile: true}>> {
   const outdir = path.resolve(projectRoot, options.outdir);
   const result = await build({
@@ -78,13 +78,13 @@ export async function bundle(options: BundleOptions): Promise<BuildResult<{metaf
   return result;
 }
 
-function removeStaleChunks(folder: string, written: readonly string[]): void {
-  if (!existsSync(folder)) return;
+function removeStaleChunks(directory: string, written: readonly string[]): void {
+  if (!existsSync(directory)) return;
   const current = new Set([...written.map((file) => path.basename(file)), '.npmignore']);
-  const stale = readdirSync(folder).filter((name) => !current.has(name));
-  const old = stale.filter((name) => Date.now() - statSync(path.join(folder, name)).mtimeMs > staleMs);
-  for (const name of old) rmSync(path.join(folder, name));
-  // Those that stay for a running program belong in no package.
+  const stale = readdirSync(directory).filter((name) => !current.has(name));
+  const old = stale.filter((name) => Date.now() - statSync(path.join(directory, name)).mtimeMs > staleMs);
+  for (const name of old) rmSync(path.join(directory, name));
+  // Old chunks that are kept for running programs must not be packaged.
   const ignored = stale.filter((name) => !old.includes(name));
-  writeFileSync(path.join(folder, '.npmignore'), ignored.map((name) => `${name}\n`).join(''));
+  writeFileSync(path.join(directory, '.npmignore'), ignored.map((name) => `${name}\n`).join(''));
 }

@@ -1,11 +1,11 @@
-// An esbuild plugin that puts the text of every template and program into the bundle, in place of reading it from disk.
+// An esbuild plugin that embeds every template and program in the bundle, so that they are not read from disk.
 
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import type {Plugin} from 'esbuild';
 import {programText, templateText} from '../../src/assets.ts';
 
-/** Replaces src/assets.ts by the same functions over tables. */
+/** Replaces src/assets.ts with the same functions backed by tables. */
 export function inlineTemplates(): Plugin {
   const contents = (): string => standIn('template', templateText) + standIn('program', programText);
   return {

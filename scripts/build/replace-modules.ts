@@ -1,8 +1,8 @@
-// An esbuild plugin that gives some packages another text: for those that are optional and must not be looked for at run time.
+// An esbuild plugin that replaces optional packages with stubs, so that they are not looked up at run time.
 
 import type {Plugin} from 'esbuild';
 
-/** `modules` maps a package's name to the source that stands in for it. */
+/** `modules` maps a package name to the source of its stub. */
 export function replaceModules(modules: Readonly<Record<string, string>>): Plugin {
   return {
     name: 'replace-modules',

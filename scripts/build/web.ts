@@ -1,4 +1,4 @@
-// Builds the three front ends into dist/web, with what a browser is sent already compressed: only when something has changed.
+// Builds the three web front ends into dist/web with precompressed assets, if their sources have changed.
 
 import {createHash} from 'node:crypto';
 import {existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
@@ -11,10 +11,10 @@ export const frontEnds = ['dashboard', 'monitoring', 'admin'] as const;
 
 const bases = {dashboard: '/', monitoring: '/monitoring/', admin: '/admin/'} as const;
 const outdir = path.join(projectRoot, 'dist/web');
-/** What the pages are made from, beside the files of the program that they import: while none of it changes, what was built holds. */
+/** The inputs of the build, in addition to the files under src that the pages import. */
 const sources = ['web', 'package-lock.json', 'scripts/build/web.ts'];
 
-/** `fresh`: what lies in dist/web was built from these very sources. */
+/** Returns `fresh` if dist/web was already built from the current sources. */
 export async function buildWeb(): Promise<'built' | 'fresh'> {
   const stamp = path.join(outdir, 'built-from');
   const [digest, ...before] = existsSync(stamp) ? readFileSync(stamp, 'utf8').split('\n') : [];
@@ -28,7 +28,7 @@ export async function buildWeb(): Promise<'built' | 'fresh'> {
   return 'built';
 }
 
-/** `imported`: files of the program below `src`, which the bundler met. */
+/** `imported` lists the files under src that the bundler used. */
 function digestWith(imported: readonly string[]): string {
   const files = [...sources, ...imported].map((source) => path.join(projectRoot, source));
   return digestOf(files.filter((file) => existsSync(file)));
@@ -42,9 +42,9 @@ export function builtWebFiles(): readonly {readonly name: string; readonly path:
 }
 
 async function buildOne(name: (typeof frontEnds)[number], imported: Set<string>): Promise<void> {
-  // Vite takes over what the environment says, and a test runner says `test`: pages are always built as they are served.
+  // Vite uses NODE_ENV, which a test runner sets to `test`. The pages must always be built for production.
   process.env['NODE_ENV'] = 'production';
-  // Only whoever builds pages loads the bundler of pages.
+  // Load Vite only when a build is needed.
   const [{build}, {default: react}] = await Promise.all([import('vite'), import('@vitejs/plugin-react')]);
   const into = path.join(outdir, name);
   await build({
@@ -53,13 +53,13 @@ async function buildOne(name: (typeof frontEnds)[number], imported: Set<string>)
     base: bases[name],
     publicDir: false,
     logLevel: 'warn',
-    plugins: [react(), startsWith(name), notesImports(imported)],
-    // The server puts a new one into every answer (src/web/pages/register-pages.ts).
+    plugins: [react(), entryPointPlugin(name), recordImportsPlugin(imported)],
+    // The server replaces this with a new nonce in every response (src/web/pages/register-pages.ts).
     html: {cspNonce: '__HPCHA_NONCE__'},
     build: {
       outDir: into,
       emptyOutDir: true,
-      // No data: addresses in the pages, so that their policy need not allow any.
+      // Inline no assets, so that the content security policy need not allow data: URLs.
       assetsInlineLimit: 0,
       modulePreload: {polyfill: false},
       target: 'es2023',
@@ -69,14 +69,14 @@ async function buildOne(name: (typeof frontEnds)[number], imported: Set<string>)
   compress(path.join(into, 'assets'));
 }
 
-/** One page for all three: each names its own beginning. */
-function startsWith(name: (typeof frontEnds)[number]): Plugin {
+/** All three front ends share one HTML file. This inserts the entry point of one of them. */
+function entryPointPlugin(name: (typeof frontEnds)[number]): Plugin {
   const handler = (html: string): string => html.replace('FRONT-END', name);
   return {name: 'hpcha-front-end', transformIndexHtml: {order: 'pre', handler}};
 }
 
-/** Puts what is bundled from `src` into the set. */
-function notesImports(imported: Set<string>): Plugin {
+/** Adds every bundled file under src to the set. */
+function recordImportsPlugin(imported: Set<string>): Plugin {
   return {
     name: 'hpcha-imports',
     moduleParsed: ({id}) => {
@@ -86,11 +86,11 @@ function notesImports(imported: Set<string>): Plugin {
   };
 }
 
-/** Names carry a hash of the content, so each is compressed once, as well as it goes. */
-function compress(folder: string): void {
-  for (const name of readdirSync(folder)) {
+/** File names contain a content hash, so each file is compressed once, at the highest level. */
+function compress(directory: string): void {
+  for (const name of readdirSync(directory)) {
     if (!/\.(js|css|svg)$/.test(name)) continue;
-    const file = path.join(folder, name);
+    const file = path.join(directory, name);
     const content = readFileSync(file);
     writeFileSync(`${file}.br`, brotliCompressSync(content, {params: {[constants.BROTLI_PARAM_QUALITY]: 11}}));
     writeFileSync(`${file}.gz`, gzipSync(content, {level: 9}));
@@ -111,7 +111,7 @@ function filesBelow(place: string): readonly string[] {
   return readdirSync(place).flatMap((name) => filesBelow(path.join(place, name)));
 }
 
-/** What a first visit loads of each front end, compressed as an old browser takes it. */
+/** Reports the gzip size of what a first visit to each front end loads. */
 function sizes(): string {
   const of = (name: string): string => {
     const page = readFileSync(path.join(outdir, name, 'index.html'), 'utf8');

@@ -1,4 +1,4 @@
-// What one service's checks are: names mapped to how each is asked, and the few answers that they share.
+// Building blocks for the checks that plan steps wait for: result constructors and argument accessors.
 
 import type {Text} from '../core/message.ts';
 import type {Check, CheckResult} from '../core/operation.ts';
@@ -18,12 +18,12 @@ export function unknown(saw: Text): CheckResult {
   return {holds: 'unknown', saw};
 }
 
-/** `yes` or `no` by a condition, saying what was seen either way. */
+/** Returns `yes` or `no` according to the condition. `saw` describes what was observed in either case. */
 export function holds(condition: boolean, saw: Text): CheckResult {
   return condition ? yes(saw) : no(saw);
 }
 
-/** A text argument; a missing one is a fault of the plan and throws. */
+/** Returns a text argument. A missing argument is a bug in the plan, so it throws. */
 export function textArg(args: Check['args'], name: string): string {
   const value = args[name];
   if (typeof value === 'string') return value;

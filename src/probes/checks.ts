@@ -1,4 +1,4 @@
-// The registry of all checks that plans may name, and those of phase 7, which compare controllers; an error is `unknown`, never `no`.
+// The registry of all checks that a plan may name. A check that throws yields `unknown`, never `no`.
 
 import {isHpchaError, toHpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
@@ -9,13 +9,11 @@ import type {AskCheck, CheckContext, CheckRegistry} from '../transport/host.ts';
 import {type CheckGroup, holds, listArg, textArg, unknown} from './check-group.ts';
 import {watchedServices} from './services.ts';
 
-// Checks of phase 7: what was written on one controller is the same on the others.
-
 type Args = Check['args'];
-type Found = {readonly host: string; readonly value: string | null};
+type HostValue = {readonly host: string; readonly value: string | null};
 
-/** All hosts have a value, and it is the same one. */
-function same(found: readonly Found[]): CheckResult {
+/** Holds if every host has a value and all values are equal. */
+function allEqual(found: readonly HostValue[]): CheckResult {
   const values = new Set(found.map(({value}) => value));
   const agreed = found.length > 0 && values.size === 1 && !values.has(null);
   const each = found.map(({host, value}) => `${host} ${value === null ? 'nothing' : value.slice(0, 8)}`);
@@ -25,17 +23,17 @@ function same(found: readonly Found[]): CheckResult {
   );
 }
 
-/** path, hosts */
+/** Arguments: `path`, `hosts`. Holds if the file has the same content on all hosts. */
 async function sameFile(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const path = textArg(args, 'path');
-  const found = listArg(args, 'hosts').map(async (host): Promise<Found> => {
+  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
     const file = await context.inspector(host).readFile(path, signal);
     return {host, value: file === null || file.content.trim() === '' ? null : file.content.trim()};
   });
-  return same(await Promise.all(found));
+  return allEqual(await Promise.all(found));
 }
 
-/** path, hosts: none of them has it (any more). */
+/** Arguments: `path`, `hosts`. Holds if the file exists on none of the hosts. */
 async function noFile(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const path = textArg(args, 'path');
   const found = await Promise.all(
@@ -43,16 +41,16 @@ async function noFile(context: CheckContext, args: Args, signal: AbortSignal): P
       (await context.inspector(host).readFile(path, signal)) === null ? [] : [host],
     ),
   );
-  const having = found.flat();
+  const remainingHosts = found.flat();
   return holds(
-    having.length === 0,
-    having.length === 0
+    remainingHosts.length === 0,
+    remainingHosts.length === 0
       ? t('{path} was deleted', {path})
-      : t('{path} still exists on {hosts}', {hosts: having.join(', '), path}),
+      : t('{path} still exists on {hosts}', {hosts: remainingHosts.join(', '), path}),
   );
 }
 
-/** database, hosts: none of them has it (any more). */
+/** Arguments: `database`, `hosts`. Holds if the database exists on none of the hosts. */
 async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const database = textArg(args, 'database');
   const found = await Promise.all(
@@ -61,37 +59,39 @@ async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal
       return rows.length === 0 ? [] : [host];
     }),
   );
-  const having = found.flat();
+  const remainingHosts = found.flat();
   const saw =
-    having.length === 0
+    remainingHosts.length === 0
       ? `no host has ${database}`
-      : t('{path} still exists on {hosts}', {hosts: having.join(', '), path: database});
-  return holds(having.length === 0, saw);
+      : t('{path} still exists on {hosts}', {hosts: remainingHosts.join(', '), path: database});
+  return holds(remainingHosts.length === 0, saw);
 }
 
-/** hosts; database and id where it is not the row of phase 7 */
+/** Arguments: `hosts`, and optionally `database` and `id`, which default to the row that phase 7 writes. */
 async function sameRow(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const database = args['database'] === undefined ? 'hpcha_verify' : textArg(args, 'database');
   const id = args['id'] === undefined ? '1' : textArg(args, 'id');
   const query = `SELECT value FROM ${database}.proof WHERE id = ${id}`;
-  const found = listArg(args, 'hosts').map(async (host): Promise<Found> => {
+  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
     const rows = await context.inspector(host).query(query, signal);
     return {host, value: rows[0]?.['value'] ?? null};
   });
-  return same(await Promise.all(found));
+  return allEqual(await Promise.all(found));
 }
 
-/** key, hosts: Redis with sentinels, where every instance has every key. */
+/** Arguments: `key`, `hosts`. For Redis in sentinel mode, where every instance has every key. */
 async function sameValue(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const key = textArg(args, 'key');
-  const found = listArg(args, 'hosts').map(async (host): Promise<Found> => {
+  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
     const reply = await context.inspector(host).redis(6379, ['GET', key], signal);
     return {host, value: typeof reply === 'string' ? reply : null};
   });
-  return same(await Promise.all(found));
+  return allEqual(await Promise.all(found));
 }
 
-/** key, hosts, ports: Redis as a cluster, where exactly one instance answers for the key and the others name it. */
+/**
+ * Arguments: `key`, `hosts`, `ports`. For Redis Cluster, where one instance owns the key and the others reply MOVED.
+ */
 async function oneOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const key = textArg(args, 'key');
   const instances = listArg(args, 'hosts').flatMap((host) =>
@@ -136,16 +136,16 @@ export const verifyChecks: CheckGroup = {
 
 const groups: readonly CheckGroup[] = [...services.map((id) => watchedServices[id].checks), verifyChecks];
 
-/** Every check by name. Two groups with the same name are a fault that a test finds. */
+/** Every check by name. A test verifies that no two groups use the same name. */
 export const checks: CheckRegistry = new Map(
-  groups.flatMap((group) => Object.entries(group).map(([name, ask]) => [name, guarded(ask)] as const)),
+  groups.flatMap((group) => Object.entries(group).map(([name, check]) => [name, unknownOnError(check)] as const)),
 );
 
-/** Silence is not an answer: what cannot be asked is `unknown` with the reason, so that it neither proves nor disproves. */
-function guarded(ask: AskCheck): AskCheck {
+/** Turns an error into `unknown` with its reason. A check that could not run neither proves nor disproves anything. */
+function unknownOnError(check: AskCheck): AskCheck {
   return async (context, args, signal) => {
     try {
-      return await ask(context, args, signal);
+      return await check(context, args, signal);
     } catch (thrown) {
       const error = toHpchaError(thrown, context.host);
       return unknown(concat`${error.where}: ${error.what}`);

@@ -1,4 +1,4 @@
-// Which controller a name means: decided by what it resolves to on the host that used it, not by how it is written.
+// Maps host names found in service configurations to controllers, by resolving them on the host that uses them.
 
 import {controllerNamed} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
@@ -14,21 +14,22 @@ export function isAddress(name: string): boolean {
   return /^[\d.]+$/.test(name) || name.includes(':');
 }
 
-/** The addresses in getent's answer, each once. */
+/** Returns the distinct addresses in the output of getent. */
 export function parseResolved(text: string): readonly string[] {
   return [...new Set(text.split('\n').flatMap((line) => /^\d{1,3}(?:\.\d{1,3}){3}(?= )/.exec(line) ?? []))];
 }
 
-/** A name server is not asked every two seconds, least of all one that does not answer. */
-const cachedMs = 60_000;
-const resolved = new WeakMap<
+/** Results are cached so that a DNS server, especially an unresponsive one, is not queried every two seconds. */
+const cacheTtlMs = 60_000;
+const resolutionCaches = new WeakMap<
   ClusterConfig,
   Map<string, {readonly at: number; readonly addresses: readonly string[]}>
 >();
 
 /**
- * The configuration with each of `names` among the aliases of the controller that it stands for. One that does not resolve there
- * is matched by its first label. Nothing is asked where all names are known. Rejects only where the connection does.
+ * Returns the configuration with each of `names` added to the aliases of the controller that it resolves to. A name
+ * that does not resolve on the reader's host is matched by its first label. No command runs if all names are already
+ * known. Rejects only if the connection fails.
  */
 export async function withAliases(
   reader: HostReader,
@@ -36,36 +37,39 @@ export async function withAliases(
   names: readonly string[],
   signal: AbortSignal,
 ): Promise<ClusterConfig> {
-  const strange = [...new Set(names)].filter(
+  const unknownNames = [...new Set(names)].filter(
     (name) => /^\w[\w.-]*$/.test(name) && !isAddress(name) && !controllerNamed(config, name),
   );
-  if (strange.length === 0) return config;
-  const cache = resolved.get(config) ?? new Map();
-  resolved.set(config, cache);
+  if (unknownNames.length === 0) return config;
+  const cache = resolutionCaches.get(config) ?? new Map();
+  resolutionCaches.set(config, cache);
   const key = (name: string): string => `${reader.host} ${name}`;
-  const due = strange.filter((name) => Date.now() - (cache.get(key(name))?.at ?? 0) > cachedMs);
-  const results = due.length === 0 ? [] : await reader.readAll(due.map(resolveCommand), signal);
+  const namesToResolve = unknownNames.filter((name) => Date.now() - (cache.get(key(name))?.at ?? 0) > cacheTtlMs);
+  const results = namesToResolve.length === 0 ? [] : await reader.readAll(namesToResolve.map(resolveCommand), signal);
   for (const [index, result] of results.entries()) {
     const addresses = result.kind === 'output' ? parseResolved(result.output.stdout) : [];
-    cache.set(key(due[index] ?? ''), {at: Date.now(), addresses});
+    cache.set(key(namesToResolve[index] ?? ''), {at: Date.now(), addresses});
   }
-  const means = (name: string, controller: ControllerConfig): boolean => {
+  const refersTo = (name: string, controller: ControllerConfig): boolean => {
     const addresses: readonly string[] = cache.get(key(name))?.addresses ?? [];
     if (addresses.length === 0) return firstLabel(name) === firstLabel(controller.hostname);
-    // Debian and Ubuntu give a machine's own name 127.0.1.1.
+    // Debian and Ubuntu map a host's own name to 127.0.1.1.
     return addresses.some(
       (address) => controllerNamed(config, address.startsWith('127.') ? reader.host : address) === controller,
     );
   };
   const controllers = config.nodes.controllers.map((each) => ({
     ...each,
-    aliases: [...(each.aliases ?? []), ...strange.filter((name) => means(name, each))],
+    aliases: [...(each.aliases ?? []), ...unknownNames.filter((name) => refersTo(name, each))],
   }));
   return {...config, nodes: {...config.nodes, controllers}};
 }
 
-/** A controller's name or address as the configuration has it, which is what every rule compares; anybody else's stays. */
-export function canonical(config: ClusterConfig, name: string, as: 'hostname' | 'ip_address'): string {
+/**
+ * Returns a controller's name or address as written in the configuration, which is the form that all rules compare.
+ * Other names are returned unchanged.
+ */
+export function canonicalName(config: ClusterConfig, name: string, as: 'hostname' | 'ip_address'): string {
   const controller = controllerNamed(config, name);
   return controller === undefined || name === controller.hostname || name === controller.ip_address
     ? name

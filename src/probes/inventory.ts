@@ -1,4 +1,4 @@
-// Reads what somebody else has set up on a machine. Asked by discover and adopt only, and needs root.
+// Reads the existing setup of a host that hpcha-tui did not deploy. Only `discover` and `adopt` use it. Requires root.
 
 import {posix} from 'node:path';
 import type {Argv, ReadCommand} from '../core/argv.ts';
@@ -14,9 +14,9 @@ import {type IncludeOf, inReadingOrder, wholeText, withIncludes} from './option-
 import type {PerHostProbeDefinition} from './probe.ts';
 import {defineCommand} from './read-kit.ts';
 import {slurmConfPath} from './slurm/commands.ts';
-import {wholeSlurmConf} from './slurm/conf.ts';
+import {expandedSlurmConf} from './slurm/conf.ts';
 
-/** The names that distributions give a service's unit, Debian's first. */
+/** The unit names that distributions use for each service, with Debian's first. */
 export const unitNames = {
   mariadb: ['mariadb', 'mysql', 'mysqld'],
   garb: ['garb', 'garbd'],
@@ -26,7 +26,7 @@ export const unitNames = {
   ssh: ['ssh', 'sshd'],
 } as const;
 
-const folders = [
+const inspectedPaths = [
   ...['/etc/systemd/system', '/etc/nginx/conf.d', '/etc/profile.d/slurm.sh', '/etc/hpcha-firewall.nft'],
   ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', takeoverFolder],
 ];
@@ -35,17 +35,17 @@ function rootCommand(name: string, argv: Argv): ReadCommand {
   return defineCommand(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2]});
 }
 
-/** All lines of those files but comments, as `file:line`. */
+/** Prints every non-comment line of the given files as `file:line`. */
 export function settingsCommand(targets: readonly string[]): ReadCommand {
   return rootCommand('settings', ['grep', '-RHasvE', '^[[:space:]]*(#|$)', ...targets]);
 }
 
-/** Rejects where the answer is cut off or was denied: half an inventory would hide what a takeover loses. */
+/** Rejects if the output is truncated or access was denied. A partial inventory would hide what adoption overwrites. */
 export async function readWhole(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
-  return whole(reader, wholeText({kind: 'output', command, output: await reader.read(command, signal)}));
+  return requireComplete(reader, wholeText({kind: 'output', command, output: await reader.read(command, signal)}));
 }
 
-function whole<T>(reader: HostReader, read: T | null): T {
+function requireComplete<T>(reader: HostReader, read: T | null): T {
   if (read !== null) return read;
   throw new HpchaError({
     code: 'parse',
@@ -69,12 +69,13 @@ export async function readInventory(
   hostname: HostName,
   signal: AbortSignal,
 ): Promise<InventoryFacts> {
-  const ask = (name: string, ...argv: Argv): Promise<string> => readWhole(reader, rootCommand(name, argv), signal);
+  const runAsRoot = (name: string, ...argv: Argv): Promise<string> =>
+    readWhole(reader, rootCommand(name, argv), signal);
   const names = [...Object.values(unitNames).flat(), 'slurmctld', 'slurmd', 'glusterd', 'keepalived', 'redis*.service'];
   const units = parseUnitCommands(
-    await ask('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
+    await runAsRoot('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
   );
-  const sockets = fieldsByLine(await ask('sockets', 'ss', '-Htan', '--cgroup'));
+  const sockets = fieldsByLine(await runAsRoot('sockets', 'ss', '-Htan', '--cgroup'));
   const keepalived = await withIncludes(
     reader,
     await readWhole(reader, keepalivedConfCommand(), signal),
@@ -88,22 +89,29 @@ export async function readInventory(
     return {unit, path, directives: (await readRedisConf(reader, path, signal)).map(withoutPassword)};
   };
   return {
-    files: fieldsByLine(await ask('files', 'find', ...folders, '-maxdepth', '1', '-type', 'f'))
+    files: fieldsByLine(await runAsRoot('files', 'find', ...inspectedPaths, '-maxdepth', '1', '-type', 'f'))
       .map((words) => words.join(' '))
       .sort(),
     units,
     slurm: await readSlurm(reader, units, signal),
-    vrrp: vrrpInstances(whole(reader, keepalived), hostname),
+    vrrp: vrrpInstances(requireComplete(reader, keepalived), hostname),
     redis: await redisFile(/(redis|valkey)-server$/),
     sentinel: await redisFile(/-sentinel$/),
     listening: sockets
       .filter(([state]) => state === 'LISTEN')
-      .map((words) => ({port: endOf(words[3]).port, unit: /([^/]+)\.service$/.exec(words.at(-1) ?? '')?.[1] ?? '?'})),
+      .map((words) => ({
+        port: parseEndpoint(words[3]).port,
+        unit: /([^/]+)\.service$/.exec(words.at(-1) ?? '')?.[1] ?? '?',
+      })),
     connections: sockets
       .filter(([state]) => state === 'ESTAB')
-      .map(([, , , own, other]) => ({port: endOf(own).port, peer: endOf(other).address, peerPort: endOf(other).port})),
+      .map(([, , , own, other]) => ({
+        port: parseEndpoint(own).port,
+        peer: parseEndpoint(other).address,
+        peerPort: parseEndpoint(other).port,
+      })),
     accounts: await readAccounts(reader, signal),
-    hosts: fieldsByLine(await ask('hosts', 'sed', 's/#.*//', '/etc/hosts')),
+    hosts: fieldsByLine(await runAsRoot('hosts', 'sed', 's/#.*//', '/etc/hosts')),
   };
 }
 
@@ -111,12 +119,12 @@ export function fieldsByLine(text: string): readonly (readonly string[])[] {
   return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
 }
 
-function endOf(socket = ''): {readonly address: string; readonly port: number} {
+function parseEndpoint(socket = ''): {readonly address: string; readonly port: number} {
   const colon = socket.lastIndexOf(':');
   return {address: socket.slice(0, colon).replace(/^\[::ffff:(.*)\]$/, '$1'), port: Number(socket.slice(colon + 1))};
 }
 
-/** Of a command only its paths are kept: another word may be a password. */
+/** Keeps only the paths of each ExecStart line, because any other argument may be a password. */
 function parseUnitCommands(text: string): InventoryFacts['units'] {
   return Object.fromEntries(
     text.split('\n\n').flatMap((block) => {
@@ -143,7 +151,7 @@ async function readSlurm(
   const path = slurmConfPath({prefix});
   const read = async (file: string): Promise<string> => {
     const first = await readWhole(reader, settingsCommand([file]), signal);
-    return whole(reader, await wholeSlurmConf(reader, file, first, settingsCommand, signal)).replaceAll(
+    return requireComplete(reader, await expandedSlurmConf(reader, file, first, settingsCommand, signal)).replaceAll(
       /(Pass\s*=).*/gi,
       '$1',
     );
@@ -155,14 +163,16 @@ async function readSlurm(
   };
 }
 
-/** The directives of a Redis or a sentinel, includes in their places, passwords too. */
+/**
+ * Returns the directives of a Redis or sentinel configuration with includes expanded. The result contains passwords.
+ */
 export async function readRedisConf(
   reader: HostReader,
   path: string,
   signal: AbortSignal,
 ): Promise<RedisFile['directives']> {
   const includeOf: IncludeOf = ({text}) => {
-    const [name, file] = redisWords(text);
+    const [name, file] = splitRedisLine(text);
     return name === 'include' ? file : undefined;
   };
   const files = await withIncludes(
@@ -171,11 +181,11 @@ export async function readRedisConf(
     {includeOf, read: settingsCommand},
     signal,
   );
-  return inReadingOrder(whole(reader, files), path, includeOf).map(({text}) => redisWords(text));
+  return inReadingOrder(requireComplete(reader, files), path, includeOf).map(({text}) => splitRedisLine(text));
 }
 
-/** As sdssplitargs does; CONFIG REWRITE writes every byte beyond ASCII as \xHH. */
-function redisWords(line: string): readonly string[] {
+/** Splits a line as Redis does (sdssplitargs). CONFIG REWRITE writes every non-ASCII byte as \xHH. */
+function splitRedisLine(line: string): readonly string[] {
   return (line.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? []).map((word) =>
     word.startsWith('"')
       ? unquoted(word).replaceAll(
@@ -196,7 +206,7 @@ async function readAccounts(reader: HostReader, signal: AbortSignal): Promise<In
     const rows = await reader.query('SELECT User, Host FROM mysql.global_priv ORDER BY 1, 2', signal);
     return rows.map((row) => ({user: row['User'] ?? '', host: row['Host'] ?? ''}));
   } catch (thrown) {
-    // Why a server that should answer does not is told by the probe of MariaDB.
+    // The MariaDB probe reports why a server does not respond.
     if (isHpchaError(thrown) && thrown.code !== 'cancelled') return null;
     throw thrown;
   }

@@ -1,4 +1,4 @@
-// What every service's judge is given and returns, and what it is built from: cells, levels, how long a condition has held, tolerance.
+// The input and output types of a service's judge: the pure function that turns readings into findings and a verdict.
 
 import {type Presence, witnessOf} from '../cluster/presence.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -13,7 +13,10 @@ import {word} from '../text/cells.ts';
 export type JudgeInput = {
   readonly snapshot: Snapshot;
   readonly config: ClusterConfig;
-  /** Earlier snapshots, newest first, at most a few: for deltas and for confirming a first bad sample (docs/services.md#second-sample). */
+  /**
+   * A few earlier snapshots, newest first. They are used to compute rates and to confirm a first bad sample
+   * (docs/services.md#second-sample).
+   */
   readonly history: readonly Snapshot[];
 };
 
@@ -21,14 +24,12 @@ export type JudgePart = {readonly verdict: ServiceVerdict; readonly findings: re
 
 export type JudgeService = (input: JudgeInput) => JudgePart;
 
-// How a service's judge builds its part: levels of cells from findings, the service's level from both.
-
-/** The worst that these findings say of one host; `info` has no say. */
-export function levelOn(findings: readonly Finding[], host: HostName): Level {
+/** Returns the worst level among the findings about one host. `info` findings do not count. */
+export function worstLevelOn(findings: readonly Finding[], host: HostName): Level {
   return rollUp(findings.filter((finding) => finding.where === host).map((finding) => finding.level));
 }
 
-type PartInput = {
+type JudgementInput = {
   readonly cells: Readonly<Record<HostName, Cell>>;
   readonly findings: readonly Finding[];
   readonly line: Message;
@@ -36,71 +37,75 @@ type PartInput = {
   readonly facts: Readonly<Record<string, string | number | boolean | null>>;
 };
 
-/** A service that is nowhere enabled, deployed or asked has no say, and then nothing about it is found either. */
-export function partOf(input: PartInput): JudgePart {
+/**
+ * Builds a judge's result. The level is `none` if the service has no findings and no controller has a reading of it.
+ */
+export function serviceJudgement(input: JudgementInput): JudgePart {
   const cells = Object.values(input.cells);
-  const level = levelOf(cells, input.findings);
+  const level = serviceLevel(cells, input.findings);
   const {findings, line, tolerance, facts, cells: controllers} = input;
   return {verdict: {level, line, tolerance: level === 'none' ? null : tolerance, controllers, facts}, findings};
 }
 
-function levelOf(cells: readonly Cell[], findings: readonly Finding[]): CellLevel {
+function serviceLevel(cells: readonly Cell[], findings: readonly Finding[]): CellLevel {
   if (cells.every((cell) => cell.level === 'none') && findings.length === 0) return 'none';
   return rollUp([...cells.map((cell) => cell.level), ...findings.map((finding) => finding.level)]);
 }
 
-/** `none` for a service without any cell that was asked, in words. */
-export function quietLine(cells: Readonly<Record<HostName, Cell>>): Message {
+/** The summary line of a service that has no readings: not deployed, disabled or not queried. */
+export function inactiveServiceLine(cells: Readonly<Record<HostName, Cell>>): Message {
   const words = new Set(Object.values(cells).map((cell) => cell.word.en));
   if (words.has(word('not-deployed').en)) return word('not-deployed');
   return words.has(word('off').en) ? word('off') : word('not-asked');
 }
 
-// The cell of a controller that answered: its level is the worst finding about that controller, ok without one.
-
 export type CellFacts = Cell['facts'];
 
+/** The cell of a successful reading. Its level is that of the worst finding about the controller, or ok. */
 export function seenCell(
   host: HostName,
   at: Instant,
   findings: readonly Finding[],
   shown: {readonly word: Message; readonly facts: CellFacts},
 ): Cell {
-  return {reading: 'seen', level: levelOn(findings, host), at, ...shown};
+  return {reading: 'seen', level: worstLevelOn(findings, host), at, ...shown};
 }
-
-// The cell of a service that could not be read on one controller: never ok, and judged only where peers confirm a loss.
 
 export type LostReading = Extract<Reading<unknown>, {kind: 'lost'}>;
 
 export type LostCell = {
   readonly cell: Cell;
-  /** How the controller itself stands; `reached`: it is there, only this reading failed. */
+  /** The state of the controller itself. `reached` means that the host responds and only this probe failed. */
   readonly presence: Presence;
-  /** Only where the controller is reached: an unreachable controller has one finding for itself, not one a service. */
+  /** Empty unless the controller is reachable. An unreachable controller gets one finding, not one per service. */
   readonly findings: readonly Finding[];
 };
 
 /**
- * Judges a lost reading. A controller that its peers confirm to be gone is a warning here (the service's own judge raises it
- * to critical where redundancy is gone); everything else that cannot be seen is unknown.
+ * Judges a failed reading, which is never ok. The cell is a warning if peers confirm that the controller is down; the
+ * service's judge raises that to critical when no redundancy is left. In every other case the cell is unknown.
  */
 export function lostCell(input: JudgeInput, service: ServiceId, host: HostName, reading: LostReading): LostCell {
   const {presence} = witnessOf(input, host);
   const at: Instant | null = reading.last?.at ?? null;
-  if (presence === 'lost') return {cell: cellOf('warning', word('lost'), at), presence, findings: []};
-  if (presence !== 'reached') return {cell: cellOf('unknown', word('unreachable'), at), presence, findings: []};
-  return {cell: cellOf('unknown', word('no-answer'), at), presence, findings: [lostFinding(service, host, reading)]};
+  if (presence === 'lost') return {cell: failedReadingCell('warning', word('lost'), at), presence, findings: []};
+  if (presence !== 'reached')
+    return {cell: failedReadingCell('unknown', word('unreachable'), at), presence, findings: []};
+  return {
+    cell: failedReadingCell('unknown', word('no-answer'), at),
+    presence,
+    findings: [lostFinding(service, host, reading)],
+  };
 }
 
-/** The cell of a service that is not enabled, not deployed or was not asked on this controller. */
+/** The cell of a service that is disabled, not deployed or not queried on this controller. */
 export function noneCell(why: 'not-asked' | 'not-enabled' | 'not-deployed'): Cell {
   const id = ({'not-asked': 'nothing', 'not-enabled': 'off', 'not-deployed': 'not-deployed'} as const)[why];
   return {reading: 'none', level: 'none', word: word(id), at: null, facts: {}};
 }
 
-function cellOf(level: 'warning' | 'unknown', output: Message, at: Instant | null): Cell {
-  return {reading: 'lost', level, word: output, at, facts: {}};
+function failedReadingCell(level: 'warning' | 'unknown', label: Message, at: Instant | null): Cell {
+  return {reading: 'lost', level, word: label, at, facts: {}};
 }
 
 function lostFinding(service: ServiceId, host: HostName, reading: LostReading): Finding {
@@ -114,22 +119,20 @@ function lostFinding(service: ServiceId, host: HostName, reading: LostReading): 
   };
 }
 
-// Makes one service's cells, a controller each: left out, lost, or seen with what is shown of it.
-
 export type CellSource<T, Host> = {
   readonly service: ServiceId;
   readonly hosts: readonly (Host & {readonly host: HostName; readonly reading: Reading<T>})[];
-  /** Findings about what was seen; they give the cells their levels. */
+  /** The findings about successful readings. They determine the levels of the cells. */
   readonly seen: readonly Finding[];
-  shown(host: Host, value: T): {readonly word: Message; readonly facts: CellFacts};
-  /** What it means for the service that its peers confirm this controller to be gone. */
-  gone(host: Host): Finding;
+  cellContent(host: Host, value: T): {readonly word: Message; readonly facts: CellFacts};
+  /** Returns the service's finding for a controller that its peers confirm to be down. */
+  hostDownFinding(host: Host): Finding;
 };
 
-/** The cells, and the findings about readings that were lost. Pure. */
+/** Builds one cell per controller, and the findings about failed readings. */
 export function serviceCells<T, Host>(
   input: JudgeInput,
-  {service, hosts, seen, shown, gone}: CellSource<T, Host>,
+  {service, hosts, seen, cellContent: shown, hostDownFinding: gone}: CellSource<T, Host>,
 ): {readonly cells: Readonly<Record<HostName, Cell>>; readonly lost: readonly Finding[]} {
   const cells: Record<HostName, Cell> = {};
   const lost: Finding[] = [];
@@ -145,13 +148,11 @@ export function serviceCells<T, Host>(
   return {cells, lost};
 }
 
-// How long a condition has held, by the snapshots before this one: a first bad sample is only a hypothesis.
-
 /**
- * Milliseconds for which `holds` has been true without a break, back from the newest earlier snapshot; null when it did not
- * hold there, or there is none: then this is the first sample of it.
+ * Returns for how many milliseconds `holds` has been true in consecutive earlier snapshots. Returns null if it was
+ * false in the previous snapshot or there is none, which means that this is the first sample of the condition.
  */
-export function heldMs(input: JudgeInput, holds: (snapshot: Snapshot) => boolean): number | null {
+export function conditionDurationMs(input: JudgeInput, holds: (snapshot: Snapshot) => boolean): number | null {
   let since: number | null = null;
   for (const earlier of input.history) {
     if (!holds(earlier)) break;
@@ -160,13 +161,12 @@ export function heldMs(input: JudgeInput, holds: (snapshot: Snapshot) => boolean
   return since === null ? null : Math.max(0, input.snapshot.at - since);
 }
 
-// The hypothesis rule: one bad sample is a suspicion, two in a row are a fact.
-
+/** One bad sample makes a condition suspected. Two consecutive bad samples confirm it. */
 export type Confirmation = 'confirmed' | 'suspected';
 
 /**
- * Whether what holds in this snapshot also held in the one before. Without an earlier snapshot, or where the earlier one could
- * not see it (`undefined`), it is only suspected.
+ * Tests whether the current condition also held in the previous snapshot. It stays suspected if there is no previous
+ * snapshot or `heldBefore` returns undefined because the data was not read.
  */
 export function confirmation(
   input: Pick<JudgeInput, 'history'>,
@@ -176,11 +176,9 @@ export function confirmation(
   return earlier !== undefined && heldBefore(earlier) === true ? 'confirmed' : 'suspected';
 }
 
-// The failure tolerance of the cluster: how many more controllers may die abruptly now (docs/services.md#failure-tolerance).
-
 /**
- * Least tolerance of the deployed services. null where none is deployed, and also where one is deployed but its tolerance is
- * not known: the minimum of the others would promise more than anybody knows.
+ * Returns the lowest fault tolerance among the deployed services. Returns null if none is deployed or the tolerance of
+ * any deployed service is unknown, because the minimum of the others could overstate it.
  */
 export function clusterTolerance(services: Readonly<Record<ServiceId, ServiceVerdict>>): number | null {
   const deployed = countingServices.map((id) => services[id]).filter((verdict) => verdict.level !== 'none');
@@ -192,7 +190,7 @@ export function clusterTolerance(services: Readonly<Record<ServiceId, ServiceVer
   return least;
 }
 
-/** Votes beyond a majority of `all` voters; negative majorities are zero. */
-export function majoritySlack(good: number, all: number): number {
+/** Returns how many of `all` votes exceed a majority, or 0 if there is no majority. */
+export function votesAboveMajority(good: number, all: number): number {
   return Math.max(0, good - majorityOf(all));
 }

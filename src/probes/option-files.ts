@@ -1,4 +1,4 @@
-// Option files that include others: fetched as far as they lead, and laid out in the order in which their program reads them.
+// Fetches configuration files with everything that they include, and orders their lines as their program reads them.
 
 import {posix} from 'node:path';
 import type {ReadCommand} from '../core/argv.ts';
@@ -9,13 +9,16 @@ import {linesByFile} from './read-kit.ts';
 export type OptionFiles = ReadonlyMap<string, readonly string[]>;
 export type OptionLine = {readonly file: string; readonly text: string};
 
-/** Of one kind of file: the absolute path that a line includes, with `*` and `?` in its last part; undefined for any other line. */
+/**
+ * Returns the absolute path that a line includes, or undefined for any other line. The last path component may contain
+ * `*` and `?`. Each file format has its own implementation.
+ */
 export type IncludeOf = (line: OptionLine) => string | undefined;
 
-/** MariaDB's own limit. */
-const deepest = 10;
+/** The nesting limit of MariaDB. */
+const maxIncludeDepth = 10;
 
-/** The lines of `file`, each include followed by what it includes. A file is read once, so circles end. */
+/** Returns the lines of `file`, with each include followed by the included lines. Each file is read only once. */
 export function inReadingOrder(
   files: OptionFiles,
   file: string,
@@ -35,40 +38,43 @@ function isIncluded(path: string, pattern: string): boolean {
   return path.split('/').length === pattern.split('/').length && matchesGlob(path, pattern);
 }
 
-/** grep's words for the files of a pattern. */
+/** Returns the grep arguments that select the files matching a pattern. */
 export function grepTargets(pattern: string): readonly string[] {
-  const wild = pattern.search(/[*?]/);
-  return wild < 0
+  const wildcardAt = pattern.search(/[*?]/);
+  return wildcardAt < 0
     ? [pattern]
-    : [`--include=${posix.basename(pattern)}`, pattern.slice(0, pattern.lastIndexOf('/', wild)) || '/'];
+    : [`--include=${posix.basename(pattern)}`, pattern.slice(0, pattern.lastIndexOf('/', wildcardAt)) || '/'];
 }
 
-type Fetching = {
+type IncludeOptions = {
   readonly includeOf: IncludeOf;
-  /** The command that prints `file:line` for those words of grep. */
+  /** Builds the command that prints `file:line` for these grep arguments. */
   read(targets: readonly string[]): ReadCommand;
-  /** Folders that `first` holds whole. */
+  /** Directories whose files are already contained in `first`. */
   readonly covered?: readonly string[];
 };
 
-/** `first` (`file:line` lines) with all that it includes; null where a part could not be read, as by an account that may only look. */
+/**
+ * Takes `first` (`file:line` lines) and fetches everything that it includes. Returns null if any part could not be
+ * read, for example by a restricted account.
+ */
 export async function withIncludes(
   reader: HostReader,
   first: string,
-  {includeOf, read, covered = []}: Fetching,
+  {includeOf, read, covered = []}: IncludeOptions,
   signal: AbortSignal,
 ): Promise<OptionFiles | null> {
   const files = new Map(linesByFile(first));
-  const asked = new Set<string>();
-  for (let depth = 0; depth < deepest; depth += 1) {
-    const named = [...files].flatMap(([file, lines]) => lines.flatMap((text) => includeOf({file, text}) ?? []));
-    const due = [...new Set(named)].filter(
-      (path) => !asked.has(path) && !covered.some((folder) => path.startsWith(`${folder}/`)),
+  const requested = new Set<string>();
+  for (let depth = 0; depth < maxIncludeDepth; depth += 1) {
+    const includedPaths = [...files].flatMap(([file, lines]) => lines.flatMap((text) => includeOf({file, text}) ?? []));
+    const missingPaths = [...new Set(includedPaths)].filter(
+      (path) => !requested.has(path) && !covered.some((directory) => path.startsWith(`${directory}/`)),
     );
-    if (due.length === 0) break;
-    for (const path of due) asked.add(path);
+    if (missingPaths.length === 0) break;
+    for (const path of missingPaths) requested.add(path);
     for (const result of await reader.readAll(
-      due.map((path) => read(grepTargets(path))),
+      missingPaths.map((path) => read(grepTargets(path))),
       signal,
     )) {
       const text = wholeText(result);
@@ -79,7 +85,7 @@ export async function withIncludes(
   return files;
 }
 
-/** What a command printed; null where it failed, was cut off, or sudo did not let it run. */
+/** Returns a command's stdout, or null if it failed, was truncated or was denied by sudo. */
 export function wholeText(result: ReadResult | undefined): string | null {
   return result?.kind !== 'output' || result.output.truncated || /^sudo:|Permission denied/m.test(result.output.stderr)
     ? null

@@ -1,4 +1,4 @@
-// What a probe is: one question to a controller or to the cluster, read with a timeout of its own, judged purely elsewhere.
+// Defines probes. A probe reads one controller or the whole cluster under its own timeout; judges evaluate the result.
 
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
@@ -10,18 +10,19 @@ import {t} from '../text/phrases.ts';
 import type {HostReader} from '../transport/host.ts';
 
 type ProbeTiming = {
-  /** How often the console asks, in milliseconds; 0: only on demand. */
+  /** The console's polling interval in milliseconds. 0 means on demand only. */
   readonly intervalMs: number;
   /**
-   * The same while controllers tell of changes themselves. At most 20 s, so that the history still holds the reading before
-   * (snapshot-history.ts); multiples of each other, because what is watched is asked at the same moments.
+   * The polling interval while the controllers stream change events. It is at most 20 s, so that the history still
+   * contains the previous reading (snapshot-history.ts). The values are multiples of each other, so that probes run at
+   * the same moments.
    */
   readonly watchedMs?: 5000 | 10_000 | 20_000;
-  /** The whole read is given up after this; it then yields `lost`. */
+  /** After this time the read is cancelled and yields a `lost` reading. */
   readonly timeoutMs: number;
 };
 
-/** Probes that also ask compute nodes. */
+/** Probes that also run on compute nodes. */
 export type AnyHostProbe = 'reach' | 'survey' | 'inventory';
 
 export type PerHostProbeDefinition<P extends PerHostProbe> = ProbeTiming & {
@@ -29,8 +30,8 @@ export type PerHostProbeDefinition<P extends PerHostProbe> = ProbeTiming & {
   readonly id: P;
   readonly service: ServiceId;
   /**
-   * The only impure line of a probe. Resolves to the facts, or to `not-deployed` where the service was never installed;
-   * rejects with HpchaError for everything that is not an answer. Never returns an empty list for "could not ask".
+   * The only impure part of a probe. Resolves to the facts, or to `not-deployed` if the service was never installed.
+   * Any failure rejects with HpchaError; it is never returned as an empty list.
    */
   read(
     reader: HostReader,
@@ -42,15 +43,15 @@ export type PerHostProbeDefinition<P extends PerHostProbe> = ProbeTiming & {
   ): Promise<PerHostFacts[P] | 'not-deployed'>;
 };
 
-/** What the controllers say of their own part of Gluster, at about the same moment. */
+/** Each controller's reading of its own part of Gluster, taken at about the same time. */
 export type OwnReports = Readonly<Record<HostName, Reading<GlusterFacts>>>;
 
 export type ClusterProbeContext<P extends PerClusterProbe = PerClusterProbe> = {
   readonly config: ClusterConfig;
   readonly now: () => Instant;
-  /** A question about the whole may be answered by what its parts say; that is then asked of nobody twice. */
+  /** Lets a cluster-wide probe reuse the per-host readings instead of querying the hosts again. */
   ownReports(): Promise<OwnReports>;
-  /** What this question was last answered, for parts of it that need not be asked every time; null where it never was. */
+  /** The previous result of this probe, for parts that need not be read every time. Null before the first result. */
   readonly before: PerClusterFacts[P] | null;
 };
 
@@ -58,9 +59,12 @@ export type PerClusterProbeDefinition<P extends PerClusterProbe> = ProbeTiming &
   readonly per: 'cluster';
   readonly id: P;
   readonly service: ServiceId;
-  /** Controllers in the order in which to ask; the first that answers is the vantage (rotating on failure). */
+  /** Returns the controllers in the order in which to try them. The first that responds is the observer. */
   observers(snapshot: Snapshot, config: ClusterConfig): readonly string[];
-  /** false: an answer from the edge of the cluster; another vantage is asked, and this one only kept for want of a better. */
+  /**
+   * Returns false for a result from an observer that may be partitioned from the cluster. The next observer is then
+   * tried, and this result is kept only if there is no better one.
+   */
   isWhole?(value: PerClusterFacts[P]): boolean;
   read(
     reader: HostReader,
@@ -73,30 +77,28 @@ export type ProbeDefinition =
   | {[P in PerHostProbe]: PerHostProbeDefinition<P>}[PerHostProbe]
   | {[P in PerClusterProbe]: PerClusterProbeDefinition<P>}[PerClusterProbe];
 
-// Runs one read under its own timeout and turns whatever happens into a Reading: silence becomes `lost`, never a value.
-
 export type AttemptOptions = {
   readonly where: string;
   readonly timeoutMs: number;
   readonly now: () => Instant;
-  /** Aborting it gives the read up; an HpchaError as its reason becomes the reading's error. */
+  /** Aborting it cancels the read. If the abort reason is an HpchaError, it becomes the error of the reading. */
   readonly signal: AbortSignal;
 };
 
-/** Never rejects, and never takes longer than its timeout: also a reader that ignores its signal is given up. */
+/** Never rejects, and returns within the timeout even if `read` ignores its signal. */
 export async function attempt<T>(
   read: (signal: AbortSignal) => Promise<T | 'not-deployed'>,
   options: AttemptOptions,
 ): Promise<Reading<T>> {
   const started = options.now();
   const limit = new AbortController();
-  const givenUp = rejectionOf(limit.signal, options.where);
+  const aborted = rejectOnAbort(limit.signal, options.where);
   const onAbort = (): void => limit.abort(options.signal.reason);
   if (options.signal.aborted) onAbort();
   options.signal.addEventListener('abort', onAbort, {once: true});
-  const timer = setTimeout(() => limit.abort(timedOut(options)), options.timeoutMs);
+  const timer = setTimeout(() => limit.abort(timeoutError(options)), options.timeoutMs);
   try {
-    const value = await Promise.race([givenUp, read(limit.signal)]);
+    const value = await Promise.race([aborted, read(limit.signal)]);
     const at = options.now();
     return value === 'not-deployed'
       ? {kind: 'none', why: 'not-deployed'}
@@ -106,8 +108,8 @@ export async function attempt<T>(
   } finally {
     clearTimeout(timer);
     options.signal.removeEventListener('abort', onAbort);
-    // Whatever still runs behind a given-up read is told to stop; after a finished one this tells nobody.
-    limit.abort(timedOut(options));
+    // Cancel whatever is still running. After a completed read this has no effect.
+    limit.abort(timeoutError(options));
   }
 }
 
@@ -119,22 +121,22 @@ export function lostReading(
   return {kind: 'lost', error: {code, what, ...(hint === undefined ? {} : {hint})}, at: options.now()};
 }
 
-function rejectionOf(signal: AbortSignal, where: string): Promise<never> {
+function rejectOnAbort(signal: AbortSignal, where: string): Promise<never> {
   const promise = new Promise<never>((_resolve, reject) => {
-    signal.addEventListener('abort', () => reject(reasonOf(signal, where)), {once: true});
+    signal.addEventListener('abort', () => reject(abortReason(signal, where)), {once: true});
   });
-  // The race may be over before it rejects; then nobody listens, and that is right.
+  // The race may settle first, in which case nothing awaits this rejection.
   promise.catch(() => undefined);
   return promise;
 }
 
-function reasonOf(signal: AbortSignal, where: string): HpchaError {
+function abortReason(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (reason instanceof Error && 'isHpchaError' in reason) return toHpchaError(reason, where);
   return new HpchaError({code: 'cancelled', where, what: t('the probe was cancelled')});
 }
 
-function timedOut(options: AttemptOptions): HpchaError {
+function timeoutError(options: AttemptOptions): HpchaError {
   const what = t('no response within {seconds} s', {seconds: (options.timeoutMs / 1000).toFixed(1)});
   return new HpchaError({
     code: 'timeout',
@@ -144,9 +146,7 @@ function timedOut(options: AttemptOptions): HpchaError {
   });
 }
 
-// Waits a moment, or stops waiting as soon as nobody wants the answer any more.
-
-/** Resolves after that many milliseconds; rejects with `cancelled` when the signal fires first. */
+/** Resolves after the delay. Rejects with `cancelled` if the signal aborts first. */
 export function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const cancelled = (): HpchaError =>

@@ -1,4 +1,4 @@
-// Whether controllers can be reached: one failure ends all other questions to a host, and its peers are asked for its network.
+// Tracks which hosts are reachable during one collection. If a host is unreachable, its other probes are cancelled.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
@@ -12,27 +12,30 @@ import {peerPingCommand} from './host/commands.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
 
 type Gate = {
-  /** Ends the attempt to reach the host. */
+  /** Cancels the attempt to reach the host. */
   readonly reach: AbortController;
-  /** Ends everything else that is asked of it. */
-  readonly rest: AbortController;
-  state: 'open' | 'reached' | 'shut';
+  /** Cancels all other probes of the host. */
+  readonly otherProbes: AbortController;
+  state: 'pending' | 'reached' | 'unreachable';
 };
 
 export type GateOptions = {
-  /** Without a reach probe every host counts as reachable until its own probes say otherwise. */
+  /** Without a reach probe, every host counts as reachable until its own probes fail. */
   readonly reachIsAsked: boolean;
-  /** How long the others may take to be reached once the first one was: a slow network or machine delays all alike. */
+  /** The time allowed for the other hosts once the first was reached. A slow network delays all hosts alike. */
   readonly patienceMs: number;
-  /** Once a host is lost, everything else ends this long after the start; undefined: as its own timeouts allow. */
+  /**
+   * Once a host is unreachable, all remaining probes are cancelled this long after the start of the collection. If
+   * undefined, they run until their own timeouts.
+   */
   readonly afterLossUntilMs: number | undefined;
-  /** Called once, `lateAfterMs` after the first host was reached, if others still are not. */
+  /** Called once, `lateAfterMs` after the first host was reached, if other hosts are still pending. */
   readonly onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => void;
   readonly lateAfterMs: number;
 };
 
-/** A loss that is noticed late must not cut off answers that are on their way. */
-const leastAfterLossMs = 300;
+/** The minimum time left after a host fails, so that a late failure does not cancel responses that are in flight. */
+const minTimeAfterFailureMs = 300;
 
 export class ReachGate {
   readonly #gates: ReadonlyMap<HostName, Gate>;
@@ -40,8 +43,8 @@ export class ReachGate {
   readonly #options: GateOptions;
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #startedAt = performance.now();
-  #patience = false;
-  #hurry = false;
+  #isGracePeriodStarted = false;
+  #areDeadlinesShortened = false;
   #wake: (() => void)[] = [];
 
   constructor(hosts: readonly HostName[], options: GateOptions, signal: AbortSignal) {
@@ -52,7 +55,7 @@ export class ReachGate {
     else signal.addEventListener('abort', this.#abortAll, {once: true});
   }
 
-  /** To be called when nothing more is asked: timers and listeners end here. */
+  /** Clears timers and listeners. Call it when the collection has finished. */
   close(): void {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#signal.removeEventListener('abort', this.#abortAll);
@@ -61,77 +64,80 @@ export class ReachGate {
   signalFor(host: HostName, id: PerHostProbe | 'shared'): AbortSignal {
     const gate = this.#gates.get(host);
     if (gate === undefined) return this.#signal;
-    return id === 'reach' ? gate.reach.signal : gate.rest.signal;
+    return id === 'reach' ? gate.reach.signal : gate.otherProbes.signal;
   }
 
   settle(host: HostName, reach: Reading<unknown>): void {
     const gate = this.#gates.get(host);
     if (gate === undefined) return;
-    gate.state = reach.kind === 'lost' ? 'shut' : 'reached';
+    gate.state = reach.kind === 'lost' ? 'unreachable' : 'reached';
     if (reach.kind === 'lost') {
-      gate.rest.abort(asError(host, reach.error));
-      this.#startHurry();
-    } else this.#startPatience();
+      gate.otherProbes.abort(asError(host, reach.error));
+      this.#shortenDeadlines();
+    } else this.#startGracePeriod();
     this.#wakeAll();
   }
 
-  /** Ends the attempt to reach a host from which nobody else gets an answer either. */
+  /** Cancels the attempt to reach a host that does not respond to its peers either. */
   giveUp(host: HostName): void {
     const gate = this.#gates.get(host);
-    if (gate?.state !== 'open') return;
+    if (gate?.state !== 'pending') return;
     const what = t('no response to SSH or to pings from the other controllers');
     gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
   }
 
-  /** The first of these hosts that is reached by now; waits while none is but some still may be; undefined: none will be. */
+  /**
+   * Returns the first of these hosts that has been reached, waiting if necessary. Returns undefined if all have failed.
+   */
   async firstReached(hosts: readonly HostName[]): Promise<HostName | undefined> {
     for (;;) {
       const reached = hosts.find((host) => this.#gates.get(host)?.state === 'reached');
       if (reached !== undefined) return reached;
-      const hopeful = hosts.some((host) => this.#gates.get(host)?.state === 'open');
-      if (!hopeful || this.#signal.aborted) return undefined;
+      const isAnyPending = hosts.some((host) => this.#gates.get(host)?.state === 'pending');
+      if (!isAnyPending || this.#signal.aborted) return undefined;
       await new Promise<void>((resolve) => this.#wake.push(resolve));
     }
   }
 
-  #startPatience(): void {
-    if (this.#patience) return;
-    this.#patience = true;
+  #startGracePeriod(): void {
+    if (this.#isGracePeriodStarted) return;
+    this.#isGracePeriodStarted = true;
     const seconds = (this.#options.patienceMs / 1000).toFixed(1);
     const what = t('no response within {seconds} s after the first controller responded', {seconds});
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) {
-        if (gate.state === 'open') gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
+        if (gate.state === 'pending') gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
       }
     };
     this.#timers.push(setTimeout(giveUp, this.#options.patienceMs));
-    this.#timers.push(setTimeout(() => this.#tellLate(), this.#options.lateAfterMs));
+    this.#timers.push(setTimeout(() => this.#reportLateHosts(), this.#options.lateAfterMs));
   }
 
-  #tellLate(): void {
+  #reportLateHosts(): void {
     const hosts = (state: Gate['state']) =>
       [...this.#gates].filter(([, gate]) => gate.state === state).map(([host]) => host);
-    const unresponsive = hosts('open');
+    const unresponsive = hosts('pending');
     if (unresponsive.length > 0) this.#options.onLate(hosts('reached'), unresponsive);
   }
 
-  #startHurry(): void {
+  #shortenDeadlines(): void {
     const {afterLossUntilMs} = this.#options;
-    if (this.#hurry || afterLossUntilMs === undefined) return;
-    this.#hurry = true;
+    if (this.#areDeadlinesShortened || afterLossUntilMs === undefined) return;
+    this.#areDeadlinesShortened = true;
     const what = t('no response; the timeout was shortened because a controller is unreachable');
     const giveUp = (): void => {
-      for (const [host, gate] of this.#gates) gate.rest.abort(new HpchaError({code: 'timeout', where: host, what}));
+      for (const [host, gate] of this.#gates)
+        gate.otherProbes.abort(new HpchaError({code: 'timeout', where: host, what}));
     };
     this.#timers.push(
-      setTimeout(giveUp, Math.max(leastAfterLossMs, afterLossUntilMs - (performance.now() - this.#startedAt))),
+      setTimeout(giveUp, Math.max(minTimeAfterFailureMs, afterLossUntilMs - (performance.now() - this.#startedAt))),
     );
   }
 
   readonly #abortAll = (): void => {
     for (const gate of this.#gates.values()) {
       gate.reach.abort(this.#signal.reason);
-      gate.rest.abort(this.#signal.reason);
+      gate.otherProbes.abort(this.#signal.reason);
     }
     this.#wakeAll();
   };
@@ -144,27 +150,29 @@ export class ReachGate {
 }
 
 function newGate(reachIsAsked: boolean): Gate {
-  return {reach: new AbortController(), rest: new AbortController(), state: reachIsAsked ? 'open' : 'reached'};
+  return {
+    reach: new AbortController(),
+    otherProbes: new AbortController(),
+    state: reachIsAsked ? 'pending' : 'reached',
+  };
 }
 
 function asError(where: HostName, {code, what, hint}: ReadError): HpchaError {
   return new HpchaError({code, where, what, ...(hint === undefined ? {} : {hint})});
 }
 
-// While one controller cannot be reached, the others are asked whether its network still answers them (docs/services.md#peers-as-witnesses).
-
-/** Two vantages are enough to tell, and more would only cost time. */
-const observers = 2;
+/** Two observers are enough, and more would only cost time. */
+const maxObservers = 2;
 
 export class PeerPings {
   readonly #config: ClusterConfig;
   readonly #readerOf: (host: HostName) => HostReader;
   readonly #signal: AbortSignal;
-  readonly #onSilent: (host: HostName) => void;
-  readonly #heard = new Map<HostName, Map<HostName, boolean>>();
+  readonly #onUnresponsive: (host: HostName) => void;
+  readonly #results = new Map<HostName, Map<HostName, boolean>>();
   readonly #pending: Promise<void>[] = [];
 
-  /** `onSilent` is told as soon as every vantage that was asked got no answer. */
+  /** `onUnresponsive` is called as soon as every observer has pinged a host without a reply. */
   constructor(
     config: ClusterConfig,
     readerOf: (host: HostName) => HostReader,
@@ -173,45 +181,45 @@ export class PeerPings {
   ) {
     this.#config = config;
     this.#readerOf = readerOf;
-    this.#onSilent = onUnresponsive;
+    this.#onUnresponsive = onUnresponsive;
     this.#signal = signal;
   }
 
-  /** Starts asking; what cannot be asked (no ping there, a lost connection) is simply not heard. */
+  /** Starts the pings. An observer that cannot run ping, or whose connection fails, contributes no result. */
   ask(reached: readonly HostName[], unresponsive: readonly HostName[]): void {
     for (const to of unresponsive) {
       const address = this.#config.nodes.controllers.find((each) => each.hostname === to)?.ip_address;
       if (address === undefined) continue;
-      const asked = reached.slice(0, observers).map((from) => this.#askOne(from, to, address));
-      this.#pending.push(this.#conclude(to, asked));
+      const pings = reached.slice(0, maxObservers).map((from) => this.#ping(from, to, address));
+      this.#pending.push(this.#reportIfUnresponsive(to, pings));
     }
   }
 
-  /** What each controller heard; resolves when all that were asked have answered or been given up. */
+  /** Returns the ping results by observer and target, once all pings have finished or been cancelled. */
   async heard(): Promise<ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>> {
     await Promise.all(this.#pending);
-    return this.#heard;
+    return this.#results;
   }
 
-  async #conclude(to: HostName, asked: readonly Promise<boolean | undefined>[]): Promise<void> {
-    const answers = await Promise.all(asked);
-    if (answers.length > 0 && answers.every((answered) => answered === false)) this.#onSilent(to);
+  async #reportIfUnresponsive(to: HostName, pings: readonly Promise<boolean | undefined>[]): Promise<void> {
+    const replies = await Promise.all(pings);
+    if (replies.length > 0 && replies.every((replied) => replied === false)) this.#onUnresponsive(to);
   }
 
-  async #askOne(from: HostName, to: HostName, address: string): Promise<boolean | undefined> {
+  async #ping(from: HostName, to: HostName, address: string): Promise<boolean | undefined> {
     const [result] = await this.#readerOf(from)
       .readAll([peerPingCommand(address)], this.#signal)
       .catch(() => []);
     if (result?.kind !== 'output') return undefined;
-    const known = this.#heard.get(from) ?? new Map<HostName, boolean>();
-    const answered = result.output.exitCode === 0;
-    known.set(to, answered);
-    this.#heard.set(from, known);
-    return answered;
+    const known = this.#results.get(from) ?? new Map<HostName, boolean>();
+    const replied = result.output.exitCode === 0;
+    known.set(to, replied);
+    this.#results.set(from, known);
+    return replied;
   }
 }
 
-/** The readings of `reach` with what each controller heard of the silent ones. */
+/** Adds each controller's ping results to its `reach` reading. */
 export function withPings(
   readings: Readonly<Record<HostName, Reading<ReachFacts>>>,
   received: ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>,
@@ -224,9 +232,7 @@ export function withPings(
   return Object.fromEntries(entries);
 }
 
-// Asks whether a host can be reached at all, and who we are there.
-
-/** Where no controller answers at all; once one does, the others have less (collect.ts). */
+/** Applies while no controller has responded. Once one has, the others get less time (collect.ts). */
 export const reachTimeoutMs = 6_000;
 
 export const reachProbe: PerHostProbeDefinition<'reach'> = {

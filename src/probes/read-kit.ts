@@ -1,12 +1,12 @@
-// How the commands of probes are defined and their answers taken apart. Names are stable: sudoers files and evidence refer to them.
+// Defines the read commands of probes. Command names are stable, because sudoers files and evidence refer to them.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
 import type {Output, ReadResult} from '../transport/host.ts';
 
-/** Long enough for a loaded controller, short enough that one hung command is noticed within a refresh. */
-export const usualTimeoutMs = 5_000;
+/** Long enough for a loaded controller, and short enough to notice a hung command within one refresh. */
+export const defaultTimeoutMs = 5_000;
 
 type ReadOptions = {
   readonly privileged?: boolean;
@@ -19,27 +19,25 @@ export function defineCommand(name: string, argv: Argv, options: ReadOptions = {
     name,
     argv,
     privileged: options.privileged ?? false,
-    timeoutMs: options.timeoutMs ?? usualTimeoutMs,
+    timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
     ...(options.answers === undefined ? {} : {answers: options.answers}),
   };
 }
 
-/** What the service manager says of itself: how many units have failed, and the environment that its services inherit. */
-export function managerCommand(): ReadCommand {
+/** Queries systemd for the number of failed units and the environment that services inherit. */
+export function systemdManagerCommand(): ReadCommand {
   return defineCommand('service-manager', ['systemctl', 'show', '--property=NFailedUnits,Environment']);
 }
 
-// Takes the answers of several looks apart by name: what must be there, and what may be missing.
+export type ResultsByName = ReadonlyMap<string, ReadResult>;
 
-export type Answers = ReadonlyMap<string, ReadResult>;
-
-/** Answers of `readAll` by the looks' names. */
-export function answersOf(results: readonly ReadResult[]): Answers {
+/** Indexes the results of `readAll` by command name. */
+export function resultsByName(results: readonly ReadResult[]): ResultsByName {
   return new Map(results.map((result) => [result.command.name, result]));
 }
 
-/** The output of a look without which there are no facts. Throws its own error: silence is never an empty list. */
-export function mustHave(answers: Answers, command: Pick<ReadCommand, 'name'>, where: string): Output {
+/** Returns the output of a required command, or throws its error. A failure never turns into empty output. */
+export function requiredOutput(answers: ResultsByName, command: Pick<ReadCommand, 'name'>, where: string): Output {
   const result = answers.get(command.name);
   if (result === undefined)
     throw new Failure({code: 'bug', where, what: t('{command} was not run', {command: command.name})});
@@ -54,19 +52,23 @@ export function mustHave(answers: Answers, command: Pick<ReadCommand, 'name'>, w
   return result.output;
 }
 
-/** The output, or null where the program is not installed there. Every other failure is thrown. */
-export function mayLack(answers: Answers, command: Pick<ReadCommand, 'name'>, where: string): Output | null {
+/** Returns the output, or null if the program is not installed. Any other failure throws. */
+export function outputIfInstalled(
+  answers: ResultsByName,
+  command: Pick<ReadCommand, 'name'>,
+  where: string,
+): Output | null {
   const result = answers.get(command.name);
-  if (result?.kind === 'error' && isAbsence(result.error)) return null;
-  return mustHave(answers, command, where);
+  if (result?.kind === 'error' && isCommandNotFound(result.error)) return null;
+  return requiredOutput(answers, command, where);
 }
 
-/** Exit 127 is a shell's word for "no such program"; transports that notice it themselves say `missing`. */
-function isAbsence(error: HpchaError): boolean {
+/** A shell reports a missing program with exit code 127. Transports that detect it themselves use `missing`. */
+function isCommandNotFound(error: HpchaError): boolean {
   return error.code === 'missing' || (error.code === 'command' && /\b127\b|not found/i.test(String(error.what)));
 }
 
-/** Lines of `grep -H ''`: file → its lines. Files without lines are absent: they are empty or not there. */
+/** Groups the output of `grep -H ''` by file. Empty and missing files do not appear. */
 export function linesByFile(text: string): ReadonlyMap<string, readonly string[]> {
   const files = new Map<string, string[]>();
   for (const line of text.split('\n')) {

@@ -1,4 +1,4 @@
-// How each service is watched: its probe, its judge, its checks and its commands; and what is asked on which controller.
+// Lists the probe, judge, checks and commands of each service, and decides which probes run on which controller.
 
 import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
@@ -50,9 +50,9 @@ import {webCommands, webProbe} from './web/read.ts';
 export type WatchedService<Id extends ServiceId> = {
   readonly probe: PerHostProbeDefinition<Id>;
   readonly judge: JudgeService;
-  /** What a step of a plan may wait for. */
+  /** The checks that a plan step may wait for. */
   readonly checks: CheckGroup;
-  /** All that its probes may send; a restricted account is allowed exactly these. */
+  /** Every command that the service's probes may run. A restricted account is allowed exactly these. */
   commands(config: ClusterConfig): readonly ReadCommand[];
 };
 
@@ -98,19 +98,18 @@ export const perClusterProbes: {readonly [P in PerClusterProbe]: PerClusterProbe
   slurmCluster: slurmClusterProbe,
 };
 
-/** Every probe, for those that only need intervals, timeouts and services. */
+/** Every probe, for callers that need only intervals, timeouts and services. */
 export const probeDefinitions: Readonly<Record<ProbeId, ProbeDefinition>> = {...perHostProbes, ...perClusterProbes};
 
-/** What one look at the whole cluster asks: everything but the survey, which is for planning only. */
+/** The probes of a full status check. The on-demand probes that planning uses are not included. */
 export const statusProbes: readonly ProbeId[] = [...polledProbes, ...clusterProbes];
 
-/** The probes that a question about one service needs; `reach` always, because silence of a host is no news of a service. */
+/** The probes needed to check one service. `reach` is always included, to distinguish host from service failures. */
 export function probesOf(service: ServiceId): readonly ProbeId[] {
   return statusProbes.filter((id) => id === 'reach' || probeDefinitions[id].service === service);
 }
 
-// Which probes are asked on which controller: what is enabled there, and the arbitrator's host for Galera.
-
+/** Whether a probe runs on a controller: its service is enabled there, or the host is the Galera arbitrator. */
 export function asksOn(id: PerHostProbe, controller: ControllerConfig, config: ClusterConfig): boolean {
   if (id === 'reach' || id === 'host' || id === 'survey' || id === 'inventory') return true;
   if (id === 'galeraRecovery') return controller.services.mariadb;

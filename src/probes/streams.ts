@@ -1,4 +1,4 @@
-// What a controller reports by itself: changes of addresses and units, and its log. The commands, and how their lines are read.
+// The commands that stream a controller's address changes, unit changes and systemd journal.
 
 import * as z from 'zod';
 import type {ReadCommand} from '../core/argv.ts';
@@ -10,7 +10,7 @@ import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
 import {managedUnits} from './host/commands.ts';
 import {defineCommand} from './read-kit.ts';
 
-/** One line for each address that comes or goes and each interface that changes; silent while nothing does. */
+/** Prints one line for each added or removed address and each interface change. */
 export const addressChangesCommand: ReadCommand = defineCommand('address-changes', [
   'ip',
   '-o',
@@ -20,7 +20,7 @@ export const addressChangesCommand: ReadCommand = defineCommand('address-changes
 ]);
 
 /**
- * Units whose changes call for a fresh look. Not sshd: it tells of our own connections, and its end is noticed by them.
+ * Units whose changes trigger a new probe. sshd is left out: it logs our own connections, and they detect its failure.
  */
 export const watchedUnits: readonly string[] = [
   ...managedUnits.filter((unit) => unit !== 'ssh.service'),
@@ -28,10 +28,11 @@ export const watchedUnits: readonly string[] = [
 ];
 
 /**
- * What systemd says when a unit starts, stops or dies; keepalived's transitions; Galera's membership and state. The filter runs
- * on the controller, so that a busy slurmctld's log is never sent. Upper case in it makes journalctl heed case.
+ * Matches systemd's unit state changes, keepalived's transitions, and Galera's membership and state changes. The filter
+ * runs on the controller, so the log of a busy slurmctld is never transferred. Because the pattern contains upper-case
+ * letters, journalctl matches case-sensitively.
  */
-const reportingPattern = [
+const changePattern = [
   'Started ',
   'Stopp(ed|ing) ',
   'Reload',
@@ -48,7 +49,7 @@ const reportingPattern = [
 
 const fields = '--output-fields=MESSAGE,PRIORITY,_SYSTEMD_UNIT,UNIT,SYSLOG_IDENTIFIER';
 
-/** The journal's own words of change, from now on. */
+/** Follows the journal entries that report a change, starting now. */
 export const unitChangesCommand: ReadCommand = defineCommand(
   'unit-changes',
   [
@@ -60,12 +61,12 @@ export const unitChangesCommand: ReadCommand = defineCommand(
     'json',
     fields,
     ...watchedUnits.flatMap((unit) => ['-u', unit]),
-    `--grep=${reportingPattern}`,
+    `--grep=${changePattern}`,
   ],
   {privileged: true},
 );
 
-/** How far back a log may be read. A closed list, so that a restricted account can be allowed exactly these. */
+/** The time ranges for which a log can be read. The list is closed so that sudoers can allow exactly these commands. */
 export const logSpans = {
   recent: {words: ['-n', '500'], ms: null},
   '10min': {words: ['-n', '10000', '--since=-10min'], ms: 10 * 60_000},
@@ -78,8 +79,8 @@ export type LogSpan = keyof typeof logSpans;
 export const logSpanNames = ['recent', '10min', '1h', '6h', '1d'] as const satisfies readonly LogSpan[];
 
 /**
- * The whole log as JSON: unit and severity are chosen by whoever reads it. `follow`: oldest first, and on with what comes; else
- * newest first, so that where there is more than may be sent the oldest is missing.
+ * Reads the whole journal as JSON; the caller filters by unit and priority. With `follow`, entries come oldest first
+ * and continue as they are written. Otherwise they come newest first, so that truncation drops the oldest.
  */
 export function logCommand(span: LogSpan, follow: boolean): ReadCommand {
   const argv = ['journalctl', '--no-pager', '-o', 'json', fields, ...logSpans[span].words, follow ? '-f' : '-r'];
@@ -90,30 +91,30 @@ export function logCommand(span: LogSpan, follow: boolean): ReadCommand {
   });
 }
 
-/** All of them, for the catalogue. */
+/** All stream commands, for the catalogue. */
 export const streamCommands: readonly ReadCommand[] = [
   addressChangesCommand,
   unitChangesCommand,
   ...logSpanNames.flatMap((span) => [logCommand(span, false), logCommand(span, true)]),
 ];
 
-// What a line of a controller's change streams means: which questions are worth asking again at once.
-
-/** `everything`: the cluster itself is changing shape (a member is suspected, the VIP moves): all that is asked is asked again. */
+/**
+ * `everything` means that the cluster's topology is changing (a member is suspected, the VIP moves): all probes run.
+ */
 export type Wake =
   | {readonly kind: 'everything'}
   | {
       readonly kind: 'probes';
-      /** Where the change was told: these are asked again there only. */
+      /** Probes to run again only on the controller that reported the change. */
       readonly here: readonly PerHostProbe[];
-      /** These are asked again on every controller, because the others see the change too. */
+      /** Probes to run again on every controller, because the others observe the change too. */
       readonly everywhere: readonly PerHostProbe[];
       readonly cluster: readonly PerClusterProbe[];
     };
 
 const everything: Wake = {kind: 'everything'};
 
-function probes(
+function wakeProbes(
   here: readonly PerHostProbe[],
   everywhere: readonly PerHostProbe[],
   cluster: readonly PerClusterProbe[],
@@ -124,24 +125,24 @@ function probes(
 function wakeOfUnit(unit: string): Wake {
   const name = unit.replace(/(@.*)?\.service$/, '').replace('valkey', 'redis');
   const ids = managedServices.filter((id) => serviceTable[id].units.includes(name));
-  return probes(
+  return wakeProbes(
     [],
     ids,
     ids.flatMap((id) => serviceTable[id].clusterProbe ?? []),
   );
 }
 
-const lineSchema = z.looseObject({
-  /** journald writes bytes that are no text as a list of numbers. */
+const changeLineSchema = z.looseObject({
+  /** journald writes non-text data as a list of byte values. */
   MESSAGE: z.union([z.string(), z.array(z.number()), z.null()]).optional(),
   UNIT: z.string().optional(),
   _SYSTEMD_UNIT: z.string().optional(),
 });
 
-/** A line of `unit-changes`. What cannot be read calls for a look at everything: it is a change that nobody understands. */
+/** Interprets a line of `unit-changes`. A line that cannot be parsed triggers all probes. */
 export function wakeOfJournal(line: string): Wake {
   const json = jsonOrUndefined(line);
-  const read = lineSchema.safeParse(json);
+  const read = changeLineSchema.safeParse(json);
   if (!read.success) return everything;
   const {MESSAGE, UNIT, _SYSTEMD_UNIT: own} = read.data;
   const message = typeof MESSAGE === 'string' ? MESSAGE : '';
@@ -149,13 +150,13 @@ export function wakeOfJournal(line: string): Wake {
   return wakeOfUnit(UNIT ?? own ?? '');
 }
 
-/** A line of `address-changes`: the VIP matters everywhere, any other address or interface to its host. */
+/** Interprets a line of `address-changes`. A VIP change affects all hosts; any other change affects only its own. */
 export function wakeOfAddress(line: string, vip: string): Wake {
   if (line.includes(`${vip}/`) || line.includes(`${vip} `)) return everything;
-  return probes(['keepalived'], [], []);
+  return wakeProbes(['keepalived'], [], []);
 }
 
-/** Keys of the poll tasks that a change told by `host` wakes; undefined: all of them. */
+/** Returns the keys of the poll tasks to run after a change on `host`. Undefined means all tasks. */
 export function tasksOf(wake: Wake, host: HostName, hosts: readonly HostName[]): readonly string[] | undefined {
   if (wake.kind === 'everything') return undefined;
   return [
@@ -165,16 +166,14 @@ export function tasksOf(wake: Wake, host: HostName, hosts: readonly HostName[]):
   ];
 }
 
-// Reads a line of `journalctl -o json`.
-
-/** Longer texts are cut: a screen or a ticket has no use for them, and memory is bounded. */
-export const longestText = 2000;
+/** Longer messages are truncated to bound memory use. */
+export const maxLogTextLength = 2000;
 
 const value = z.union([z.string(), z.array(z.number()), z.null()]);
-/** A field that was given twice is a list of its values; null is one above 4,096 bytes (journalctl(1), json). */
+/** A repeated field is a list of its values. A value above 4,096 bytes is null (journalctl(1), json output). */
 const field = z.union([value, z.array(value).transform(([first = null]) => first)]).optional();
-const label = field.transform((given) => (given === undefined || given === null ? undefined : textOf(given)));
-const schema = z.looseObject({
+const label = field.transform((given) => (given === undefined || given === null ? undefined : journalText(given)));
+const journalEntrySchema = z.looseObject({
   __REALTIME_TIMESTAMP: z.string(),
   __CURSOR: z.string().optional(),
   PRIORITY: label,
@@ -184,12 +183,14 @@ const schema = z.looseObject({
   SYSLOG_IDENTIFIER: label,
 });
 
-/** `micros` and `cursor` tell a line that is sent again from a new one. */
+/** `micros` and `cursor` distinguish a new entry from one that is sent again after a reconnect. */
 export type ReadLogLine = {readonly line: LogLine; readonly micros: number; readonly cursor: string};
 
-/** null: this is no line of a journal (cut by a lost connection, or longer than a line may be). */
+/**
+ * Returns null for a line that is not a journal entry, such as one truncated by a lost connection or the line limit.
+ */
 export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
-  const read = schema.safeParse(jsonOrUndefined(text));
+  const read = journalEntrySchema.safeParse(jsonOrUndefined(text));
   if (!read.success) return null;
   const entry = read.data;
   const micros = Number(entry.__REALTIME_TIMESTAMP);
@@ -201,14 +202,14 @@ export function parseLogLine(text: string, host: HostName): ReadLogLine | null {
     host,
     unit: unit ?? entry.SYSLOG_IDENTIFIER ?? '?',
     priority: priority >= 0 && priority <= 7 ? priority : 6,
-    text: textOf(entry.MESSAGE),
+    text: journalText(entry.MESSAGE),
   };
   return {line, micros, cursor: entry.__CURSOR ?? ''};
 }
 
-/** journald writes a message that is no clean text as a list of bytes; control characters have no place on a screen. */
-function textOf(message: z.output<typeof field>): string {
+/** Decodes a message that journald wrote as a list of bytes, and replaces control characters with spaces. */
+function journalText(message: z.output<typeof field>): string {
   if (message === null) return '[message too long; use journalctl --all]';
   const text = typeof message === 'string' ? message : new TextDecoder().decode(Uint8Array.from(message ?? []));
-  return text.replace(/[\x00-\x1f\x7f-\x9f\ufffd]+/g, ' ').slice(0, longestText);
+  return text.replace(/[\x00-\x1f\x7f-\x9f\ufffd]+/g, ' ').slice(0, maxLogTextLength);
 }

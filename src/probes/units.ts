@@ -1,4 +1,4 @@
-// One `systemctl show` for several units: the command, its parser, and one question for all probes that ask at the same moment.
+// Builds and parses one `systemctl show` for several units.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ReadCommand} from '../core/argv.ts';
@@ -9,7 +9,7 @@ import type {HostReader, ReadResult} from '../transport/host.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
 
-/** Asks for all these units in one process. A unit that does not exist is an answer (LoadState=not-found, exit code 0). */
+/** Queries all units in one process. A missing unit is not an error (LoadState=not-found, exit code 0). */
 export function unitShowCommand(name: string, units: readonly string[]): ReadCommand {
   return {
     name,
@@ -20,8 +20,8 @@ export function unitShowCommand(name: string, units: readonly string[]): ReadCom
 }
 
 /**
- * Blocks in the order of the units asked for, an empty line between them. Names may be aliases (mysql → mariadb), so they are
- * matched by position; another number of blocks is no answer (HpchaError `parse`).
+ * Parses one block per unit, separated by empty lines. Unit names may be aliases (mysql → mariadb), so blocks are
+ * matched by position. Throws `parse` if the number of blocks differs from the number of units.
  */
 export function parseUnitShow(text: string, units: readonly string[], where: string): ReadonlyMap<string, UnitFacts> {
   const blocks = text.split(/\n\s*\n/).filter((block) => block.trim() !== '');
@@ -57,19 +57,17 @@ function parseBlock(unit: string, block: string, where: string): UnitFacts {
   };
 }
 
-/** systemd leaves these empty where they have no meaning (a unit that never ran): then 0, as systemd itself counts. */
+/** systemd leaves these properties empty for a unit that never ran. Like systemd, we count that as 0. */
 function wholeNumber(text: string | undefined): number {
   const value = Number(text ?? '0');
   return Number.isSafeInteger(value) && value >= 0 ? value : 0;
 }
 
-// Asks a host's service manager once for what several probes want of it at the same moment: each command costs it more than the answer.
-
 const separator = '--';
-/** The words of every look at units, up to the units themselves. */
+/** The arguments that precede the unit names in every unit query. */
 const showArgs = unitShowCommand('', ['']).argv.slice(0, -1);
 
-/** Units that a look asks for, or undefined where it is another kind of look. */
+/** Returns the units that a command queries, or undefined if it is not a unit query. */
 export function unitsOf(command: ReadCommand): readonly string[] | undefined {
   const cut = command.argv.indexOf(separator);
   const words = command.argv.slice(0, cut + 1);
@@ -77,25 +75,25 @@ export function unitsOf(command: ReadCommand): readonly string[] | undefined {
 }
 
 /**
- * A reader that sends looks at units together: those asked for in the same turn become one command, and each
- * look gets the blocks of its own units. Everything else goes its own way, so that nothing waits for anything it did not ask.
+ * Wraps a reader so that unit queries made in the same turn of the event loop become one command. Each caller gets the
+ * blocks of its own units. Other commands pass through, so no caller waits for a command that it did not request.
  */
 export function gatherUnits(inner: HostReader, signal: AbortSignal): HostReader {
-  const gathering = new UnitGathering(inner, signal);
+  const batch = new UnitQueryBatch(inner, signal);
   return {
     ...inner,
     read: async (command, own) =>
-      unitsOf(command) === undefined ? inner.read(command, own) : outputOf(await gathering.ask(command)),
+      unitsOf(command) === undefined ? inner.read(command, own) : outputOf(await batch.query(command)),
     readAll: async (commands, own) => {
       const others = commands.filter((command) => unitsOf(command) === undefined);
       const [units, rest] = await Promise.all([
         Promise.all(
-          commands.filter((command) => unitsOf(command) !== undefined).map((command) => gathering.ask(command)),
+          commands.filter((command) => unitsOf(command) !== undefined).map((command) => batch.query(command)),
         ),
         others.length === 0 ? [] : inner.readAll(others, own),
       ]);
       const results = new Map([...units, ...rest].map((result) => [result.command, result]));
-      return commands.map((command) => results.get(command) ?? missing(command, inner.host));
+      return commands.map((command) => results.get(command) ?? missingResult(command, inner.host));
     },
   };
 }
@@ -105,7 +103,7 @@ function outputOf(result: ReadResult) {
   return result.output;
 }
 
-function missing(command: ReadCommand, where: string): ReadResult {
+function missingResult(command: ReadCommand, where: string): ReadResult {
   return {
     kind: 'error',
     command,
@@ -113,49 +111,52 @@ function missing(command: ReadCommand, where: string): ReadResult {
   };
 }
 
-class UnitGathering {
+class UnitQueryBatch {
   readonly #inner: HostReader;
   readonly #signal: AbortSignal;
-  #pending: {readonly units: Set<string>; readonly answer: Promise<ReadResult>} | undefined;
+  #pending: {readonly units: Set<string>; readonly pendingResult: Promise<ReadResult>} | undefined;
 
   constructor(inner: HostReader, signal: AbortSignal) {
     this.#inner = inner;
     this.#signal = signal;
   }
 
-  async ask(command: ReadCommand): Promise<ReadResult> {
+  async query(command: ReadCommand): Promise<ReadResult> {
     this.#pending ??= this.#open();
-    const {units, answer} = this.#pending;
+    const {units, pendingResult} = this.#pending;
     for (const unit of unitsOf(command) ?? []) units.add(unit);
-    return share(command, await answer, [...units], this.#inner.host);
+    return extractUnits(command, await pendingResult, [...units], this.#inner.host);
   }
 
-  #open(): {readonly units: Set<string>; readonly answer: Promise<ReadResult>} {
+  #open(): {readonly units: Set<string>; readonly pendingResult: Promise<ReadResult>} {
     const units = new Set<string>();
-    // All probes of a collection start in one synchronous turn, so the end of that turn is when all have asked.
-    const answer = Promise.resolve().then(async () => {
+    // All probes of a collection start in one synchronous turn, so all have queued their units when it ends.
+    const pendingResult = Promise.resolve().then(async () => {
       this.#pending = undefined;
       const command = unitShowCommand('units', [...units]);
       const [result] = await this.#inner.readAll([command], this.#signal);
-      return result ?? missing(command, this.#inner.host);
+      return result ?? missingResult(command, this.#inner.host);
     });
-    return {units, answer};
+    return {units, pendingResult: pendingResult};
   }
 }
 
-/** The blocks of one look's units, in its own order, cut from the common answer. */
-function share(command: ReadCommand, common: ReadResult, order: readonly string[], where: string): ReadResult {
-  if (common.kind === 'error') return {kind: 'error', command, error: common.error};
-  const blocks = common.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
+/** Extracts the blocks of one command's units, in its own order, from the merged output. */
+function extractUnits(command: ReadCommand, merged: ReadResult, order: readonly string[], where: string): ReadResult {
+  if (merged.kind === 'error') return {kind: 'error', command, error: merged.error};
+  const blocks = merged.output.stdout.split(/\n\s*\n/).filter((block) => block.trim() !== '');
   if (blocks.length !== order.length) {
     const what = t('systemctl show returned {count} of {total} units', {count: blocks.length, total: order.length});
     return {kind: 'error', command, error: new HpchaError({code: 'parse', where, what})};
   }
   const own = (unitsOf(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
-  return {kind: 'output', command, output: {...common.output, stdout: `${own.join('\n\n')}\n`}};
+  return {kind: 'output', command, output: {...merged.output, stdout: `${own.join('\n\n')}\n`}};
 }
 
-/** A reader for machines whose units have other names (`units` of the configuration). Answers are matched by position, so nobody else notices. */
+/**
+ * Wraps a reader for hosts whose units have other names (`units` in the configuration). Output is matched by position,
+ * so callers are unaffected.
+ */
 export function withUnitNames(inner: HostReader, {units}: ClusterConfig): HostReader {
   if (units === undefined) return inner;
   const names = new Map(

@@ -1,4 +1,5 @@
-// Keeps one program running on a host that answers looks, and starts it anew when it is lost.
+// Keeps the probe agent (programs/agent) running on a host, and restarts it when it is lost. The agent runs all read
+// commands of a connection over one SSH channel.
 
 import type {Writable} from 'node:stream';
 import {programText} from '../assets.ts';
@@ -11,11 +12,11 @@ import {type Link, outputLimitBytes, type RawOutput} from './link.ts';
 import {BoundedBytes, cleanBytes} from './output.ts';
 import {sudoRefusal} from './root-rights.ts';
 
-// What the program on a host answers by itself, without starting the command that was asked for: the same bytes, a tenth of the cost.
+// Built-in versions of the most frequent read commands. They save starting a process for each.
 
-const answersOfItsOwn = programText('agent/answers.pl');
+const builtinCommands = programText('agent/answers.pl');
 
-const script = programText('agent/loop.pl').replace('# answers.pl', () => answersOfItsOwn);
+const script = programText('agent/loop.pl').replace('# answers.pl', () => builtinCommands);
 
 const boot = programText('agent/boot.pl');
 
@@ -25,27 +26,25 @@ export function agentArgv(): Argv {
   return withEnvironment(['perl', '-e', boot, '--', String(agentProgram.length), String(outputLimitBytes)]);
 }
 
-/** One look as the program reads it. */
+/** Encodes one read command as a request to the agent. */
 function agentRequest(id: number, argv: Argv, timeoutMs: number): Buffer {
-  const words = argv.map((word) => Buffer.from(word, 'utf8'));
-  const head = [id, Math.ceil(timeoutMs / 1000), ...words.map((word) => word.length)].join(' ');
-  return Buffer.concat([Buffer.from(`${head}\n`), ...words]);
+  const args = argv.map((word) => Buffer.from(word, 'utf8'));
+  const head = [id, Math.ceil(timeoutMs / 1000), ...args.map((word) => word.length)].join(' ');
+  return Buffer.concat([Buffer.from(`${head}\n`), ...args]);
 }
 
-/** Ends a look's command at once. */
+/** Encodes a request to kill a running command. */
 function agentKill(id: number): Buffer {
   return Buffer.from(`${id} k\n`);
 }
 
-// One look that was sent to a host: what came of it so far, and whether its command still runs there.
-
-/** What became of one look: bytes, or why there are none. `no-perl`: the host cannot run the program that answers looks. */
-export type AskedResult =
+/** The result of one read: its output or an error. `no-perl` means that the host cannot run the agent. */
+export type ReadOutcome =
   | {readonly kind: 'raw'; readonly raw: RawOutput}
   | {readonly kind: 'error'; readonly error: HpchaError}
   | {readonly kind: 'no-perl'};
 
-/** A look with the words that its host is to run (sudo's included). */
+/** A read command with the argv that the host will run, including any sudo prefix. */
 export type CommandArgs = {readonly command: ReadCommand; readonly argv: Argv};
 
 export class PendingRead {
@@ -53,44 +52,44 @@ export class PendingRead {
   readonly argv: Argv;
   readonly stdout = new BoundedBytes();
   readonly stderr = new BoundedBytes();
-  /** When it was sent; 0 while it waits for the program to start. */
+  /** When the request was sent. It is 0 while the agent is still starting. */
   sentAt = 0;
   #timer: NodeJS.Timeout | undefined;
   #isSettled = false;
-  #isGone = false;
-  readonly #result = Promise.withResolvers<AskedResult>();
-  readonly #gone = Promise.withResolvers<void>();
+  #hasExited = false;
+  readonly #result = Promise.withResolvers<ReadOutcome>();
+  readonly #exited = Promise.withResolvers<void>();
 
   constructor({command, argv}: CommandArgs) {
     this.command = command;
     this.argv = argv;
   }
 
-  /** Resolves as soon as it has its result, whatever the others do. */
-  get result(): Promise<AskedResult> {
+  /** Resolves as soon as this read has a result, independently of other reads. */
+  get result(): Promise<ReadOutcome> {
     return this.#result.promise;
   }
 
-  /** Resolves when nothing of it runs on the host any more, which may be long after it was given up. */
-  get gone(): Promise<void> {
-    return this.#gone.promise;
+  /** Resolves when the command no longer runs on the host. That may be long after it timed out. */
+  get exited(): Promise<void> {
+    return this.#exited.promise;
   }
 
   get isSettled(): boolean {
     return this.#isSettled;
   }
 
-  get isGone(): boolean {
-    return this.#isGone;
+  get hasExited(): boolean {
+    return this.#hasExited;
   }
 
-  /** Only one deadline at a time: first for the start, then for the answer. */
-  limit(ms: number, onTimeout: () => void): void {
+  /** Replaces the current deadline. The first one is for the agent's start, and the second for the response. */
+  setDeadline(ms: number, onTimeout: () => void): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(onTimeout, ms);
   }
 
-  settle(result: AskedResult): void {
+  settle(result: ReadOutcome): void {
     clearTimeout(this.#timer);
     this.#isSettled = true;
     this.#result.resolve(result);
@@ -103,28 +102,26 @@ export class PendingRead {
       kind: 'raw',
       raw: {exitCode, stdout: this.stdout.bytes(), stderr: this.stderr.bytes(), tookMs, truncated},
     });
-    this.leave();
+    this.markExited();
   }
 
-  leave(): void {
-    this.#isGone = true;
-    this.#gone.resolve();
+  markExited(): void {
+    this.#hasExited = true;
+    this.#exited.resolve();
   }
 }
-
-// Reads what the program on a host sends back: one stream of frames for all looks that are under way.
 
 export type AgentFrame =
   | {readonly kind: 'stdout' | 'stderr'; readonly id: number; readonly bytes: Buffer}
   | {readonly kind: 'exit'; readonly id: number; readonly code: number}
   | {readonly kind: 'deadline'; readonly id: number};
 
-/** Cuts the stream into frames, whatever the pieces it arrives in. */
+/** Splits the agent's output into frames, regardless of how it is chunked. */
 export class FrameReader {
   #rest: Buffer = Buffer.alloc(0);
   #broken = false;
 
-  /** Something that is no frame arrived (a login script's greeting, another program): nothing after it is believed. */
+  /** True after invalid data, such as a login script's greeting. Nothing after that is trusted. */
   get broken(): boolean {
     return this.#broken;
   }
@@ -157,42 +154,42 @@ export class FrameReader {
   }
 }
 
-/** The longest timer that there is; a program that lives longer is started anew. */
-const lifeMs = 2 ** 31 - 1;
-/** The host reports a passed deadline in whole seconds; beyond that we report it ourselves. */
-const graceMs = 150;
-/** Login and a free channel must be had within the look's own time and this. */
-const startMs = 4500;
-/** A program that has stopped answering is left alone this long, in case that it is only slow, and then hung up. */
-const patienceMs = 5000;
+/** The longest possible timer. An agent that lives longer is restarted. */
+const maxAgentLifetimeMs = 2 ** 31 - 1;
+/** The agent reports deadlines in whole seconds, so we also time out locally, this long after the deadline. */
+const deadlineGraceMs = 150;
+/** The time for the login and a free channel, in addition to the command's own timeout. */
+const agentStartTimeoutMs = 4500;
+/** An unresponsive agent is given this long to deliver late results before its channel is closed. */
+const unresponsiveAgentGraceMs = 5000;
 
-/** The words that start the program, and what its stdin has to begin with. */
-export type Opening = {readonly argv: Argv; readonly stdin: string};
-export type Open = (argv: Argv, signal: AbortSignal) => Promise<Opening>;
+/** The argv that starts the agent, and the text that must precede the program on its stdin. */
+export type AgentLaunch = {readonly argv: Argv; readonly stdin: string};
+export type PrepareAgentLaunch = (argv: Argv, signal: AbortSignal) => Promise<AgentLaunch>;
 
-/** All looks of one connection go through here. */
+/** Runs the read commands of one connection. */
 export class ReadAgent {
   readonly #link: Link;
-  readonly #open: Open | undefined;
+  readonly #open: PrepareAgentLaunch | undefined;
   #running: RunningAgent | undefined;
 
-  /** `open`: the program runs as somebody else than the login user. */
-  constructor(link: Link, open?: Open) {
+  /** Pass `open` to run the agent as another user than the login user. */
+  constructor(link: Link, open?: PrepareAgentLaunch) {
     this.#link = link;
     this.#open = open;
   }
 
-  /** Sends the looks. Aborting the signal ends their commands on the host too. */
-  ask(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
+  /** Sends the commands. Aborting the signal also kills them on the host. */
+  submit(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
     if (this.#running === undefined || !this.#running.isUsable)
       this.#running = new RunningAgent(this.#link, this.#open);
-    return this.#running.ask(reads, signal);
+    return this.#running.submit(reads, signal);
   }
 }
 
 class RunningAgent {
   readonly #link: Link;
-  readonly #asked = new Map<number, PendingRead>();
+  readonly #pending = new Map<number, PendingRead>();
   readonly #frames = new FrameReader();
   readonly #stop = new AbortController();
   #stdin: Writable | undefined;
@@ -200,7 +197,7 @@ class RunningAgent {
   #lastFrameAt = 0;
   #isUsable = true;
 
-  constructor(link: Link, open?: Open) {
+  constructor(link: Link, open?: PrepareAgentLaunch) {
     this.#link = link;
     void this.#run(open);
   }
@@ -209,97 +206,97 @@ class RunningAgent {
     return this.#isUsable;
   }
 
-  ask(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
-    const asked = reads.map((inspection) => new PendingRead(inspection));
-    const ids = asked.map((each) => {
+  submit(reads: readonly CommandArgs[], signal: AbortSignal): readonly PendingRead[] {
+    const pending = reads.map((read) => new PendingRead(read));
+    const ids = pending.map((each) => {
       const id = this.#nextId++;
-      this.#asked.set(id, each);
-      each.limit(each.command.timeoutMs + startMs, () => this.#neverStarted(id, each));
+      this.#pending.set(id, each);
+      each.setDeadline(each.command.timeoutMs + agentStartTimeoutMs, () => this.#neverStarted(id, each));
       return id;
     });
     const cancel = (): void => {
       for (const id of ids) this.#cancel(id, signal);
     };
     signal.addEventListener('abort', cancel, {once: true});
-    void Promise.all(asked.map(({result}) => result)).then(() => signal.removeEventListener('abort', cancel));
+    void Promise.all(pending.map(({result}) => result)).then(() => signal.removeEventListener('abort', cancel));
     this.#send(ids);
     if (signal.aborted) cancel();
-    return asked;
+    return pending;
   }
 
-  async #run(open?: Open): Promise<void> {
+  async #run(open?: PrepareAgentLaunch): Promise<void> {
     try {
       const {argv, stdin: first} = (await open?.(agentArgv(), this.#stop.signal)) ?? {argv: agentArgv(), stdin: ''};
       const raw = await this.#link.exec(
         {
           argv,
           holdStdin: true,
-          timeoutMs: lifeMs,
+          timeoutMs: maxAgentLifetimeMs,
           onStart: (stdin) => this.#started(stdin, first),
-          onStdout: (chunk) => this.#take(chunk),
+          onStdout: (chunk) => this.#receive(chunk),
         },
         this.#stop.signal,
       );
-      this.#ended(this.#howItEnded(raw));
+      this.#ended(this.#exitOutcome(raw));
     } catch (error) {
       this.#ended({kind: 'error', error: toHpchaError(error, this.#link.host)});
     }
   }
 
   #started(stdin: Writable, first: string): void {
-    // What cannot be written is answered by the channel's end.
+    // A write error also closes the channel, and is reported from there.
     stdin.on('error', () => undefined);
     this.#stdin = stdin;
     if (first !== '') stdin.write(first);
     stdin.write(agentProgram);
-    this.#send([...this.#asked.keys()]);
+    this.#send([...this.#pending.keys()]);
   }
 
   #send(ids: readonly number[]): void {
     if (this.#stdin === undefined) return;
     const requests = ids.flatMap((id) => {
-      const asked = this.#asked.get(id);
-      if (asked === undefined || asked.isSettled || asked.sentAt > 0) return [];
-      asked.sentAt = performance.now();
-      asked.limit(asked.command.timeoutMs + graceMs, () => this.#overdue(asked));
-      return [agentRequest(id, asked.argv, asked.command.timeoutMs)];
+      const pending = this.#pending.get(id);
+      if (pending === undefined || pending.isSettled || pending.sentAt > 0) return [];
+      pending.sentAt = performance.now();
+      pending.setDeadline(pending.command.timeoutMs + deadlineGraceMs, () => this.#onOverdue(pending));
+      return [agentRequest(id, pending.argv, pending.command.timeoutMs)];
     });
     if (requests.length > 0) this.#stdin.write(Buffer.concat(requests));
   }
 
-  #neverStarted(id: number, asked: PendingRead): void {
-    const ms = asked.command.timeoutMs + startMs;
-    asked.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free SSH channel'), ms)});
-    asked.leave();
-    this.#asked.delete(id);
-    this.#giveUp();
+  #neverStarted(id: number, pending: PendingRead): void {
+    const ms = pending.command.timeoutMs + agentStartTimeoutMs;
+    pending.settle({kind: 'error', error: timeoutError(this.#link.host, t('waiting for a free SSH channel'), ms)});
+    pending.markExited();
+    this.#pending.delete(id);
+    this.#retire();
   }
 
   #cancel(id: number, signal: AbortSignal): void {
-    const asked = this.#asked.get(id);
-    if (asked === undefined || asked.isSettled) return;
-    asked.settle({kind: 'error', error: abortError(signal, this.#link.host)});
-    if (asked.sentAt > 0) {
+    const pending = this.#pending.get(id);
+    if (pending === undefined || pending.isSettled) return;
+    pending.settle({kind: 'error', error: abortError(signal, this.#link.host)});
+    if (pending.sentAt > 0) {
       this.#stdin?.write(agentKill(id));
       return;
     }
-    asked.leave();
-    this.#asked.delete(id);
+    pending.markExited();
+    this.#pending.delete(id);
   }
 
-  /** Our own clock says that it is over. A program that has said nothing at all since is itself stuck: the next look gets another. */
-  #overdue(asked: PendingRead): void {
-    asked.settle({kind: 'error', error: readTimeout(asked.command, this.#link.host)});
-    if (this.#lastFrameAt < asked.sentAt) this.#giveUp();
+  /** Handles a local timeout. If the agent has sent nothing since the request, it is stuck and will be replaced. */
+  #onOverdue(pending: PendingRead): void {
+    pending.settle({kind: 'error', error: readTimeout(pending.command, this.#link.host)});
+    if (this.#lastFrameAt < pending.sentAt) this.#retire();
   }
 
-  #giveUp(): void {
+  #retire(): void {
     if (!this.#isUsable) return;
     this.#isUsable = false;
-    setTimeout(() => this.#stop.abort(), patienceMs).unref();
+    setTimeout(() => this.#stop.abort(), unresponsiveAgentGraceMs).unref();
   }
 
-  #take(chunk: Buffer): void {
+  #receive(chunk: Buffer): void {
     for (const frame of this.#frames.read(chunk)) this.#apply(frame);
     if (!this.#frames.broken) return;
     const what = t('the probe agent sent unreadable output; check that no login script prints to stdout');
@@ -309,19 +306,20 @@ class RunningAgent {
 
   #apply(frame: AgentFrame): void {
     this.#lastFrameAt = performance.now();
-    const asked = this.#asked.get(frame.id);
-    if (asked === undefined) return;
-    if (frame.kind === 'stdout') asked.stdout.add(frame.bytes);
-    if (frame.kind === 'stderr') asked.stderr.add(frame.bytes);
-    if (frame.kind === 'deadline') asked.settle({kind: 'error', error: readTimeout(asked.command, this.#link.host)});
+    const pending = this.#pending.get(frame.id);
+    if (pending === undefined) return;
+    if (frame.kind === 'stdout') pending.stdout.add(frame.bytes);
+    if (frame.kind === 'stderr') pending.stderr.add(frame.bytes);
+    if (frame.kind === 'deadline')
+      pending.settle({kind: 'error', error: readTimeout(pending.command, this.#link.host)});
     if (frame.kind === 'exit') {
-      asked.exit(frame.code);
-      this.#asked.delete(frame.id);
+      pending.exit(frame.code);
+      this.#pending.delete(frame.id);
     }
   }
 
-  #howItEnded(raw: RawOutput): AskedResult {
-    // A restricted account may ask its own list of questions, one by one, and run no program as root.
+  #exitOutcome(raw: RawOutput): ReadOutcome {
+    // A restricted account may run only its listed commands as root, not the agent. They are then run one by one.
     if (raw.exitCode === 127 || sudoRefusal(raw)?.kind === 'denied') return {kind: 'no-perl'};
     const output = lastOutput(cleanBytes(raw.stderr));
     const what = t('the probe agent exited (code {how})', {
@@ -330,12 +328,12 @@ class RunningAgent {
     return {kind: 'error', error: lostError(this.#link.host, what)};
   }
 
-  #ended(result: AskedResult): void {
+  #ended(result: ReadOutcome): void {
     this.#isUsable = false;
-    for (const asked of this.#asked.values()) {
-      asked.settle(result);
-      asked.leave();
+    for (const pending of this.#pending.values()) {
+      pending.settle(result);
+      pending.markExited();
     }
-    this.#asked.clear();
+    this.#pending.clear();
   }
 }

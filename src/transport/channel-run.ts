@@ -1,4 +1,4 @@
-// Runs one command on one ssh channel: asks for the channel, feeds stdin, collects both streams, reports how it ended.
+// Runs one command on one SSH channel: opens the channel, writes stdin, collects both streams and reports the exit.
 
 import {constants} from 'node:os';
 import type {ClientChannel} from 'ssh2';
@@ -9,11 +9,11 @@ import type {ExecRequest, RawOutput} from './link.ts';
 import {BoundedBytes} from './output.ts';
 import type {LiveSsh} from './ssh-link.ts';
 
-/** RFC 4254 §5.1. */
+/** Channel open failure codes (RFC 4254 §5.1). */
 const connectFailed = 2;
 const resourceShortage = 4;
 
-/** A session channel that sshd did not open: `open failed` (MaxSessions) or a shortage of resources. */
+/** Whether sshd refused to open a session channel: `open failed` (MaxSessions) or a resource shortage. */
 function isRefusedChannel(error: Error & {reason?: unknown}): boolean {
   return error.reason === connectFailed || error.reason === resourceShortage;
 }
@@ -21,7 +21,7 @@ function isRefusedChannel(error: Error & {reason?: unknown}): boolean {
 type Outcome = {
   readonly resolve: (output: RawOutput) => void;
   readonly reject: (error: unknown) => void;
-  /** Gives the slot back and stops listening. */
+  /** Releases the channel slot and removes the listeners. */
   readonly end: () => void;
   readonly fail: (error: Error) => void;
 };
@@ -70,35 +70,36 @@ export class ChannelRun {
   }
 
   /**
-   * sshd counts a session until it has reaped the process, a moment after we have seen the channel close; and an administrator
-   * may have set MaxSessions lower. A channel that was refused has started nothing, so it is simply asked for again.
+   * Opens the channel, and retries if sshd refuses it. sshd counts a session until it has reaped the process, which is
+   * shortly after we see the channel close, and MaxSessions may be set lower than the default. A refused channel has
+   * started nothing, so retrying is safe.
    */
-  #open(tries: number, to: Outcome): void {
+  #open(tries: number, outcome: Outcome): void {
     this.#retry = undefined;
     try {
       this.#live.client.exec(quoteArgv(this.#request.argv), (error, channel) => {
         if (error === undefined) {
-          this.#opened(channel, to);
+          this.#opened(channel, outcome);
         } else if (isRefusedChannel(error) && !this.#abandoned) {
-          this.#retry = setTimeout(() => this.#open(tries + 1, to), Math.min(400, 20 * 2 ** tries));
+          this.#retry = setTimeout(() => this.#open(tries + 1, outcome), Math.min(400, 20 * 2 ** tries));
         } else {
-          to.fail(error);
+          outcome.fail(error);
         }
       });
     } catch (error) {
-      to.fail(error instanceof Error ? error : new Error(String(error)));
+      outcome.fail(error instanceof Error ? error : new Error(String(error)));
     }
   }
 
-  #opened(channel: ClientChannel, to: Outcome): void {
+  #opened(channel: ClientChannel, outcome: Outcome): void {
     this.#channel = channel;
     this.#startedAt = performance.now();
-    channel.once('close', to.end);
+    channel.once('close', outcome.end);
     if (this.#abandoned) this.#hangUp(channel);
-    else this.#attach(channel, to.resolve, to.reject);
+    else this.#attach(channel, outcome.resolve, outcome.reject);
   }
 
-  /** The slot is given back when the channel is really closed: until then sshd counts it. */
+  /** The slot is released only when the channel has really closed, because sshd counts it until then. */
   #hangUp(channel: ClientChannel): void {
     channel.resume();
     channel.stderr.resume();
@@ -109,7 +110,7 @@ export class ChannelRun {
   #attach(channel: ClientChannel, resolve: (output: RawOutput) => void, reject: (error: unknown) => void): void {
     const request = this.#request;
     let code: number | null | undefined;
-    let died: string | undefined;
+    let exitSignal: string | undefined;
     channel.on('data', (chunk: Buffer) => {
       if (request.onStdout === undefined) this.#stdout.add(chunk);
       else request.onStdout(chunk);
@@ -122,12 +123,12 @@ export class ChannelRun {
     channel.on('error', (error: Error) => reject(lostError(this.#host, messageOf(error))));
     channel.on('exit', (status: number | null, signal?: string) => {
       code = status;
-      died = signal;
+      exitSignal = signal;
     });
     channel.on('close', () => {
       if (code === undefined)
         reject(lostError(this.#host, t('{name} terminated without an exit code', {name: request.argv[0]})));
-      else resolve(this.#output(exitNumber(code, died)));
+      else resolve(this.#output(exitNumber(code, exitSignal)));
     });
     request.onFlow?.({pause: () => channel.pause(), resume: () => channel.resume()});
     request.onStart?.(channel);
@@ -146,7 +147,7 @@ export class ChannelRun {
   }
 }
 
-/** As a shell counts: 128 + the signal's number. */
+/** Follows the shell convention: a process killed by a signal has exit code 128 + the signal number. */
 export function exitNumber(code: number | null, signal: string | undefined): number {
   if (code !== null) return code;
   const signals: Readonly<Record<string, number>> = constants.signals;

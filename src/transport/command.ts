@@ -1,4 +1,4 @@
-// The words that every remote command is wrapped in: a known language and PATH, and a deadline on the host itself.
+// Wraps every remote command in a fixed locale and PATH, and in a deadline that the host enforces.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
@@ -9,7 +9,7 @@ import type {Output} from './host.ts';
 import type {RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 
-/** UTF-8 without translated messages, so that output can be parsed; and root's PATH, which a plain account lacks (`ip`, `gluster`). */
+/** Untranslated UTF-8 output can be parsed. Root's PATH is needed for `ip` and `gluster`, which other accounts lack. */
 export const environmentArgs = [
   'LC_ALL=C.UTF-8',
   'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
@@ -19,29 +19,32 @@ export function withEnvironment(argv: Argv): Argv {
   return ['env', ...environmentArgs, ...argv];
 }
 
-/** Ended on the host after `timeoutMs`, killed `graceSeconds` later (coreutils timeout), also when nobody listens any more. */
+/** The host sends TERM after `timeoutMs` and KILL `graceSeconds` later (timeout(1)), even if the connection is lost. */
 export function withDeadline(argv: Argv, timeoutMs: number, graceSeconds = 1): Argv {
   return ['timeout', '-k', String(graceSeconds), String(timeoutMs / 1000), ...argv];
 }
 
-/** What the channel may take beyond the command's own deadline: the kill's grace and a round trip. */
+/** The channel's time beyond the command's deadline. It covers the grace period before KILL and a round trip. */
 export const channelGraceMs = 1500;
 
-/** A NUL cannot travel in an argv; a program that starts with a dash would be an option of what wraps it. Throws `bug`. */
+/**
+ * Throws `bug` if an argument contains NUL, or the program starts with a dash and would be an option of its wrapper.
+ */
 export function checkArgv(argv: Argv, where: string): void {
   const wrong = argv.some((word) => word.includes('\0')) || argv[0] === '' || argv[0].startsWith('-');
   if (wrong) throw new HpchaError({code: 'bug', where, what: `invalid command: ${JSON.stringify(argv)}`});
 }
 
-// Decides whether what a look gave back is an answer, and says what it is otherwise.
-
-/** Raw output as the faces give it out: clean text. */
+/** Converts raw output to sanitised text. */
 export function toOutput(raw: RawOutput): Output {
   return {...raw, stdout: cleanBytes(raw.stdout), stderr: cleanBytes(raw.stderr)};
 }
 
-/** The look's output, or the error that it is. An exit code that is no answer must never read as an empty answer. */
-export function answerOf(command: ReadCommand, raw: RawOutput, where: string): Output {
+/**
+ * Returns the output if the exit code is one that the command accepts, and throws otherwise. A failure must never look
+ * like empty output.
+ */
+export function acceptedOutput(command: ReadCommand, raw: RawOutput, where: string): Output {
   const output = toOutput(raw);
   if ((command.answers ?? [0]).includes(output.exitCode)) return output;
   throw readFailure(command, output, where);
@@ -78,8 +81,8 @@ export function readTimeout(command: ReadCommand, where: string): HpchaError {
   });
 }
 
-/** timeout(1) exits 124, or 137 when it had to kill; a command's own 124 comes earlier than the deadline. */
+/** timeout(1) exits with 124, or 137 after KILL. A command's own 124 is recognised by arriving before the deadline. */
 function isTimeoutExit(command: ReadCommand, output: Output): boolean {
-  const isOurs = output.exitCode === 124 || output.exitCode === 137 || output.exitCode === 143;
-  return isOurs && output.tookMs >= command.timeoutMs * 0.95;
+  const isKillExitCode = output.exitCode === 124 || output.exitCode === 137 || output.exitCode === 143;
+  return isKillExitCode && output.tookMs >= command.timeoutMs * 0.95;
 }

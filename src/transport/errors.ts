@@ -1,11 +1,11 @@
-// The failures that every way of reaching a host shares, and the deadlines that end in one.
+// The errors and error helpers that all transports share.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {cleanText} from './output.ts';
 
-/** The caller gave up. A signal that carries a timeout or one of our own errors says so instead. */
+/** The error for an aborted call. It is `cancelled`, unless the abort reason is a timeout or an HpchaError. */
 export function abortError(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;
   if (isHpchaError(reason)) return reason;
@@ -15,7 +15,7 @@ export function abortError(signal: AbortSignal, where: string): HpchaError {
   return new HpchaError({code: 'cancelled', where, what: t('cancelled before a response arrived')});
 }
 
-/** `what` did not end within `ms`. */
+/** The error for `what` not finishing within `ms`. */
 export function timeoutError(where: string, what: Text, ms: number): HpchaError {
   return new HpchaError({
     code: 'timeout',
@@ -24,7 +24,7 @@ export function timeoutError(where: string, what: Text, ms: number): HpchaError 
   });
 }
 
-/** The connection went away while something was under way: what it did on the host is not known. */
+/** The error for a connection lost during a command. The command's effect on the host is unknown. */
 export function lostError(where: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'unreachable',
@@ -34,18 +34,18 @@ export function lostError(where: string, why: Text): HpchaError {
   });
 }
 
-/** A system error's code (ECONNREFUSED …), if it has one. */
+/** Returns the code of a system error (such as ECONNREFUSED), if it has one. */
 export function systemCode(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null || !('code' in error)) return undefined;
   return typeof error.code === 'string' ? error.code : undefined;
 }
 
-/** The message of anything thrown, safe to show. */
+/** Returns the sanitised message of any thrown value. */
 export function messageOf(thrown: unknown): string {
   return cleanText(thrown instanceof Error ? thrown.message : String(thrown));
 }
 
-/** To a tenth. */
+/** Rounds to a tenth of a second. */
 export function inSeconds(ms: number): number {
   return Number((ms / 1000).toFixed(1));
 }
@@ -54,26 +54,25 @@ export function seconds(ms: number): string {
   return `${inSeconds(ms)} s`;
 }
 
-/** The last lines of what a command said, for an error's sentence. */
+/** Returns the last lines of a command's output, for use in an error message. */
 export function lastOutput(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return lines.slice(-3).join(' | ').slice(0, 400);
 }
 
-// Turns a callback-style operation into a promise that always ends: by its answer, by its deadline, or by the caller's signal.
-
 export type Bounds = {
   readonly signal: AbortSignal;
   /** Milliseconds. */
   readonly timeoutMs: number;
-  /** Host, for the error that says who cancelled. */
+  /** The host to name in the error. */
   readonly where: string;
   readonly onTimeout: () => HpchaError;
 };
 
 /**
- * Calls `start` with the two ways to settle; what it returns is called when the deadline or the signal came first, and gives up
- * whatever is under way. Settling twice does nothing.
+ * Turns a callback-style operation into a promise that always settles: by its result, its deadline or the signal.
+ * `start` receives resolve and reject. The function that it returns is called to abandon the operation if the deadline
+ * or the signal comes first. Settling a second time has no effect.
  */
 export function bounded<T>(
   bounds: Bounds,
@@ -113,7 +112,7 @@ export function bounded<T>(
   });
 }
 
-/** Waits for a promise that others share: giving up the wait leaves the work itself alone. */
+/** Waits for a shared promise. A timeout or abort stops only this wait, not the work itself. */
 export function waitFor<T>(bounds: Bounds, shared: Promise<T>): Promise<T> {
   return bounded<T>(bounds, (resolve, reject) => {
     shared.then(resolve, reject);
@@ -121,9 +120,7 @@ export function waitFor<T>(bounds: Bounds, shared: Promise<T>): Promise<T> {
   });
 }
 
-// Waits a moment between two attempts, or no longer than anybody wants the next one.
-
-/** Resolves after that many milliseconds, or as soon as the signal fires; who goes on looks at the signal. */
+/** Resolves after the delay, or as soon as the signal aborts. It never rejects, so the caller must check the signal. */
 export function pauseUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) {

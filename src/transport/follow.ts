@@ -1,4 +1,4 @@
-// Follows a look that never ends by itself (a log, a kernel's events): line by line, begun again whenever it breaks.
+// Follows the lines of a command that runs indefinitely, such as a log, and restarts it whenever it stops.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
@@ -10,45 +10,50 @@ import type {Flow, Link, RawOutput} from './link.ts';
 import {cleanBytes, LineSplitter} from './output.ts';
 import {type RootRights, sudoRefusal} from './root-rights.ts';
 
-/** After the n-th break in a row; a stream that held for a while begins at the first again. */
+/** The delay after each consecutive failure. It resets once a stream has stayed up for `stableAfterMs`. */
 const backoffMs: readonly number[] = [500, 1000, 2000, 5000, 10_000];
-const heldMs = 30_000;
-/** A stream that has not ended by then is begun anew: nothing on a host outlives a lost console by more than a day. */
-const dayMs = 24 * 60 * 60_000;
-/** One tick's worth of lines and bytes; whoever writes more is made to wait, so that a flood cannot take the program. */
+const stableAfterMs = 30_000;
+/** Streams are restarted after this time, so that no process outlives a lost console by more than a day. */
+const maxStreamLifetimeMs = 24 * 60 * 60_000;
+/** The rate limit per tick. A faster writer is paused, so that a flood of output cannot overwhelm this process. */
 const tickMs = 100;
 const linesPerTick = 400;
 const bytesPerTick = 512 * 1024;
 
 /**
- * Runs the words after it, and ends them when stdin closes: without that a command that only writes now and then (`ip monitor`)
- * would outlive a console that was killed until its next line.
+ * Runs its arguments and kills them when stdin closes. Otherwise a command that rarely writes (`ip monitor`) would
+ * outlive a killed console until its next line.
  */
-const guard =
-  // The trap is for a TERM that comes before the watcher of stdin runs.
+const killOnStdinClose =
+  // The trap handles a TERM that arrives before the stdin watcher has started.
   `trap 'kill $p $! 2>/dev/null; exit 143' TERM; exec 3<&0; "$@" 3<&- </dev/null & p=$!; (cat <&3; kill "$p") >/dev/null 2>&1 & w=$!; exec 3<&-; wait "$p"; r=$?; kill "$w" 2>/dev/null; exit "$r"`;
 
 export function guardedArgs(argv: Argv): Argv {
-  return withEnvironment(['sh', '-c', guard, 'hpcha', ...argv]);
+  return withEnvironment(['sh', '-c', killOnStdinClose, 'hpcha', ...argv]);
 }
 
-export type FollowWay = {readonly link: Link; readonly rights: Pick<RootRights, 'words' | 'kind' | 'denied'>};
+export type FollowConnection = {readonly link: Link; readonly rights: Pick<RootRights, 'asRoot' | 'kind' | 'denied'>};
 
-/** Follows until the signal aborts. What happens is told to the sink alone; nothing is thrown. */
-export function followCommand(way: FollowWay, command: ReadCommand, sink: StreamSink, signal: AbortSignal): void {
-  checkArgv(command.argv, way.link.host);
-  void new Following(way, command, sink, signal).run();
+/** Follows the command until the signal aborts. Failures are reported to the sink and never thrown. */
+export function followCommand(
+  connection: FollowConnection,
+  command: ReadCommand,
+  sink: StreamSink,
+  signal: AbortSignal,
+): void {
+  checkArgv(command.argv, connection.link.host);
+  void new CommandFollower(connection, command, sink, signal).run();
 }
 
-class Following {
-  readonly #way: FollowWay;
+class CommandFollower {
+  readonly #connection: FollowConnection;
   readonly #command: ReadCommand;
   readonly #sink: StreamSink;
   readonly #signal: AbortSignal;
-  #broken = 0;
+  #failures = 0;
 
-  constructor(way: FollowWay, command: ReadCommand, sink: StreamSink, signal: AbortSignal) {
-    this.#way = way;
+  constructor(connection: FollowConnection, command: ReadCommand, sink: StreamSink, signal: AbortSignal) {
+    this.#connection = connection;
     this.#command = command;
     this.#sink = sink;
     this.#signal = signal;
@@ -59,42 +64,42 @@ class Following {
       const startedAt = performance.now();
       const error = await this.#once();
       if (this.#signal.aborted) return;
-      if (performance.now() - startedAt >= heldMs) this.#broken = 0;
-      const retryMs = backoffMs[Math.min(this.#broken, backoffMs.length - 1)] ?? 0;
-      this.#broken += 1;
+      if (performance.now() - startedAt >= stableAfterMs) this.#failures = 0;
+      const retryMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] ?? 0;
+      this.#failures += 1;
       this.#sink.onState({kind: 'lost', error, retryMs});
       await pauseUnlessAborted(retryMs, this.#signal);
     }
   }
 
-  /** Resolves with why it is over. A stream that ends with exit code 0 has been lost all the same. */
+  /** Runs the command once and resolves with the reason that it stopped. Exit code 0 also counts as a lost stream. */
   async #once(): Promise<HpchaError> {
-    const {link, rights} = this.#way;
+    const {link, rights} = this.#connection;
     const {argv, privileged, name} = this.#command;
-    const tap = new Tap((line) => this.#sink.onLine(line));
+    const lines = new ThrottledLines((line) => this.#sink.onLine(line));
     try {
       const output = await link.exec(
         {
-          argv: guardedArgs(privileged ? rights.words(argv) : argv),
+          argv: guardedArgs(privileged ? rights.asRoot(argv) : argv),
           holdStdin: true,
-          timeoutMs: dayMs,
+          timeoutMs: maxStreamLifetimeMs,
           onStart: () => this.#sink.onState({kind: 'open'}),
-          onFlow: (flow) => tap.takeFlow(flow),
-          onStdout: (chunk) => tap.add(chunk),
+          onFlow: (flow) => lines.setFlow(flow),
+          onStdout: (chunk) => lines.add(chunk),
         },
         this.#signal,
       );
-      tap.end();
-      return this.#whyEnded(output, name);
+      lines.end();
+      return this.#exitError(output, name);
     } catch (thrown) {
       return isHpchaError(thrown) ? thrown : toHpchaError(thrown, link.host);
     } finally {
-      tap.close();
+      lines.close();
     }
   }
 
-  #whyEnded(output: RawOutput, name: string): HpchaError {
-    const {link, rights} = this.#way;
+  #exitError(output: RawOutput, name: string): HpchaError {
+    const {link, rights} = this.#connection;
     const refusal = this.#command.privileged && rights.kind === 'sudo' ? sudoRefusal(output) : undefined;
     if (refusal !== undefined) return rights.denied(this.#command.argv, refusal.output);
     const printed = lastOutput(cleanBytes(output.stderr));
@@ -105,22 +110,22 @@ class Following {
   }
 }
 
-/** Cuts chunks into lines, and closes the flow for the rest of a tick in which too much came. */
-class Tap {
+/** Splits chunks into lines, and pauses the stream for the rest of a tick in which the limit was exceeded. */
+class ThrottledLines {
   readonly #splitter: LineSplitter;
   #flow: Flow | undefined;
   #timer: NodeJS.Timeout | undefined;
   #lines = 0;
   #bytes = 0;
 
-  constructor(give: (line: string) => void) {
+  constructor(onLine: (line: string) => void) {
     this.#splitter = new LineSplitter((line) => {
       this.#lines += 1;
-      give(line);
+      onLine(line);
     });
   }
 
-  takeFlow(flow: Flow): void {
+  setFlow(flow: Flow): void {
     this.#flow = flow;
   }
 

@@ -1,4 +1,5 @@
-// The three faces of a host on one link: reader (looks), inspector (looks as root), writer (changes, with a Permit).
+// Builds the three interfaces of a host on one link. The reader runs probes, the inspector reads as root, and the
+// writer makes changes and requires a Permit.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
@@ -15,40 +16,40 @@ import {Reads} from './read-commands.ts';
 import {readRootFiles, writeRootFiles} from './root-files.ts';
 import type {RootRights} from './root-rights.ts';
 
-// Measures the round trip to a host and how far its clock is from ours.
-
 const pingMs = 5000;
-const clock: ReadCommand = {name: 'ping-clock', argv: ['date', '+%s%N'], privileged: false, timeoutMs: pingMs};
-const account: ReadCommand = {name: 'ping-account', argv: ['id', '-un'], privileged: false, timeoutMs: pingMs};
+const clockCommand: ReadCommand = {name: 'ping-clock', argv: ['date', '+%s%N'], privileged: false, timeoutMs: pingMs};
+const accountCommand: ReadCommand = {name: 'ping-account', argv: ['id', '-un'], privileged: false, timeoutMs: pingMs};
 
-/** `clockOffsetMs` is remote minus local, corrected by half the round trip; good to a few milliseconds. */
+/**
+ * `clockOffsetMs` is remote minus local time, corrected by half the round trip. It is accurate to a few milliseconds.
+ */
 export async function measurePing(
   host: string,
   reads: Pick<Reads, 'all'>,
   signal: AbortSignal,
 ): Promise<{readonly rttMs: number; readonly clockOffsetMs: number; readonly user: string}> {
-  const [time, name] = await reads.all([clock, account], signal);
-  const answer = answerOf(time);
-  const user = answerOf(name).stdout.trim();
+  const [time, name] = await reads.all([clockCommand, accountCommand], signal);
+  const clockOutput = requireOutput(time);
+  const user = requireOutput(name).stdout.trim();
   const now = Date.now();
-  const nanoseconds = answer.stdout.trim();
+  const nanoseconds = clockOutput.stdout.trim();
   if (user === '' || !/^\d{16,20}$/.test(nanoseconds)) {
     throw new HpchaError({code: 'parse', where: host, what: t('unexpected output from date or id')});
   }
   const remote = Number(BigInt(nanoseconds) / 1_000_000n);
-  return {rttMs: answer.tookMs, clockOffsetMs: Math.round(remote - now + answer.tookMs / 2), user};
+  return {rttMs: clockOutput.tookMs, clockOffsetMs: Math.round(remote - now + clockOutput.tookMs / 2), user};
 }
 
-function answerOf(result: ReadResult | undefined) {
+function requireOutput(result: ReadResult | undefined) {
   if (result === undefined) throw new HpchaError({code: 'bug', where: 'ping', what: 'a read command has no result'});
   if (result.kind === 'error') throw result.error;
   return result.output;
 }
 
-/** A change is ended by TERM first; a package manager gets this long to tidy up before it is killed. */
+/** A change that times out gets TERM first. A package manager then has this long to clean up before it is killed. */
 const changeGraceSeconds = 10;
 
-/** Everything that a host offers, on one link. */
+/** Builds the connection to a host on one link. */
 export function openFaces(link: Link, rights: RootRights, secrets: SecretValues): HostConnection {
   const reads = new Reads(link, rights);
   const services = new HostServices(link, rights, reads, secrets);
@@ -90,7 +91,7 @@ function inspectorOn(link: Link, rights: RootRights, services: HostServices): Ho
 }
 
 function writerOn(link: Link, rights: RootRights, services: HostServices): HostWriter {
-  const demand = (permit: Permit): void => {
+  const requirePermit = (permit: Permit): void => {
     if (permit instanceof Permit) return;
     throw new HpchaError({code: 'refused', where: link.host, what: 'a change was requested without a permit'});
   };
@@ -98,29 +99,29 @@ function writerOn(link: Link, rights: RootRights, services: HostServices): HostW
     host: link.host,
     address: link.address,
     run: async (argv, permit, options, signal) => {
-      demand(permit);
+      requirePermit(permit);
       return runAsRoot(link, rights, argv, options, signal);
     },
     writeFile: async (file, permit, signal) => {
-      demand(permit);
+      requirePermit(permit);
       await writeRootFiles(rights, link.host, [file], signal);
     },
     writeFiles: async (files, permit, signal) => {
-      demand(permit);
+      requirePermit(permit);
       await writeRootFiles(rights, link.host, files, signal);
     },
     sql: async (statement, permit, signal, options) => {
-      demand(permit);
+      requirePermit(permit);
       return services.change(statement, options?.timeoutMs ?? queryMs, signal);
     },
     redis: async (port, command, permit, signal) => {
-      demand(permit);
+      requirePermit(permit);
       return services.changeRedis(port, command, queryMs, signal);
     },
   };
 }
 
-/** Any exit code is an Output; a deadline that passed is an error, because then nobody knows how far it came. */
+/** Any exit code is returned as Output. A timeout throws, because it is then unknown how far the command got. */
 async function runAsRoot(
   link: Link,
   rights: RootRights,
@@ -146,8 +147,8 @@ async function runAsRoot(
   lines?.stdout.end();
   lines?.stderr.end();
   const output = toOutput(raw);
-  const wasEnded = output.exitCode === 124 || output.exitCode === 137;
-  if (!wasEnded || output.tookMs < timeoutMs * 0.95) return output;
+  const wasKilled = output.exitCode === 124 || output.exitCode === 137;
+  if (!wasKilled || output.tookMs < timeoutMs * 0.95) return output;
   throw new HpchaError({
     code: 'timeout',
     where: link.host,

@@ -1,4 +1,4 @@
-// Decides whether the key that a host offers is believed, and says what to do when it is not.
+// Decides whether to trust the key that a host presents, and explains what to do if it is not trusted.
 
 import {createHash, createHmac, timingSafeEqual} from 'node:crypto';
 import {mkdir, open, readFile} from 'node:fs/promises';
@@ -8,8 +8,6 @@ import {matchesGlob} from '../core/glob.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {messageOf, systemCode} from './errors.ts';
-
-// Reads known_hosts files (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT) and says what they know about one host's key. Pure.
 
 export type KnownHostsFile = {readonly path: string; readonly text: string};
 
@@ -25,7 +23,7 @@ export type KnownKey = {
 
 export type HostKeyVerdict =
   | {readonly kind: 'known'; readonly by: KnownKey}
-  /** Nothing is known about this host. */
+  /** There is no entry for this host. */
   | {readonly kind: 'unknown'}
   /** Another key of the same type is known. */
   | {readonly kind: 'changed'; readonly known: KnownKey}
@@ -33,16 +31,16 @@ export type HostKeyVerdict =
   | {readonly kind: 'other-types'; readonly known: readonly KnownKey[]}
   | {readonly kind: 'revoked'; readonly by: KnownKey};
 
-/** Every usable line. Certificate authorities are left out: ssh2 cannot check host certificates. */
+/** Returns every usable line. Certificate authorities are skipped, because ssh2 cannot verify host certificates. */
 export function parseKnownHosts(
   files: readonly KnownHostsFile[],
   about: readonly string[] = [''],
 ): readonly KnownKey[] {
-  // Of ten thousand lines few can be about these names: those that have one, a pattern or a hash.
-  const mayName = new RegExp(['[*?|]', ...about.map((name) => name.replaceAll(/\W/g, '\\$&'))].join('|'), 'i');
+  // A file may have ten thousand lines. Only those with one of these names, a pattern or a hash can match.
+  const mayMatch = new RegExp(['[*?|]', ...about.map((name) => name.replaceAll(/\W/g, '\\$&'))].join('|'), 'i');
   return files.flatMap(({path, text}) =>
     text.split('\n').flatMap((line, index) => {
-      const key = mayName.test(line) ? parseLine(line, path, index + 1) : undefined;
+      const key = mayMatch.test(line) ? parseLine(line, path, index + 1) : undefined;
       return key === undefined ? [] : [key];
     }),
   );
@@ -60,24 +58,24 @@ function parseLine(line: string, file: string, number: number): KnownKey | undef
   return {file, line: number, revoked: marker === '@revoked', names, type, key};
 }
 
-/** The name in a public key's blob (RFC 4253 §6.6), or undefined when it is no key. */
+/** Returns the key type in a public key blob (RFC 4253 §6.6), or undefined if the blob is not a key. */
 export function keyType(blob: Buffer): string | undefined {
   if (blob.length < 8) return undefined;
   const length = blob.readUInt32BE(0);
   return length === 0 || length > 64 || blob.length < 4 + length ? undefined : blob.toString('latin1', 4, 4 + length);
 }
 
-/** As `ssh-keygen -l` prints it. */
+/** Formats the fingerprint as `ssh-keygen -l` does. */
 export function fingerprint(blob: Buffer): string {
   return `SHA256:${createHash('sha256').update(blob).digest('base64').replace(/=+$/, '')}`;
 }
 
-/** How known_hosts writes an address: plain on port 22, `[address]:port` otherwise. */
+/** Formats an address as in known_hosts: plain for port 22, `[address]:port` otherwise. */
 export function knownHostsName(host: string, port: number): string {
   return port === 22 ? host : `[${host}]:${port}`;
 }
 
-/** Whether a line's host field names this host: patterns with * and ?, `!` negates and wins, |1| lines are hashed. */
+/** Whether a line's host field matches the name. Patterns may use * and ?, `!` negates and wins, and |1| is a hash. */
 export function namesMatch(names: string, name: string): boolean {
   if (names.startsWith('|1|')) return hashMatches(names, name);
   const patterns = names.toLowerCase().split(',');
@@ -96,7 +94,9 @@ function hashMatches(field: string, name: string): boolean {
   return expected.length === actual.length && timingSafeEqual(expected, actual);
 }
 
-/** Lines for the first of these names about which anything is known; a line for the address outweighs one for the bare host name. */
+/**
+ * Returns the entries for the first of these names that has any. So an entry for the address outranks the host name.
+ */
 export function keysOf(known: readonly KnownKey[], names: readonly string[]): readonly KnownKey[] {
   for (const name of names) {
     const found = known.filter((one) => !one.revoked && namesMatch(one.names, name));
@@ -106,7 +106,7 @@ export function keysOf(known: readonly KnownKey[], names: readonly string[]): re
 }
 
 /**
- * Judges an offered key. `names` in order of weight, each as known_hosts writes it. A revoked key is refused under any of them.
+ * Evaluates a presented key. `names` are in known_hosts form, in order of priority. A key revoked for any is refused.
  */
 export function judgeHostKey(known: readonly KnownKey[], names: readonly string[], offered: Buffer): HostKeyVerdict {
   const revoked = known.find(
@@ -121,7 +121,7 @@ export function judgeHostKey(known: readonly KnownKey[], names: readonly string[
   return sameType === undefined ? {kind: 'other-types', known: candidates} : {kind: 'changed', known: sameType};
 }
 
-/** What ssh2 offers by default, in its order. */
+/** The default algorithms of ssh2, in its order. */
 const defaultAlgorithms = [
   'ssh-ed25519',
   'ecdsa-sha2-nistp256',
@@ -134,8 +134,8 @@ const defaultAlgorithms = [
 export type HostKeyAlgorithm = (typeof defaultAlgorithms)[number];
 
 /**
- * Host key algorithms with those first for which a key is known: a host known by ed25519 must not be refused because
- * another type was negotiated (what OpenSSH's order_hostkeyalgs does).
+ * Orders the host key algorithms so that those with a known key come first, like OpenSSH's order_hostkeyalgs. Otherwise
+ * a host known by its ed25519 key could be refused because another type was negotiated.
  */
 export function preferredAlgorithms(known: readonly KnownKey[], names: readonly string[]): HostKeyAlgorithm[] {
   const types = new Set(keysOf(known, names).map((one) => one.type));
@@ -144,9 +144,7 @@ export function preferredAlgorithms(known: readonly KnownKey[], names: readonly 
   return [...defaultAlgorithms.filter(isKnown), ...defaultAlgorithms.filter((one) => !isKnown(one))];
 }
 
-// Reads a file that may be missing; every other failure is a failure.
-
-/** The text, or undefined when there is no such file. Throws `config` for a file that cannot be read. */
+/** Returns the file's text, or undefined if it does not exist. Throws `config` if it cannot be read. */
 export async function readOptional(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
@@ -163,24 +161,24 @@ export async function readOptional(path: string): Promise<string | undefined> {
 }
 
 export type HostKeyPolicy = {
-  /** For messages. */
+  /** The host to name in messages. */
   readonly where: string;
   readonly address: string;
   readonly port: number;
-  /** Further names the host may be known by (its host name, HostKeyAlias), without the port. */
+  /** Other names under which the host may be listed (its host name, HostKeyAlias), without the port. */
   readonly aliases: readonly string[];
-  /** The first one takes new keys. */
+  /** New keys are appended to the first file. */
   readonly files: readonly string[];
   readonly mode: 'strict' | 'accept-new';
 };
 
 export type HostKeyCheck = {
   readonly algorithms: HostKeyAlgorithm[];
-  /** Resolves when the key is believed. Rejects with `host-key`. */
+  /** Resolves if the key is trusted. Otherwise rejects with `host-key`. */
   verify(offered: Buffer): Promise<void>;
 };
 
-/** Reads the files once for one connection attempt. Throws `config` for one that cannot be read. */
+/** Reads the known_hosts files for one connection attempt. Throws `config` if one cannot be read. */
 export async function openHostKeyCheck(policy: HostKeyPolicy): Promise<HostKeyCheck> {
   const texts = await Promise.all(policy.files.map(async (path) => ({path, text: (await readOptional(path)) ?? ''})));
   const names = namesOf(policy);
@@ -205,7 +203,7 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
         policy,
         t('the host key is not in known_hosts: {key}', {key: describe(offered)}),
         unknownHint(policy),
-        notKnownYet,
+        unknownHostKey,
       );
     case 'changed':
       throw refusal(
@@ -247,12 +245,12 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
   }
 }
 
-/** Cause of the refusal of a key that nothing speaks against: somebody may compare it and believe it. */
-const notKnownYet = new Error('no known_hosts file names this host');
+/** The `cause` of a refusal for an unknown key. An operator may verify the fingerprint and then accept it. */
+const unknownHostKey = new Error('no known_hosts file names this host');
 
-/** Whether a login failed for no other reason than that the host was never seen before. */
+/** Whether a login failed only because the host is not in known_hosts yet. */
 export function isFirstSight(error: HpchaError): boolean {
-  return error.cause === notKnownYet;
+  return error.cause === unknownHostKey;
 }
 
 function refusal(policy: HostKeyPolicy, what: Text, hint: Text, cause?: Error): HpchaError {
@@ -284,7 +282,10 @@ function removeCommand(policy: HostKeyPolicy, known: KnownKey): string {
   return `ssh-keygen -f ${known.file} -R '${knownHostsName(policy.address, policy.port)}' (line ${known.line})`;
 }
 
-/** One write of one whole line with O_APPEND, so that several connections cannot mix theirs; on disk before it is believed. */
+/**
+ * Appends the line in one O_APPEND write, so concurrent connections cannot interleave. It is synced before it is
+ * trusted.
+ */
 async function appendKey(policy: HostKeyPolicy, offered: Buffer): Promise<void> {
   const path = policy.files[0];
   if (path === undefined || path === '/dev/null') return;

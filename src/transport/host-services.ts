@@ -1,4 +1,4 @@
-// The SQL and Redis servers of one host: one warm connection each for looking, another one for changing.
+// The MariaDB and Redis clients of one host. Reads and changes use separate persistent connections.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
@@ -8,14 +8,14 @@ import {lastOutput} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';
 import type {Link} from './link.ts';
 import type {Reads} from './read-commands.ts';
-import {assertReadingRedis, RedisClient} from './redis.ts';
+import {assertReadOnlyRedis, RedisClient} from './redis.ts';
 import type {RootRights} from './root-rights.ts';
-import {assertReadingSql, mariadbPort, mariadbSocket, parseSqlXml, SqlClient, type SqlLogin} from './sql.ts';
+import {assertReadOnlySql, mariadbPort, mariadbSocket, parseSqlXml, SqlClient, type SqlLogin} from './sql.ts';
 
-/** Default time for one query or command. */
+/** The default timeout for one query or command. */
 export const queryMs = 5000;
 
-/** The account that a plain login looks with; phase 2 makes it, its password lies in a file of root's. */
+/** The read-only account that a non-root login uses. Phase 2 creates it and stores its password in a root-only file. */
 const monitorUser = 'hpcha_monitor';
 const monitorSecretFile = '/etc/hpcha/secrets/monitor';
 
@@ -33,10 +33,11 @@ export class HostServices {
     this.#link = link;
     this.#rights = rights;
     this.#secrets = secrets;
-    // The server itself refuses to change anything in such a session. SET is answered in every state of Galera, SELECT is not.
+    // The server itself refuses changes in such a session. SET works in every Galera state, unlike SELECT.
     const prepare = ['SET SESSION TRANSACTION READ ONLY'];
     const redact = redactor(secrets);
-    // On a cluster that others built root may have a password instead of the socket's trust, and there is no monitoring account.
+    // On a cluster that hpcha-tui did not deploy, root may have a password instead of socket authentication, and there
+    // is no monitoring account.
     const password = secrets.get('database.password');
     const byPassword =
       password === undefined ? {} : {otherwise: {...rootLogin, account: async () => ({user: 'root', password})}};
@@ -48,22 +49,22 @@ export class HostServices {
     this.#changingSql = new SqlClient(link, {...rootLogin, ...byPassword, prepare: []}, redact);
   }
 
-  /** A reader's question. As root over the unix socket, else with the monitoring account. */
+  /** Runs a read-only query: as root over the unix socket, or otherwise with the monitoring account. */
   query(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
-    assertReadingSql(sql, this.#link.host);
-    const asked = this.#readingSql.query(sql, timeoutMs, signal);
-    if (this.#isRootLogin()) return asked;
-    // Neither account lets us in: root by the socket is what a server has that nobody has set up otherwise.
-    return orElse(
-      asked,
+    assertReadOnlySql(sql, this.#link.host);
+    const result = this.#readingSql.query(sql, timeoutMs, signal);
+    if (this.#isRootLogin()) return result;
+    // If neither account can log in, use the mariadb client through sudo. Root by socket is MariaDB's default setup.
+    return withFallback(
+      result,
       ({code, what}) => code === 'auth' || String(what).includes(monitorSecretFile),
-      () => this.#byClient(sql, timeoutMs, signal),
+      () => this.#viaMariadbClient(sql, timeoutMs, signal),
     );
   }
 
-  /** The same question with root's eyes: accounts and grants are not for the monitoring account. */
+  /** Runs a read-only query as root. The monitoring account cannot read accounts and grants. */
   queryAsRoot(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
-    assertReadingSql(sql, this.#link.host);
+    assertReadOnlySql(sql, this.#link.host);
     return this.#isRootLogin()
       ? this.#readingSql.query(sql, timeoutMs, signal)
       : this.#throughSudo(sql, timeoutMs, signal);
@@ -76,8 +77,8 @@ export class HostServices {
   }
 
   redis(port: number, command: RedisArgs, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
-    assertReadingRedis(command, this.#link.host);
-    return this.#redisOn(port, 'look').command(command, timeoutMs, signal);
+    assertReadOnlyRedis(command, this.#link.host);
+    return this.#redisOn(port, 'read').command(command, timeoutMs, signal);
   }
 
   changeRedis(port: number, command: RedisArgs, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
@@ -91,13 +92,13 @@ export class HostServices {
     this.#redis.clear();
   }
 
-  /** unix_socket authentication goes by the account of the process that opens the socket: sshd's or our own. */
+  /** unix_socket authentication uses the account of the process that opens the socket, which is sshd's or our own. */
   #isRootLogin(): boolean {
     return this.#link.user === 'root';
   }
 
-  /** Two connections a port: a change that hangs must not stop the looking. */
-  #redisOn(port: number, use: 'look' | 'change'): RedisClient {
+  /** Each port has two connections, so that a hung change does not block the probes. */
+  #redisOn(port: number, use: 'read' | 'change'): RedisClient {
     const key = `${use} ${port}`;
     const known = this.#redis.get(key);
     if (known !== undefined) return known;
@@ -107,15 +108,15 @@ export class HostServices {
   }
 
   #throughSudo(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
-    return orElse(
-      this.#byClient(sql, timeoutMs, signal),
+    return withFallback(
+      this.#viaMariadbClient(sql, timeoutMs, signal),
       ({what}) => String(what).includes('ERROR 1045'),
       () => this.#changingSql.query(sql, timeoutMs, signal),
     );
   }
 
-  /** Through sudo and the mariadb client, with the statement on stdin: it may hold a password. */
-  async #byClient(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
+  /** Runs the mariadb client through sudo. The statement goes to stdin, because it may contain a password. */
+  async #viaMariadbClient(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
     const where = this.#link.host;
     const raw = await this.#rights.run(
       {
@@ -173,13 +174,13 @@ function monitorLogin(reads: Reads): Omit<SqlLogin, 'prepare'> {
   };
 }
 
-/** Takes known secrets out of an error's words: a server quotes the statement that it could not parse. */
+/** Masks known secrets in an error message. The server quotes any statement that it cannot parse. */
 function redactor(secrets: SecretValues): (text: string) => string {
   const values = [...secrets.values()].map((secret) => secret.reveal()).filter((value) => value.length >= 4);
   return (text) => values.reduce((masked, value) => masked.replaceAll(value, '•••'), text);
 }
 
-async function orElse<T>(
+async function withFallback<T>(
   first: Promise<T>,
   isDenied: (error: HpchaError) => boolean,
   second: () => Promise<T>,

@@ -1,17 +1,18 @@
-// The two faces of a host: a HostReader can only look; a HostWriter can change, and only with a Permit.
+// The interfaces of a host. A HostReader and a HostInspector can only read. A HostWriter makes changes, and only with a
+// Permit.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import type {Check, CheckResult, Permit} from '../core/operation.ts';
 import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
 
-/** What a command gave back. Text is already free of terminal escapes and control characters. */
+/** The output of a command. Terminal escapes and control characters have been removed. */
 export type Output = {
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
   readonly tookMs: number;
-  /** Output was longer than the limit (1 MiB a stream) and was cut. */
+  /** True if a stream exceeded the limit of 1 MiB and was truncated. */
   readonly truncated: boolean;
 };
 
@@ -22,41 +23,42 @@ export type SqlRow = Readonly<Record<string, string | null>>;
 export type RedisReply = string | number | null | readonly RedisReply[];
 
 /**
- * All methods reject with HpchaError: `unreachable` (no connection, lost connection, refused), `timeout`, `auth`, `host-key`,
- * `command` (an exit code that is not among the look's answers), `parse`, `cancelled`, `missing` (no such program or socket).
+ * All methods reject with HpchaError. Its code is `unreachable` (connection refused, failed or lost), `timeout`,
+ * `auth`, `host-key`, `command` (an exit code that the command does not accept), `parse`, `cancelled` or `missing` (no
+ * such program or socket).
  */
 export type HostReader = {
   readonly host: HostName;
   readonly address: string;
   read(command: ReadCommand, signal: AbortSignal): Promise<Output>;
   /**
-   * Several looks over one channel, each under its own timeout, run side by side on the host; one that fails or hangs does
-   * not delay or fail the others. Answers in the order of the looks; an error stands in its look's place.
+   * Runs several commands concurrently over one channel, each with its own timeout. One that fails or hangs does not
+   * affect the others. The results, including errors, are in the order of the commands.
    */
   readAll(commands: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]>;
-  /** Read-only queries (SHOW, SELECT) over one warm connection. */
+  /** Runs a read-only query (SHOW, SELECT) over a persistent connection. */
   query(sql: string, signal: AbortSignal, options?: {readonly timeoutMs?: number}): Promise<readonly SqlRow[]>;
-  /** Read commands to the Redis instance or sentinel on that port of the host, over one warm connection. */
+  /** Sends a read-only command to the Redis instance or sentinel on that port, over a persistent connection. */
   redis(
     port: number,
     command: readonly [string, ...string[]],
     signal: AbortSignal,
     options?: {readonly timeoutMs?: number},
   ): Promise<RedisReply>;
-  /** Round trip and remote clock: a tiny command; `clockOffsetMs` is remote minus local, corrected by half the round trip. */
+  /** Measures the round trip and the clock. `clockOffsetMs` is remote minus local, corrected by half the round trip. */
   ping(signal: AbortSignal): Promise<{readonly rttMs: number; readonly clockOffsetMs: number; readonly user: string}>;
 };
 
-/** Gets what a followed look writes, and whether it is being heard at all: silence alone is no news. */
+/** Receives the lines of a followed command, and its state, so that a quiet stream is not confused with a lost one. */
 export type StreamSink = {
-  /** One complete line without its newline, cleaned; a longer one than 16 Ki characters comes in pieces. */
+  /** One sanitised line without its newline. A line longer than 16 Ki characters arrives in pieces. */
   onLine(line: string): void;
   onState(state: StreamState): void;
 };
 
 export type StreamState =
   | {readonly kind: 'open'}
-  /** `retryMs`: when it is tried again. Lines written meanwhile are not heard. */
+  /** The stream is restarted after `retryMs`. Lines written in the meantime are missed. */
   | {readonly kind: 'lost'; readonly error: import('../core/error.ts').HpchaError; readonly retryMs: number};
 
 export type ReadResult =
@@ -65,21 +67,21 @@ export type ReadResult =
 
 export type ChangeOptions = {
   readonly stdin?: string;
-  /** Another account than root. */
+  /** The account to run as, if not root. */
   readonly user?: string;
   readonly timeoutMs: number;
-  /** Called with complete lines of output while it runs. */
+  /** Called with each complete line of output while the command runs. */
   readonly onLine?: (line: string) => void;
 };
 
-/** Everything as root (directly, or through sudo). A non-zero exit code is an Output, not an error. */
+/** Everything runs as root, directly or through sudo. A non-zero exit code is an Output, not an error. */
 export type HostWriter = {
   readonly host: HostName;
   readonly address: string;
   run(argv: Argv, permit: Permit, options: ChangeOptions, signal: AbortSignal): Promise<Output>;
-  /** Written beside the target, fsynced, then renamed, with mode and owner set before the rename. */
+  /** Writes a temporary file next to the target, sets mode and owner, syncs it and renames it. */
   writeFile(file: FileToWrite, permit: Permit, signal: AbortSignal): Promise<void>;
-  /** Several in one go: no rename before all of them are on the disk. */
+  /** Writes several files. None is renamed until all are on disk. */
   writeFiles(files: readonly FileToWrite[], permit: Permit, signal: AbortSignal): Promise<void>;
   sql(
     statement: string,
@@ -95,14 +97,14 @@ export type HostWriter = {
   ): Promise<RedisReply>;
 };
 
-/** What operations use to look before they change; root's eyes, still without the power to change. */
+/** Read-only access with root privileges. Operations use it to inspect a host before they change it. */
 export type HostInspector = {
   readonly host: HostName;
-  /** Reads a file as root; null when there is none. */
+  /** Reads a file as root. Returns null if it does not exist. */
   readFile(path: string, signal: AbortSignal): Promise<FileRead | null>;
-  /** The same for several in one go, in their order. */
+  /** Reads several files in one command. The results are in the order of the paths. */
   readFiles(paths: readonly string[], signal: AbortSignal): Promise<readonly (FileRead | null)[]>;
-  /** A command that only looks (the `unless` of an operation). */
+  /** Runs a read-only command, such as the `unless` of an operation. */
   inspect(
     argv: Argv,
     options: {readonly user?: string; readonly timeoutMs: number},
@@ -112,13 +114,13 @@ export type HostInspector = {
   redis(port: number, command: readonly [string, ...string[]], signal: AbortSignal): Promise<RedisReply>;
 };
 
-/** One connection to one host, shared by all its faces. */
+/** One connection to one host, shared by its reader, inspector and writer. */
 export type HostConnection = {
   readonly host: HostName;
   readonly reader: HostReader;
   /**
-   * Follows a look that does not end by itself, until the signal aborts: begun again with backoff whenever it ends or the
-   * connection is lost, which the sink is told each time. Never throws.
+   * Follows a command that runs indefinitely, until the signal aborts. If it exits or the connection is lost, the sink
+   * is notified and the command is restarted with backoff. Connection failures never throw.
    */
   follow(command: ReadCommand, sink: StreamSink, signal: AbortSignal): void;
   readonly inspector: HostInspector;
@@ -126,22 +128,20 @@ export type HostConnection = {
   close(): Promise<void>;
 };
 
-/** Opens (lazily) and keeps one connection a host, reconnecting with backoff. */
+/** Keeps one connection per host. It connects on first use and reconnects with backoff. */
 export type Transport = {
   connection(host: HostName): HostConnection;
   close(): Promise<void>;
 };
 
-// The registry of checks that the Runner is handed: plans name checks, this maps a name to how it is asked.
-
 export type CheckContext = {
-  /** The host the check is asked on. */
+  /** The host on which the check runs. */
   readonly host: HostName;
   reader(host: HostName): HostReader;
   inspector(host: HostName): HostInspector;
 };
 
-/** Asks once; polling until a deadline is the Runner's business. Errors become `unknown` with the reason in `saw`. */
+/** Runs a check once. The Runner does the polling. An error becomes `unknown`, with the reason in `saw`. */
 export type AskCheck = (context: CheckContext, args: Check['args'], signal: AbortSignal) => Promise<CheckResult>;
 
 export type CheckRegistry = ReadonlyMap<string, AskCheck>;

@@ -1,4 +1,4 @@
-// Finds the keys to log in with: the agent's and files, and says of each one that cannot be used why.
+// Finds the SSH keys to log in with, from ssh-agent and from files, and explains why a key cannot be used.
 
 import {mkdir, writeFile} from 'node:fs/promises';
 import {hostname, userInfo} from 'node:os';
@@ -11,15 +11,18 @@ import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {messageOf} from './errors.ts';
 import {fingerprint, keyType, readOptional} from './host-keys.ts';
-import {sshSurroundings} from './open-transport.ts';
+import {localSshEnvironment} from './open-transport.ts';
 import {identitiesOf} from './ssh-connect.ts';
 import {type SshNode, SshRoutes} from './ssh-routes.ts';
 
 export type IdentitySettings = {
   readonly user: string;
-  /** Private keys in the order in which to try them; a missing one matters only when it was asked for. */
-  readonly files: readonly {readonly path: string; readonly asked: boolean}[];
-  /** Of the agent's keys only those that belong to `files` (IdentitiesOnly). */
+  /**
+   * The private keys in the order in which to try them. A missing file is reported only if it was configured
+   * explicitly.
+   */
+  readonly files: readonly {readonly path: string; readonly isExplicit: boolean}[];
+  /** Use only those keys of the agent that match `files` (IdentitiesOnly). */
   readonly only: boolean;
   /** SSH_AUTH_SOCK. */
   readonly agent: string | undefined;
@@ -27,13 +30,13 @@ export type IdentitySettings = {
 
 export type Identities = {
   readonly methods: readonly AnyAuthMethod[];
-  /** What will be tried, in words. */
+  /** Descriptions of the methods that will be tried. */
   readonly tried: readonly string[];
-  /** What could not be tried, in words, with what to do about it. */
+  /** Descriptions of the keys that cannot be used, with what to do about them. */
   readonly skipped: readonly Text[];
 };
 
-/** The public keys that will be offered, in that order; an agent that does not answer has none. */
+/** Returns the public keys in the order in which they will be offered. An unresponsive agent contributes none. */
 export async function offeredKeys({methods}: Identities): Promise<readonly Buffer[]> {
   const keys = await Promise.all(
     methods.map(async (method): Promise<readonly Buffer[]> => {
@@ -45,11 +48,11 @@ export async function offeredKeys({methods}: Identities): Promise<readonly Buffe
   return keys.flat();
 }
 
-/** Instead of keys: the password, as sshd itself asks for it or by PAM's one hidden question. */
+/** Logs in by password instead of keys, either directly or through a single hidden PAM prompt. */
 export function passwordIdentity(user: string, password: Secret): Identities {
   const prompt: KeyboardInteractiveAuthMethod['prompt'] = (_name, _instructions, _language, prompts, finish) => {
     const [only, ...more] = prompts;
-    // Another question (a code, a new password) is not ours to answer.
+    // Any other prompt, such as a one-time code or a new password, gets no response.
     finish(only !== undefined && more.length === 0 && only.echo !== true ? [password.reveal()] : []);
   };
   return {
@@ -64,15 +67,15 @@ export function passwordIdentity(user: string, password: Secret): Identities {
 
 type FileKey = {
   readonly path: string;
-  readonly asked: boolean;
+  readonly isExplicit: boolean;
   readonly blob?: Buffer;
   readonly key?: ParsedKey;
   readonly problem?: Text;
 };
 
 /**
- * Order: key files that were asked for, the agent, the usual files; so neither a full agent nor a useless default key uses up the
- * server's MaxAuthTries (6) before the right one is offered.
+ * The order is: configured key files, the agent, default key files. That way neither a full agent nor an unrelated
+ * default key uses up the server's MaxAuthTries (6) before the right key is offered.
  */
 export async function findIdentities(settings: IdentitySettings): Promise<Identities> {
   const keys = (await Promise.all(settings.files.map(readKey))).filter((one) => one !== undefined);
@@ -85,14 +88,14 @@ export async function findIdentities(settings: IdentitySettings): Promise<Identi
     settings.agent === undefined
       ? []
       : [{type: 'agent', username: user, agent: new OrderedAgent(settings.agent, blobs, settings.only)}];
-  const asked = usable.filter((one) => one.asked);
-  const usual = usable.filter((one) => !one.asked);
+  const explicitKeys = usable.filter((one) => one.isExplicit);
+  const defaultKeys = usable.filter((one) => !one.isExplicit);
   return {
-    methods: [...asked.flatMap(fileMethod), ...agentMethod, ...usual.flatMap(fileMethod)],
+    methods: [...explicitKeys.flatMap(fileMethod), ...agentMethod, ...defaultKeys.flatMap(fileMethod)],
     tried: [
-      ...asked.map(nameKey),
+      ...explicitKeys.map(nameKey),
       ...(settings.agent === undefined ? [] : ['ssh-agent (SSH_AUTH_SOCK)']),
-      ...usual.map(nameKey),
+      ...defaultKeys.map(nameKey),
     ],
     skipped: keys.flatMap((one) => (one.problem === undefined ? [] : [one.problem])),
   };
@@ -102,21 +105,23 @@ function nameKey({path, blob}: FileKey): string {
   return blob === undefined ? path : `${path} (${fingerprint(blob)})`;
 }
 
-async function readKey({path, asked}: {path: string; asked: boolean}): Promise<FileKey | undefined> {
+async function readKey({path, isExplicit}: {path: string; isExplicit: boolean}): Promise<FileKey | undefined> {
   let text: string | undefined;
   try {
     text = await readOptional(path);
   } catch (error) {
-    return {path, asked, problem: messageOf(error)};
+    return {path, isExplicit: isExplicit, problem: messageOf(error)};
   }
-  if (text === undefined) return asked ? {path, asked, problem: t('{path} does not exist', {path})} : undefined;
+  if (text === undefined)
+    return isExplicit ? {path, isExplicit: isExplicit, problem: t('{path} does not exist', {path})} : undefined;
   const blob = publicBlob(await readOptional(`${path}.pub`).catch(() => undefined));
   const key = ssh2.utils.parseKey(text);
-  if (key instanceof Error) return {path, asked, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
+  if (key instanceof Error)
+    return {path, isExplicit: isExplicit, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
   const first = Array.isArray(key) ? (key[0] as ParsedKey | undefined) : key;
   if (first === undefined || !first.isPrivateKey())
-    return {path, asked, problem: t('{path} is not a private key', {path})};
-  return {path, asked, key: first, blob: first.getPublicSSH()};
+    return {path, isExplicit: isExplicit, problem: t('{path} is not a private key', {path})};
+  return {path, isExplicit: isExplicit, key: first, blob: first.getPublicSSH()};
 }
 
 function publicBlob(text: string | undefined): Buffer | undefined {
@@ -130,7 +135,7 @@ function keyProblem(path: string, error: Error): Text {
   return t('{path} cannot be read as a private key: {why}', {path, why: messageOf(error)});
 }
 
-/** The user's agent, offering the keys that belong to our files first, or alone. */
+/** The user's ssh-agent, which offers the keys that match our files first, or exclusively. */
 class OrderedAgent extends ssh2.OpenSSHAgent {
   readonly #wanted: readonly Buffer[];
   readonly #only: boolean;
@@ -177,28 +182,27 @@ export function newClient(): ssh2.Client {
   return new ssh2.Client();
 }
 
-// The key of whoever runs this program: the one that the next login offers first, or a new one where there is none.
-
 export type OwnKey = {
   /** One line of an authorized_keys file. */
   readonly publicKey: string;
-  /** Not on the disk yet: where it will lie, and the function that writes it there. */
+  /** Present for a newly generated key: its path, and the function that writes it there. */
   readonly made?: {readonly path: string; write(): Promise<void>};
 };
 
 /**
- * For a login to that host. A new key has no passphrase, for every later run needs it unattended; nothing is written before `write`.
- * HpchaError `auth` where there is a key that cannot be used: another one beside it would not be offered.
+ * Returns the key that a login to this host offers first, or a new one if there is none. A new key has no passphrase,
+ * because later runs need it unattended. Nothing is written until `write` is called. Throws `auth` if a key exists but
+ * cannot be used, because an additional key would not be offered.
  */
 export async function ownKey(node: SshNode): Promise<OwnKey> {
-  const around = sshSurroundings();
-  const settings = new SshRoutes(around).settings(node);
+  const environment = localSshEnvironment();
+  const settings = new SshRoutes(environment).settings(node);
   const identities = await findIdentities(identitiesOf(settings));
   const [first] = await offeredKeys(identities);
   const comment = `${userInfo().username}@${hostname()}`;
   if (first !== undefined) return {publicKey: `${keyType(first) ?? ''} ${first.toString('base64')} ${comment}`};
-  const asked = settings.identityFiles.find((file) => file.asked)?.path;
-  const path = asked ?? join(around.home, '.ssh', 'id_ed25519');
+  const configuredPath = settings.identityFiles.find((file) => file.isExplicit)?.path;
+  const path = configuredPath ?? join(environment.home, '.ssh', 'id_ed25519');
   const unusable = identities.skipped.filter(
     (problem) => String(problem) !== String(t('{path} does not exist', {path})),
   );
@@ -206,7 +210,7 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
     const hint = t('load the key into ssh-agent (ssh-add), or set ssh.identity_file to another key');
     throw new HpchaError({code: 'auth', where: 'ssh', what: joinTexts(unusable, '; '), hint});
   }
-  // Files of the replaced scripts name ~/.ssh/id_rsa, and other programs go by that name.
+  // Configurations of the legacy scripts name ~/.ssh/id_rsa, and other programs infer the key type from that name.
   const pair = basename(path).includes('rsa')
     ? ssh2.utils.generateKeyPairSync('rsa', {bits: 3072, comment})
     : ssh2.utils.generateKeyPairSync('ed25519', {comment});
@@ -216,7 +220,7 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
 async function writePair(path: string, pair: {readonly private: string; readonly public: string}): Promise<void> {
   try {
     await mkdir(dirname(path), {recursive: true, mode: 0o700});
-    // Never over a key that came to lie there meanwhile.
+    // Never overwrite a key that was created in the meantime.
     await writeFile(path, pair.private, {mode: 0o600, flag: 'wx'});
     await writeFile(`${path}.pub`, `${pair.public.trim()}\n`, {mode: 0o644});
   } catch (cause) {

@@ -1,33 +1,34 @@
-// What every way of reaching a host offers to the faces above it: run a command, open a stream to a local service.
+// The interface that every transport (SSH, local, peer helper) implements: run a command, or open a stream to a
+// service.
 
 import type {Duplex, Writable} from 'node:stream';
 import type {Argv} from '../core/argv.ts';
 import type {HostName} from '../core/service.ts';
 
-/** Output beyond this is dropped and marked (host.ts: 1 MiB a stream). */
+/** The output limit per stream. Anything beyond it is dropped, and the output is marked as truncated. */
 export const outputLimitBytes = 1024 * 1024;
 
 export type ExecRequest = {
   readonly argv: Argv;
-  /** Sent to the command's stdin, which is then closed. Without it stdin is empty. */
+  /** Written to the command's stdin, which is then closed. By default stdin is empty. */
   readonly stdin?: string | Buffer;
-  /** Keeps stdin open until the end, so that the command sees its closing as "they are gone". */
+  /** Keeps stdin open until the command exits, so that the command can detect a lost connection by its closing. */
   readonly holdStdin?: boolean;
-  /** Milliseconds for the command itself; waiting for the connection has its own limit. */
+  /** The timeout of the command itself. Connecting has a separate one. */
   readonly timeoutMs: number;
-  /** Called when the command has been handed to the host, with its stdin for those who hold that open. */
+  /** Called when the command has started, with its stdin for callers that set `holdStdin`. */
   readonly onStart?: (stdin: Writable) => void;
-  /** Called with every piece of stdout; `stdout` of the output is then empty and not limited. */
+  /** Called with every chunk of stdout. The output's `stdout` is then empty, and no limit applies. */
   readonly onStdout?: (chunk: Buffer) => void;
-  /** Called with every piece of stdout and stderr as it comes, beside collecting it. */
+  /** Called with every chunk of stdout and stderr, in addition to collecting them. */
   readonly onChunk?: (stream: 'stdout' | 'stderr', chunk: Buffer) => void;
-  /** Handed the tap of stdout once the command runs: a paused command is blocked when it writes, and nothing is lost. */
+  /** Receives the flow control of stdout. A paused command blocks when it writes, so no output is lost. */
   readonly onFlow?: (flow: Flow) => void;
 };
 
 export type Flow = {pause(): void; resume(): void};
 
-/** What a command gave back, as bytes that nobody has cleaned yet. A signal's death reads 128 + its number. */
+/** The unsanitised output of a command. A process killed by a signal has exit code 128 + the signal number. */
 export type RawOutput = {
   readonly exitCode: number;
   readonly stdout: Buffer;
@@ -44,15 +45,16 @@ export type StreamTarget =
 export type Link = {
   readonly host: HostName;
   readonly address: string;
-  /** `local` runs commands without any ssh, so nothing is gained by putting several into one channel. */
+  /** `local` runs commands without SSH, so batching them gains nothing. */
   readonly kind: 'ssh' | 'local';
   /** The account that commands run as. */
   readonly user: string;
   /**
-   * Runs one command. Any exit code is an answer. Rejects with HpchaError: `unreachable`, `auth`, `host-key`, `timeout`, `cancelled`.
+   * Runs one command and resolves for any exit code. Rejects with `unreachable`, `auth`, `host-key`, `timeout` or
+   * `cancelled`.
    */
   exec(request: ExecRequest, signal: AbortSignal): Promise<RawOutput>;
-  /** Rejects with `missing` when nothing listens there. */
+  /** Rejects with `missing` if nothing is listening there. */
   openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex>;
   close(): Promise<void>;
 };

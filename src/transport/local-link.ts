@@ -1,4 +1,4 @@
-// Commands and streams on the machine that this program runs on, when it is one of the controllers itself.
+// Runs commands and opens streams on the local host, when hpcha-tui runs on one of the controllers.
 
 import {connect} from 'node:net';
 import {networkInterfaces, userInfo} from 'node:os';
@@ -13,8 +13,8 @@ import {BoundedBytes} from './output.ts';
 const openStreamMs = 4000;
 
 /**
- * Whether an address belongs to this machine. By address alone, never by host name: two clusters may both have a `server1`, and
- * running a command on the wrong one is the one mistake that cannot be taken back. Loopback is no controller's address.
+ * Whether an address belongs to the local host. Host names are never compared: two clusters may both have a `server1`,
+ * and a command run on the wrong one cannot be undone. Loopback addresses do not count.
  */
 export function isLocalAddress(
   address: string,
@@ -32,7 +32,7 @@ export class LocalLink implements Link {
   readonly user: string;
   readonly #closing = new AbortController();
 
-  /** `batched`: looks go through one program that is kept running, as over ssh: for whoever looks all day long. */
+  /** With `batched`, read commands go through the probe agent as they do over SSH. Long-running monitors use it. */
   constructor(host: string, address: string, batched = false) {
     this.kind = batched ? 'ssh' : 'local';
     this.host = host;
@@ -43,7 +43,7 @@ export class LocalLink implements Link {
   async exec(request: ExecRequest, signal: AbortSignal): Promise<RawOutput> {
     const onTimeout = (): HpchaError => timeoutError(this.host, request.argv[0], request.timeoutMs);
     const both = AbortSignal.any([signal, this.#closing.signal]);
-    // Takes 90 ms to load, and most consoles reach every controller over ssh.
+    // execa takes 90 ms to load, and most consoles reach every controller over SSH.
     const {execa} = await import('execa');
     return bounded<RawOutput>(
       {signal: both, timeoutMs: request.timeoutMs, where: this.host, onTimeout},
@@ -110,7 +110,7 @@ function runLocally(
     stderr.add(chunk);
     request.onChunk?.('stderr', chunk);
   });
-  // A command that does not read its stdin closes it early; that is no failure of ours.
+  // A command that does not read its stdin closes it early. That is not an error.
   child.stdin.on('error', () => undefined);
   if (request.stdin !== undefined) child.stdin.write(request.stdin);
   if (request.holdStdin !== true) child.stdin.end();

@@ -1,4 +1,4 @@
-// Opens the way to every host of a cluster: one connection a host, made when it is first needed.
+// Opens the transport to the hosts of a cluster. Each host gets one connection, on first use.
 
 import {homedir, userInfo} from 'node:os';
 import type {ClusterConfig, SshConfig} from '../config/schema.ts';
@@ -18,13 +18,13 @@ export type TransportOptions = {
   readonly secrets: SecretValues;
   /** Closes everything when it aborts. */
   readonly signal?: AbortSignal;
-  /** Asks the operator for sudo's password; without it a host that wants one fails with `auth`. */
+  /** Prompts the operator for the sudo password. Without it, a host that requires one fails with `auth`. */
   readonly askPassword?: AskPassword;
-  /** Controllers are reached through their helpers instead of ssh: on a controller itself, for a web user (docs/decisions/0019). */
+  /** Reaches controllers through their peer helpers instead of SSH. The web services use this (docs/decisions/0019). */
   readonly peers?: PeerAccess;
-  /** For hosts that take none of our keys yet: nothing but this password is tried there. */
+  /** For hosts that do not accept any of our keys yet. Only this password is tried on them. */
   readonly login?: PasswordLogin;
-  /** Wins over the configuration (`--accept-new`). */
+  /** Overrides the configuration (`--accept-new`). */
   readonly hostKey?: 'strict' | 'accept-new';
 };
 
@@ -32,12 +32,12 @@ export type PasswordLogin = {readonly hosts: readonly HostName[]; readonly passw
 
 type Node = {readonly hostname: string; readonly ip_address: string; readonly ssh: SshConfig};
 
-/** Of the account that runs this program. */
-export function sshSurroundings(): ConstructorParameters<typeof SshRoutes>[0] {
+/** Returns the SSH environment of the account that runs hpcha-tui. */
+export function localSshEnvironment(): ConstructorParameters<typeof SshRoutes>[0] {
   return {home: homedir(), agent: process.env['SSH_AUTH_SOCK'] || undefined, login: userInfo().username};
 }
 
-/** Connects to nothing yet; each host is reached when something is asked of it. Close it, or the process does not end. */
+/** Does not connect until a host is used. The caller must close the transport, or the process will not exit. */
 export function openTransport(config: ClusterConfig, options: TransportOptions): Transport {
   return new ClusterTransport(config, options);
 }
@@ -60,7 +60,7 @@ class ClusterTransport implements Transport {
     this.#peers = options.peers;
     this.#login = options.login;
     this.#passwords = new SudoPasswords(options.askPassword);
-    this.#routes = new SshRoutes(sshSurroundings());
+    this.#routes = new SshRoutes(localSshEnvironment());
     options.signal?.addEventListener('abort', () => void this.close(), {once: true});
   }
 
@@ -72,9 +72,9 @@ class ClusterTransport implements Transport {
       throw new HpchaError({code: 'bug', where: host, what: t('is not a host of this cluster')});
     }
     const link = this.#link(node);
-    const faces = openFaces(link, new RootRights(link, node.ssh.become, this.#passwords), this.#secrets);
-    this.#open.set(host, faces);
-    return faces;
+    const connection = openFaces(link, new RootRights(link, node.ssh.become, this.#passwords), this.#secrets);
+    this.#open.set(host, connection);
+    return connection;
   }
 
   async close(): Promise<void> {

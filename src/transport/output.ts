@@ -1,12 +1,12 @@
-// The one place where text from a host loses everything that could act on a terminal, a screen layout or a reader's eyes.
+// Sanitises text from a host. It removes everything that could control a terminal, break a layout or mislead a reader.
 
 import {StringDecoder} from 'node:string_decoder';
 import {outputLimitBytes} from './link.ts';
 
 /**
- * Escape sequences with their payload: OSC, DCS, SOS, PM and APC up to BEL or ST (ECMA-48 §8.3; the payload of OSC 52 is a
- * clipboard), CSI up to its final byte, and two-character escapes. Seven-bit and eight-bit (C1) introducers alike.
- * A string that is never terminated is cut at the line's end, so that a hostile opening cannot swallow the rest.
+ * Matches escape sequences with their payload: OSC, DCS, SOS, PM and APC up to BEL or ST (ECMA-48 §8.3; OSC 52 writes
+ * to the clipboard), CSI up to its final byte, and two-character escapes. Both 7-bit and 8-bit (C1) introducers match.
+ * An unterminated string ends at the end of its line, so that it cannot swallow the rest of the text.
  */
 const escapeSequences = new RegExp(
   [
@@ -18,9 +18,11 @@ const escapeSequences = new RegExp(
 );
 
 /**
- * What is left to drop, one character at a time: C0 except newline and tab, DEL, C1; characters that reorder or hide text
- * (bidi controls, zero-width space, word joiner, invisible operators, BOM, interlinear marks, tags, line and paragraph
- * separators); U+FFFD, which is what invalid UTF-8 was decoded to; and halves of surrogate pairs.
+ * Matches the single characters to remove:
+ * - C0 controls except newline and tab, DEL, and C1 controls;
+ * - characters that reorder or hide text: bidi controls, zero-width space, word joiner, invisible operators, BOM,
+ *   interlinear marks, tags, and line and paragraph separators;
+ * - U+FFFD, which invalid UTF-8 decodes to, and unpaired surrogates.
  */
 const forbidden =
   /[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffd\u{e0000}-\u{e007f}]|\p{Surrogate}/gu;
@@ -29,53 +31,50 @@ const suspicious =
   /[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffd\u{e0000}-\u{e007f}]|\p{Surrogate}/u;
 
 /**
- * Text as it may be shown, logged and judged: no escape sequence, no control character but newline and tab, no bidi override,
- * no invalid UTF-8 (everything that comes from a controller is untrusted). Carriage returns vanish and never become
- * newlines: a job name must not be able to forge a line. Cleaning twice changes nothing more.
+ * Makes untrusted text safe to display, log and evaluate. It removes escape sequences, control characters other than
+ * newline and tab, bidi overrides and invalid UTF-8. Carriage returns are removed rather than turned into newlines, so
+ * that a job name cannot forge a line. The function is idempotent.
  */
 export function cleanText(text: string): string {
   if (!suspicious.test(text)) return text;
   return text.replace(escapeSequences, '').replace(forbidden, '');
 }
 
-/** Bytes from a host as clean text. Bytes that are no UTF-8 are dropped. */
+/** Decodes and sanitises bytes from a host. Invalid UTF-8 is dropped. */
 export function cleanBytes(bytes: Uint8Array): string {
   return cleanText(new TextDecoder('utf-8', {fatal: false, ignoreBOM: true}).decode(bytes));
 }
 
-// Gives out complete, clean lines of a stream that arrives in pieces.
+/** A longer line is emitted in pieces of about this many characters. */
+const maxLineLength = 16 * 1024;
 
-/** A line that never ends is given out in pieces of this many characters. */
-const longestLine = 16 * 1024;
-
+/** Splits a chunked stream into complete, sanitised lines. */
 export class LineSplitter {
   readonly #decoder = new StringDecoder('utf8');
-  readonly #give: (line: string) => void;
+  readonly #onLine: (line: string) => void;
   #rest = '';
 
-  constructor(give: (line: string) => void) {
-    this.#give = give;
+  constructor(onLine: (line: string) => void) {
+    this.#onLine = onLine;
   }
 
   add(chunk: Buffer): void {
     this.#rest += this.#decoder.write(chunk);
     const lines = this.#rest.split('\n');
     this.#rest = lines.pop() ?? '';
-    for (const line of lines) this.#give(cleanText(line));
-    if (this.#rest.length > longestLine) this.end();
+    for (const line of lines) this.#onLine(cleanText(line));
+    if (this.#rest.length > maxLineLength) this.end();
   }
 
-  /** Gives out what came after the last newline. */
+  /** Emits the text after the last newline. */
   end(): void {
     const rest = this.#rest + this.#decoder.end();
     this.#rest = '';
-    if (rest !== '') this.#give(cleanText(rest));
+    if (rest !== '') this.#onLine(cleanText(rest));
   }
 }
 
-// Collects a command's output up to the limit; the rest is read and dropped, so that the command is never blocked by us.
-
-/** One stream's bytes, bounded. */
+/** Collects a stream up to the limit. The rest is read and dropped, so that the command never blocks on its output. */
 export class BoundedBytes {
   readonly #limit: number;
   readonly #chunks: Buffer[] = [];

@@ -1,4 +1,4 @@
-// Reaches another controller through its helper instead of ssh: for helpers, which hold a web user's token and no ssh key.
+// Reaches another controller through its peer helper instead of SSH. Helpers have a web user's token but no SSH key.
 
 import {Duplex, PassThrough} from 'node:stream';
 import {connect, type TLSSocket} from 'node:tls';
@@ -21,12 +21,10 @@ import {
   peerTls,
 } from './peer-protocol.ts';
 
-// The connection to a peer's helper: one TLS socket, many commands and streams on it, each with an id of its own.
-
 type Handler = {frame(frame: PeerFrame): void; lost(error: HpchaError): void};
 
-/** One TLS connection; frames go to whoever has their id. */
-export class PeerLine {
+/** One TLS connection that carries many commands and streams. Each frame is routed to the handler of its id. */
+export class PeerConnection {
   readonly #socket: TLSSocket;
   readonly #host: string;
   readonly #handlers = new Map<number, Handler>();
@@ -87,10 +85,9 @@ export class PeerLine {
   }
 }
 
-// One command that a peer's helper runs for us: what goes in, what comes out, and giving it up.
-
+/** One command that a peer helper runs for us. */
 export class PeerCommand {
-  readonly #line: PeerLine;
+  readonly #connection: PeerConnection;
   readonly #host: string;
   readonly #request: ExecRequest;
   readonly #stdout = new BoundedBytes();
@@ -101,41 +98,41 @@ export class PeerCommand {
   #id = 0;
 
   constructor(
-    line: PeerLine,
+    connection: PeerConnection,
     host: string,
     request: ExecRequest,
     resolve: (output: RawOutput) => void,
     reject: (error: unknown) => void,
   ) {
-    this.#line = line;
+    this.#connection = connection;
     this.#host = host;
     this.#request = request;
     this.#resolve = resolve;
     this.#reject = reject;
   }
 
-  /** What it returns gives the command up. */
+  /** Starts the command, and returns a function that kills it. */
   start(): () => void {
     const {argv, stdin, holdStdin, timeoutMs, onStart, onFlow} = this.#request;
-    this.#id = this.#line.begin({frame: (frame) => this.#take(frame), lost: (error) => this.#reject(error)});
-    this.#line.send(this.#id, 'exec', {argv, timeoutMs});
-    if (stdin !== undefined) this.#line.send(this.#id, 'stdin', Buffer.from(stdin));
-    // Nothing floods a helper's looks; a log that is followed belongs to the look helper.
+    this.#id = this.#connection.begin({frame: (frame) => this.#receive(frame), lost: (error) => this.#reject(error)});
+    this.#connection.send(this.#id, 'exec', {argv, timeoutMs});
+    if (stdin !== undefined) this.#connection.send(this.#id, 'stdin', Buffer.from(stdin));
+    // No flow control is needed. High-volume streams, such as followed logs, go through the probe helper instead.
     onFlow?.({pause: () => undefined, resume: () => undefined});
     if (onStart !== undefined) {
       const pipe = new PassThrough();
-      pipe.on('data', (chunk: Buffer) => this.#line.send(this.#id, 'stdin', chunk));
-      pipe.on('end', () => this.#line.send(this.#id, 'end'));
+      pipe.on('data', (chunk: Buffer) => this.#connection.send(this.#id, 'stdin', chunk));
+      pipe.on('end', () => this.#connection.send(this.#id, 'end'));
       onStart(pipe);
     }
-    if (holdStdin !== true) this.#line.send(this.#id, 'end');
+    if (holdStdin !== true) this.#connection.send(this.#id, 'end');
     return () => {
-      this.#line.send(this.#id, 'kill');
-      this.#line.forget(this.#id);
+      this.#connection.send(this.#id, 'kill');
+      this.#connection.forget(this.#id);
     };
   }
 
-  #take(frame: PeerFrame): void {
+  #receive(frame: PeerFrame): void {
     const {onStdout, onChunk} = this.#request;
     if (frame.kind === 'stdout') {
       if (onStdout === undefined) this.#stdout.add(frame.bytes);
@@ -145,7 +142,7 @@ export class PeerCommand {
       this.#stderr.add(frame.bytes);
       onChunk?.('stderr', frame.bytes);
     } else {
-      this.#line.forget(this.#id);
+      this.#connection.forget(this.#id);
       if (frame.kind === 'exit') this.#resolve(this.#output(frame));
       else this.#reject(peerFailure(frame, this.#host));
     }
@@ -164,11 +161,12 @@ export class PeerCommand {
   }
 }
 
-// A stream to a port or socket of a peer, carried by its helper.
-
-/** `ready` when the far end is open; `failed` where it never was. Destroying it closes the far end. */
+/**
+ * Opens a stream to a port or socket on a peer. `ready` is called when the remote end is open, and `failed` if it
+ * cannot be opened. Destroying the stream closes the remote end.
+ */
 export function peerStream(
-  line: PeerLine,
+  connection: PeerConnection,
   host: string,
   target: StreamTarget,
   ready: () => void,
@@ -177,14 +175,14 @@ export function peerStream(
   let id = 0;
   const stream = new Duplex({
     read: () => undefined,
-    write: (chunk: Buffer, _encoding, done) => line.send(id, 'stdin', Buffer.from(chunk), () => done()),
+    write: (chunk: Buffer, _encoding, done) => connection.send(id, 'stdin', Buffer.from(chunk), () => done()),
     final: (done) => {
-      line.send(id, 'end');
+      connection.send(id, 'end');
       done();
     },
     destroy: (error, done) => {
-      line.send(id, 'kill');
-      line.forget(id);
+      connection.send(id, 'kill');
+      connection.forget(id);
       done(error);
     },
   });
@@ -192,9 +190,9 @@ export function peerStream(
     failed(error);
     stream.destroy(error);
   };
-  // Before it is handed out nobody listens to it yet.
+  // The stream has no error listener until it is handed to the caller.
   stream.on('error', () => undefined);
-  id = line.begin({
+  id = connection.begin({
     frame: (frame) => {
       if (frame.kind === 'ready') ready();
       else if (frame.kind === 'stdout') stream.push(frame.bytes);
@@ -203,26 +201,26 @@ export function peerStream(
     },
     lost: fail,
   });
-  line.send(id, 'open', target);
+  connection.send(id, 'open', target);
   return stream;
 }
 
-/** What lets a helper ask another: the key that only root has, and the token of the user on whose behalf it asks. */
+/** The credentials for calling another helper: the root-only shared key, and the token of the user being served. */
 export type PeerAccess = {readonly key: Secret; readonly token: Secret; readonly port?: number};
 
-/** systemd starts a process there for each connection: a third of a second, many times that on a machine that is busy. */
-const openMs = 12_000;
-const streamMs = 5_000;
+/** systemd starts a process on the peer for each connection. That takes 0.3 s, and much longer on a busy host. */
+const connectTimeoutMs = 12_000;
+const openStreamTimeoutMs = 5_000;
 
 export class PeerLink implements Link {
-  /** Batches of looks are worth it: each command is a round trip. */
+  /** Each command costs a round trip, so reads are batched as they are over SSH. */
   readonly kind = 'ssh';
   readonly user = 'root';
   readonly host: string;
   readonly address: string;
   readonly #access: PeerAccess;
   readonly #port: number;
-  #line: Promise<PeerLine> | undefined;
+  #connection: Promise<PeerConnection> | undefined;
 
   constructor(host: string, address: string, access: PeerAccess, port: number = access.port ?? peerPort) {
     this.#port = port;
@@ -232,75 +230,78 @@ export class PeerLink implements Link {
   }
 
   async exec(request: ExecRequest, signal: AbortSignal): Promise<RawOutput> {
-    const line = await this.#connected(signal);
+    const connection = await this.#connected(signal);
     const onTimeout = (): HpchaError => timeoutError(this.host, request.argv[0], request.timeoutMs);
     return bounded<RawOutput>({signal, timeoutMs: request.timeoutMs, where: this.host, onTimeout}, (resolve, reject) =>
-      new PeerCommand(line, this.host, request, resolve, reject).start(),
+      new PeerCommand(connection, this.host, request, resolve, reject).start(),
     );
   }
 
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
-    const line = await this.#connected(signal);
+    const connection = await this.#connected(signal);
     const onTimeout = (): HpchaError =>
-      timeoutError(this.host, t('opening {name}', {name: describeTarget(target)}), streamMs);
-    return bounded<Duplex>({signal, timeoutMs: streamMs, where: this.host, onTimeout}, (resolve, reject) => {
-      const stream = peerStream(line, this.host, target, () => resolve(stream), reject);
+      timeoutError(this.host, t('opening {name}', {name: describeTarget(target)}), openStreamTimeoutMs);
+    return bounded<Duplex>({signal, timeoutMs: openStreamTimeoutMs, where: this.host, onTimeout}, (resolve, reject) => {
+      const stream = peerStream(connection, this.host, target, () => resolve(stream), reject);
       return () => stream.destroy();
     });
   }
 
   async close(): Promise<void> {
-    const line = this.#line;
-    this.#line = undefined;
-    await line?.then(
+    const connection = this.#connection;
+    this.#connection = undefined;
+    await connection?.then(
       (one) => one.end(),
       () => undefined,
     );
   }
 
-  #connected(signal: AbortSignal): Promise<PeerLine> {
-    const onTimeout = (): HpchaError => timeoutError(this.host, t('connecting to the peer helper'), openMs);
-    this.#line ??= bounded<PeerLine>(
-      // Shared by all who ask: one that gives up does not take the connection away from the others.
-      {signal: new AbortController().signal, timeoutMs: openMs, where: this.host, onTimeout},
+  #connected(signal: AbortSignal): Promise<PeerConnection> {
+    const onTimeout = (): HpchaError => timeoutError(this.host, t('connecting to the peer helper'), connectTimeoutMs);
+    this.#connection ??= bounded<PeerConnection>(
+      // The connection is shared, so one caller's abort must not cancel it for the others.
+      {signal: new AbortController().signal, timeoutMs: connectTimeoutMs, where: this.host, onTimeout},
       (resolve, reject) => this.#connect(resolve, reject),
     );
-    const line = this.#line;
-    line.then(
-      (one) => one.onLost(() => this.#forget(line)),
-      () => this.#forget(line),
+    const connection = this.#connection;
+    connection.then(
+      (one) => one.onLost(() => this.#forget(connection)),
+      () => this.#forget(connection),
     );
-    return bounded<PeerLine>({signal, timeoutMs: openMs + 500, where: this.host, onTimeout}, (resolve, reject) => {
-      line.then(resolve, reject);
-      return () => undefined;
-    });
+    return bounded<PeerConnection>(
+      {signal, timeoutMs: connectTimeoutMs + 500, where: this.host, onTimeout},
+      (resolve, reject) => {
+        connection.then(resolve, reject);
+        return () => undefined;
+      },
+    );
   }
 
-  #forget(line: Promise<PeerLine>): void {
-    if (this.#line === line) this.#line = undefined;
+  #forget(connection: Promise<PeerConnection>): void {
+    if (this.#connection === connection) this.#connection = undefined;
   }
 
-  #connect(resolve: (line: PeerLine) => void, reject: (error: unknown) => void): () => void {
+  #connect(resolve: (connection: PeerConnection) => void, reject: (error: unknown) => void): () => void {
     const psk = peerPsk(this.#access.key);
     const socket = connect({
       host: this.address,
       port: this.#port,
       ...peerTls,
       pskCallback: () => ({psk, identity: peerIdentity}),
-      // Who has the key is a controller of this cluster; there is no certificate to look at.
+      // The pre-shared key authenticates the peer as a controller of this cluster. There is no certificate to check.
       checkServerIdentity: () => undefined,
     });
     socket.setNoDelay(true);
     socket.setKeepAlive(true, 5_000);
-    const line = new PeerLine(socket, this.host);
-    line.handle(0, {
+    const connection = new PeerConnection(socket, this.host);
+    connection.handle(0, {
       frame: (frame) => {
-        if (frame.kind === 'ready') resolve(line);
+        if (frame.kind === 'ready') resolve(connection);
         else reject(peerFailure(frame, this.host));
       },
       lost: reject,
     });
-    socket.once('secureConnect', () => line.send(0, 'hello', {token: this.#access.token.reveal()}));
+    socket.once('secureConnect', () => connection.send(0, 'hello', {token: this.#access.token.reveal()}));
     return () => socket.destroy();
   }
 }

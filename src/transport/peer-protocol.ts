@@ -1,12 +1,13 @@
-// The frames between a helper and the helper of another controller: many commands and streams on one connection.
+// The protocol between the helpers of two controllers. It multiplexes commands and streams on one TLS connection.
 
 import {type ErrorCode, HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 
 /**
- * `hello` opens the conversation (JSON), `ready` lets it begin. `exec` (JSON), `stdin`, `end`, `kill` and `exit` (JSON) belong to a
- * command; `open` (JSON), `ready`, `stdin`, `end`, `stdout` and `closed` to a stream. `fail` (JSON) ends whatever has its id.
+ * A connection starts with `hello` (JSON), which is acknowledged by `ready`. A command uses `exec` (JSON), `stdin`,
+ * `end`, `kill`, `stdout`, `stderr` and `exit` (JSON). A stream uses `open` (JSON), `ready`, `stdin`, `end`, `stdout`
+ * and `closed`. `fail` (JSON) terminates the command or stream with that id.
  */
 export const peerFrameKinds = [
   'hello',
@@ -26,7 +27,7 @@ export const peerFrameKinds = [
 export type PeerFrameKind = (typeof peerFrameKinds)[number];
 export type PeerFrame = {readonly id: number; readonly kind: PeerFrameKind; readonly bytes: Buffer};
 
-/** A file that is written travels in one frame. */
+/** A file to be written is sent in a single frame. */
 export const longestPeerFrame = 32 * 1024 * 1024;
 const headerBytes = 9;
 
@@ -43,7 +44,7 @@ export class PeerFrameReader {
   #parts: Buffer[] = [];
   #length = 0;
 
-  /** Throws RangeError for what is no frame: nothing after it can be believed. */
+  /** Throws RangeError for an invalid frame, after which the stream cannot be trusted. */
   read(chunk: Buffer): readonly PeerFrame[] {
     this.#parts.push(chunk);
     this.#length += chunk.length;
@@ -68,19 +69,18 @@ export class PeerFrameReader {
   }
 }
 
-/** JSON of a frame; undefined where it is none. */
+/** Returns the frame's JSON payload, or undefined if it is not JSON. */
 export function peerJson(frame: PeerFrame): unknown {
   try {
     return JSON.parse(frame.bytes.toString('utf8'));
   } catch {
-    // Not JSON: whoever asked takes it for no frame.
+    // The caller treats undefined as an invalid frame.
     return undefined;
   }
 }
 
-// What a peer's helper says went wrong, as the one error type; only codes that mean the same here are passed on.
-
-const passedOn: readonly ErrorCode[] = ['auth', 'refused', 'missing', 'timeout', 'command', 'cancelled'];
+/** The error codes of a peer that mean the same locally. Any other code becomes `unreachable`. */
+const forwardedErrorCodes: readonly ErrorCode[] = ['auth', 'refused', 'missing', 'timeout', 'command', 'cancelled'];
 
 export function peerFailure(frame: PeerFrame, host: string): HpchaError {
   const json = frame.kind === 'fail' ? peerJson(frame) : undefined;
@@ -88,7 +88,7 @@ export function peerFailure(frame: PeerFrame, host: string): HpchaError {
     typeof json === 'object' && json !== null ? Reflect.get(json, name) : undefined;
   const what = field('what');
   return new HpchaError({
-    code: passedOn.find((code) => code === field('code')) ?? 'unreachable',
+    code: forwardedErrorCodes.find((code) => code === field('code')) ?? 'unreachable',
     where: host,
     what:
       typeof what === 'string'
@@ -97,9 +97,10 @@ export function peerFailure(frame: PeerFrame, host: string): HpchaError {
   });
 }
 
-// How helpers of two controllers know each other: TLS with a key that both have (PSK), so there are no certificates to renew.
-
-/** Only forward-secret suites: what was recorded is not read with a key that was lost later. TLS 1.3 of Node takes no such key. */
+/**
+ * Helpers authenticate each other with a pre-shared key (PSK), so there are no certificates to renew. The cipher suite
+ * has forward secrecy, so a leaked key does not expose recorded traffic. Node's TLS 1.3 does not accept such a key.
+ */
 export const peerTls = {
   minVersion: 'TLSv1.2',
   maxVersion: 'TLSv1.2',

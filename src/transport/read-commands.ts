@@ -1,65 +1,69 @@
-// Asks looks of one host: through the program that answers them where that is possible, one by one where sudo wants a password.
+// Runs read commands on one host: through the probe agent if possible, and otherwise on one SSH channel each.
 
 import type {Argv, ReadCommand} from '../core/argv.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
-import {type AskedResult, type PendingRead, ReadAgent} from './agent.ts';
-import {answerOf, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
+import {type PendingRead, ReadAgent, type ReadOutcome} from './agent.ts';
+import {acceptedOutput, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
 import {abortError} from './errors.ts';
 import type {Output, ReadResult} from './host.ts';
 import type {Link} from './link.ts';
 import {type RootRights, sudoRefusal} from './root-rights.ts';
 
-// Puts looks that are asked at the same moment into one batch: a channel costs a host more than most of the commands in it.
-
-/** Sends looks to the host; one promise a look. */
+/** Sends commands to the host, and returns one promise per command. */
 type StartBatch = (
   commands: readonly ReadCommand[],
   signal: AbortSignal,
-) => {readonly results: readonly Promise<AskedResult>[]};
+) => {readonly results: readonly Promise<ReadOutcome>[]};
 
-type Gathering = {
-  /** By their words: the same question of two askers is sent once. */
-  readonly looks: Map<string, ReadCommand>;
+type Batch = {
+  /** Keyed by argv, so that a command requested by two callers is sent once. */
+  readonly commands: Map<string, ReadCommand>;
   readonly stop: AbortController;
-  askers: number;
-  readonly started: Promise<ReadonlyMap<string, Promise<AskedResult>>>;
+  callers: number;
+  readonly started: Promise<ReadonlyMap<string, Promise<ReadOutcome>>>;
 };
 
-/** What is asked within one turn of the event loop goes out together; every look is answered by itself, whenever it is done. */
+/** Sends the commands requested in one turn of the event loop together. Each result is delivered when it is ready. */
 export class BatchedReads {
   readonly #host: string;
   readonly #start: StartBatch;
-  #open: Gathering | undefined;
+  #open: Batch | undefined;
 
   constructor(host: string, start: StartBatch) {
     this.#host = host;
     this.#start = start;
   }
 
-  /** One promise a look, in their order. An aborted asker stops waiting; the batch is stopped when nobody waits any more. */
-  ask(commands: readonly ReadCommand[], signal: AbortSignal): readonly Promise<AskedResult>[] {
+  /**
+   * Returns one promise per command. An aborted caller stops waiting, and the batch is cancelled when no caller is
+   * left.
+   */
+  submit(commands: readonly ReadCommand[], signal: AbortSignal): readonly Promise<ReadOutcome>[] {
     if (commands.length === 0) return [];
     if (signal.aborted)
-      return commands.map(async (): Promise<AskedResult> => ({kind: 'error', error: abortError(signal, this.#host)}));
-    this.#open ??= this.#gather();
-    const gathering = this.#open;
+      return commands.map(async (): Promise<ReadOutcome> => ({kind: 'error', error: abortError(signal, this.#host)}));
+    this.#open ??= this.#openBatch();
+    const pendingBatch = this.#open;
     for (const command of commands)
-      gathering.looks.set(batchKeyOf(command), longer(command, gathering.looks.get(batchKeyOf(command))));
-    gathering.askers += 1;
-    const left = this.#leaving(gathering, signal);
-    const answers = commands.map((command) =>
-      gathering.started.then((started) => started.get(batchKeyOf(command)) ?? this.#unasked(command)),
+      pendingBatch.commands.set(
+        batchKeyOf(command),
+        withLongerTimeout(command, pendingBatch.commands.get(batchKeyOf(command))),
+      );
+    pendingBatch.callers += 1;
+    const left = this.#watchAbort(pendingBatch, signal);
+    const outcomes = commands.map((command) =>
+      pendingBatch.started.then((started) => started.get(batchKeyOf(command)) ?? this.#notSent(command)),
     );
-    void Promise.allSettled(answers).then(() => left.done());
-    return answers.map((answer) => Promise.race([answer, left.promise]));
+    void Promise.allSettled(outcomes).then(() => left.done());
+    return outcomes.map((outcome) => Promise.race([outcome, left.promise]));
   }
 
-  #gather(): Gathering {
+  #openBatch(): Batch {
     const commands = new Map<string, ReadCommand>();
     const stop = new AbortController();
     const started = new Promise<void>((resolve) => setImmediate(resolve)).then(() => {
-      if (this.#open === gathering) this.#open = undefined;
+      if (this.#open === pendingBatch) this.#open = undefined;
       const {results} = this.#start([...commands.values()], stop.signal);
       return new Map(
         [...commands.keys()].flatMap((key, index) => {
@@ -68,29 +72,29 @@ export class BatchedReads {
         }),
       );
     });
-    const gathering: Gathering = {looks: commands, stop, askers: 0, started};
-    return gathering;
+    const pendingBatch: Batch = {commands: commands, stop, callers: 0, started};
+    return pendingBatch;
   }
 
-  #leaving(gathering: Gathering, signal: AbortSignal): {readonly promise: Promise<AskedResult>; done(): void} {
-    const {promise, resolve} = Promise.withResolvers<AskedResult>();
+  #watchAbort(pendingBatch: Batch, signal: AbortSignal): {readonly promise: Promise<ReadOutcome>; done(): void} {
+    const {promise, resolve} = Promise.withResolvers<ReadOutcome>();
     const leave = (): void => {
-      gathering.askers -= 1;
+      pendingBatch.callers -= 1;
       resolve({kind: 'error', error: abortError(signal, this.#host)});
-      if (gathering.askers > 0) return;
-      // Whoever asks later in this turn must not join what is stopped.
-      if (this.#open === gathering) this.#open = undefined;
-      gathering.stop.abort(signal.reason);
+      if (pendingBatch.callers > 0) return;
+      // A later caller in the same turn must not join a cancelled batch.
+      if (this.#open === pendingBatch) this.#open = undefined;
+      pendingBatch.stop.abort(signal.reason);
     };
     const done = (): void => {
       signal.removeEventListener('abort', leave);
-      if (!signal.aborted) gathering.askers -= 1;
+      if (!signal.aborted) pendingBatch.callers -= 1;
     };
     signal.addEventListener('abort', leave, {once: true});
     return {promise, done};
   }
 
-  async #unasked(command: ReadCommand): Promise<AskedResult> {
+  async #notSent(command: ReadCommand): Promise<ReadOutcome> {
     return {
       kind: 'error',
       error: new HpchaError({
@@ -106,32 +110,35 @@ function batchKeyOf(command: ReadCommand): string {
   return `${command.privileged ? 'root' : ''}\0${command.argv.join('\0')}`;
 }
 
-/** Two askers of the same question: the more patient one decides how long it may take. */
-function longer(command: ReadCommand, other: ReadCommand | undefined): ReadCommand {
+/** If two callers request the same command, the longer timeout applies. */
+function withLongerTimeout(command: ReadCommand, other: ReadCommand | undefined): ReadCommand {
   return other === undefined || other.timeoutMs < command.timeoutMs ? command : other;
 }
 
 export class Reads {
   readonly #link: Link;
   readonly #rights: RootRights;
-  /** Commands that were given up and still run on the host, with when they were started. */
+  /** The commands that timed out but are still running on the host, and since when. */
   readonly #hanging = new Map<string, {readonly since: number}>();
   #hasPerl = true;
   readonly #agent: ReadAgent;
-  readonly #gathered: BatchedReads;
-  /** Where sudo wants a password: one program for all looks that need root, instead of a password check for each. */
-  readonly #asRoot: BatchedReads;
+  readonly #batches: BatchedReads;
+  /**
+   * If sudo requires a password, one agent runs as root for all privileged commands, to avoid a password check for
+   * each.
+   */
+  readonly #rootBatches: BatchedReads;
   #rootAgent: 'untried' | 'works' | 'refused' = 'untried';
 
   constructor(link: Link, rights: RootRights) {
     this.#link = link;
     this.#rights = rights;
     this.#agent = new ReadAgent(link);
-    this.#gathered = new BatchedReads(link.host, (commands, signal) =>
-      this.#start(this.#agent, commands, (command) => this.#words(command), signal),
+    this.#batches = new BatchedReads(link.host, (commands, signal) =>
+      this.#start(this.#agent, commands, (command) => this.#argvOf(command), signal),
     );
-    const rootAgent = new ReadAgent(link, (argv, signal) => rights.opening(argv, signal));
-    this.#asRoot = new BatchedReads(link.host, (commands, signal) =>
+    const rootAgent = new ReadAgent(link, (argv, signal) => rights.prepareLaunch(argv, signal));
+    this.#rootBatches = new BatchedReads(link.host, (commands, signal) =>
       this.#start(rootAgent, commands, ({argv}) => argv, signal),
     );
   }
@@ -147,12 +154,12 @@ export class Reads {
   async all(commands: readonly ReadCommand[], signal: AbortSignal): Promise<readonly ReadResult[]> {
     const results = new Map<number, ReadResult>();
     const batch: number[] = [];
-    const alone: number[] = [];
+    const unbatched: number[] = [];
     commands.forEach((command, index) => {
-      const stuck = this.#stuck(command);
-      if (stuck !== undefined) results.set(index, {kind: 'error', command, error: stuck});
+      const hangError = this.#hangError(command);
+      if (hangError !== undefined) results.set(index, {kind: 'error', command, error: hangError});
       else if (this.#canBatch(command)) batch.push(index);
-      else alone.push(index);
+      else unbatched.push(index);
     });
     const settle = (index: number, command: ReadCommand, work: Promise<Output>): Promise<void> =>
       work.then(
@@ -166,15 +173,15 @@ export class Reads {
     };
     const batched = batch.flatMap(pick);
     for (const {command} of batched) checkArgv(command.argv, this.#link.host);
-    const answers = this.#gathered.ask(
+    const outcomes = this.#batches.submit(
       batched.map(({command}) => command),
       signal,
     );
     await Promise.all([
       ...batched.map(({index, command}, position) =>
-        settle(index, command, this.#fromBatch(command, answers[position], signal)),
+        settle(index, command, this.#fromBatch(command, outcomes[position], signal)),
       ),
-      ...alone.flatMap(pick).map(({index, command}) => settle(index, command, this.#withPassword(command, signal))),
+      ...unbatched.flatMap(pick).map(({index, command}) => settle(index, command, this.#withPassword(command, signal))),
     ]);
     return [...results].sort(([a], [b]) => a - b).map(([, result]) => result);
   }
@@ -185,10 +192,10 @@ export class Reads {
     return this.#rootAgent !== 'works' && !this.#rights.needsPassword(command.argv);
   }
 
-  #stuck(command: ReadCommand): HpchaError | undefined {
-    const mark = this.#hanging.get(keyOf(command));
-    if (mark === undefined) return undefined;
-    const age = Math.round((performance.now() - mark.since) / 1000);
+  #hangError(command: ReadCommand): HpchaError | undefined {
+    const entry = this.#hanging.get(keyOf(command));
+    if (entry === undefined) return undefined;
+    const age = Math.round((performance.now() - entry.since) / 1000);
     return new HpchaError({
       code: 'timeout',
       where: this.#link.host,
@@ -205,78 +212,81 @@ export class Reads {
   #start(
     agent: ReadAgent,
     commands: readonly ReadCommand[],
-    words: (command: ReadCommand) => Argv,
+    argvOf: (command: ReadCommand) => Argv,
     signal: AbortSignal,
-  ): {readonly results: readonly Promise<AskedResult>[]} {
-    const asked = agent.ask(
-      commands.map((command) => ({command, argv: words(command)})),
+  ): {readonly results: readonly Promise<ReadOutcome>[]} {
+    const pending = agent.submit(
+      commands.map((command) => ({command, argv: argvOf(command)})),
       signal,
     );
-    for (const each of asked) void each.result.then(() => this.#noteHanging(each));
-    return {results: asked.map(({result}) => result)};
+    for (const each of pending) void each.result.then(() => this.#noteHanging(each));
+    return {results: pending.map(({result}) => result)};
   }
 
-  #words(command: ReadCommand): Argv {
-    return command.privileged ? this.#rights.words(command.argv) : command.argv;
+  #argvOf(command: ReadCommand): Argv {
+    return command.privileged ? this.#rights.asRoot(command.argv) : command.argv;
   }
 
-  /** What was given up and still runs on the host is not asked again until it ends, so that a poller does not pile up hopeless commands. */
-  #noteHanging(asked: PendingRead): void {
-    if (asked.isGone) return;
-    const key = keyOf(asked.command);
-    const mark = {since: performance.now()};
-    this.#hanging.set(key, mark);
-    void asked.gone.then(() => {
-      if (this.#hanging.get(key) === mark) this.#hanging.delete(key);
+  /** A command that timed out is not run again until it exits, so that polling does not pile up hung processes. */
+  #noteHanging(pending: PendingRead): void {
+    if (pending.hasExited) return;
+    const key = keyOf(pending.command);
+    const entry = {since: performance.now()};
+    this.#hanging.set(key, entry);
+    void pending.exited.then(() => {
+      if (this.#hanging.get(key) === entry) this.#hanging.delete(key);
     });
   }
 
   async #fromBatch(
     command: ReadCommand,
-    answer: Promise<AskedResult> | undefined,
+    outcome: Promise<ReadOutcome> | undefined,
     signal: AbortSignal,
   ): Promise<Output> {
-    const result = await answer;
+    const result = await outcome;
     if (result === undefined)
       throw new HpchaError({code: 'bug', where: this.#link.host, what: 'a read command has no result'});
     if (result.kind === 'error') throw result.error;
     if (result.kind === 'no-perl') {
       this.#hasPerl = false;
-      return this.#alone(command, signal);
+      return this.#onOwnChannel(command, signal);
     }
     const refusal = command.privileged && this.#rights.kind === 'sudo' ? sudoRefusal(result.raw) : undefined;
     if (refusal?.kind === 'denied') throw this.#rights.denied(command.argv, refusal.output);
     if (refusal?.kind === 'password') return this.#withPassword(command, signal);
-    return answerOf(command, result.raw, this.#link.host);
+    return acceptedOutput(command, result.raw, this.#link.host);
   }
 
-  /** By the program that runs as root; one by one where that may not be, and for what needs no rights at all. */
+  /**
+   * Uses the root agent. Falls back to a separate channel if that is not allowed or the command needs no privileges.
+   */
   async #withPassword(command: ReadCommand, signal: AbortSignal): Promise<Output> {
-    const may = command.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
-    if (!may || this.#rootAgent === 'refused') return this.#alone(command, signal);
+    const canUseRootAgent =
+      command.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
+    if (!canUseRootAgent || this.#rootAgent === 'refused') return this.#onOwnChannel(command, signal);
     checkArgv(command.argv, this.#link.host);
-    // Typing it is none of the look's own time.
+    // The time for typing the password does not count against the command's timeout.
     await this.#rights.ready(signal);
-    const [answer] = this.#asRoot.ask([command], signal);
-    const result = await answer;
+    const [outcome] = this.#rootBatches.submit([command], signal);
+    const result = await outcome;
     if (result === undefined || result.kind === 'no-perl') {
       this.#rootAgent = 'refused';
-      return this.#alone(command, signal);
+      return this.#onOwnChannel(command, signal);
     }
     if (result.kind === 'error') throw result.error;
     this.#rootAgent = 'works';
-    return answerOf(command, result.raw, this.#link.host);
+    return acceptedOutput(command, result.raw, this.#link.host);
   }
 
-  /** On a channel of its own; sudo's password goes in by stdin. */
-  async #alone(command: ReadCommand, signal: AbortSignal): Promise<Output> {
+  /** Runs the command on its own channel. Any sudo password goes to stdin. */
+  async #onOwnChannel(command: ReadCommand, signal: AbortSignal): Promise<Output> {
     checkArgv(command.argv, this.#link.host);
     const wrap = (argv: Argv): Argv => withEnvironment(withDeadline(argv, command.timeoutMs));
     const request = {argv: command.argv, as: 'listed', timeoutMs: command.timeoutMs + channelGraceMs} as const;
     const raw = command.privileged
       ? await this.#rights.run(request, signal, wrap)
       : await this.#link.exec({...request, argv: wrap(command.argv)}, signal);
-    return answerOf(command, raw, this.#link.host);
+    return acceptedOutput(command, raw, this.#link.host);
   }
 }
 

@@ -1,4 +1,4 @@
-// Asks one Redis server or sentinel of a host through its link.
+// A client for one Redis server or sentinel, connected through the host's link.
 
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
@@ -15,11 +15,11 @@ import {type OpenedClient, WarmConnection} from './warm-connection.ts';
 const loginMs = 4000;
 
 /** Each of three sentinels may close the connection once. */
-const mostAttempts = 4;
+const maxAttempts = 4;
 
 type Command = readonly [string, ...string[]];
 
-/** Only the configuration commands of plans, which have the same effect when they are sent twice. Probes ask again anyway. */
+/** Only the CONFIG commands of plans are retried, because they are idempotent. Probes are repeated anyway. */
 function isRepeatable([name, subcommand = '']: Command): boolean {
   return name.toUpperCase() === 'CONFIG' && ['GET', 'SET', 'REWRITE'].includes(subcommand.toUpperCase());
 }
@@ -39,7 +39,7 @@ export class RedisClient {
     this.#warm = new WarmConnection(link.host, this.#name(), (signal) => this.#open(signal));
   }
 
-  /** Rejects with `missing` (nothing listens), `auth`, `command` (the server's own error), `timeout`, `unreachable`. */
+  /** Rejects with `missing` (nothing is listening), `auth`, `command` (an error reply), `timeout` or `unreachable`. */
   async command(argv: Command, timeoutMs: number, signal: AbortSignal): Promise<RedisReply> {
     for (let attempt = 1; ; attempt += 1) {
       try {
@@ -47,7 +47,7 @@ export class RedisClient {
       } catch (thrown) {
         // A sentinel that reconfigures a server also closes all of its client connections (CLIENT KILL TYPE normal).
         const wasClosed = isHpchaError(thrown) && thrown.code === 'unreachable';
-        if (!wasClosed || !isRepeatable(argv) || attempt === mostAttempts) throw thrown;
+        if (!wasClosed || !isRepeatable(argv) || attempt === maxAttempts) throw thrown;
       }
     }
   }
@@ -71,7 +71,7 @@ export class RedisClient {
   }
 
   async #open(signal: AbortSignal): Promise<OpenedClient<Redis>> {
-    // Loaded while the host answers.
+    // Load the driver while the stream is being opened.
     const driver = import('./redis-driver.ts');
     const stream = await this.#link.openStream({kind: 'tcp', port: this.#port}, signal);
     const redis = newRedis(await driver, stream);
@@ -90,7 +90,9 @@ export class RedisClient {
     }
   }
 
-  /** AUTH is sent by us: ioredis would print a warning to the screen when the server has no password yet. */
+  /**
+   * We send AUTH ourselves, because ioredis would print a warning to the terminal if the server has no password yet.
+   */
   async #login(redis: Redis): Promise<void> {
     try {
       await redis.connect();
@@ -124,19 +126,19 @@ export class RedisClient {
   }
 }
 
-/** ioredis asks its stream for these; an ssh channel has no such knobs (the connection under it has). */
-function withSocketKnobs(stream: Duplex): Socket {
-  const knob = (): Duplex => stream;
+/** ioredis calls these socket methods, which an SSH channel lacks. They are no-ops here. */
+function withSocketMethods(stream: Duplex): Socket {
+  const noop = (): Duplex => stream;
   return Object.assign(stream, {
-    setNoDelay: knob,
-    setKeepAlive: knob,
-    setTimeout: knob,
-    write: gatheredWrite(stream),
+    setNoDelay: noop,
+    setKeepAlive: noop,
+    setTimeout: noop,
+    write: coalescedWrite(stream),
   }) as Duplex as Socket;
 }
 
-/** What is written in one turn leaves as one packet: each packet wakes sshd and the server once, and costs them more than a command. */
-function gatheredWrite(stream: Duplex): (chunk: Buffer | string) => boolean {
+/** Sends all writes of one tick as one packet. Each packet wakes sshd and Redis, which costs more than a command. */
+function coalescedWrite(stream: Duplex): (chunk: Buffer | string) => boolean {
   const write = stream.write.bind(stream);
   const gathered: Buffer[] = [];
   return (chunk) => {
@@ -147,7 +149,7 @@ function gatheredWrite(stream: Duplex): (chunk: Buffer | string) => boolean {
 }
 
 function newRedis(driver: Driver, stream: Duplex): Redis {
-  const ready = stream instanceof Socket ? stream : withSocketKnobs(stream);
+  const ready = stream instanceof Socket ? stream : withSocketMethods(stream);
   class ThroughLink extends driver.AbstractConnector {
     constructor() {
       super(0);
@@ -168,12 +170,12 @@ function newRedis(driver: Driver, stream: Duplex): Redis {
     autoResubscribe: false,
     autoResendUnfulfilledCommands: false,
   });
-  // Whoever waits for an answer is told by the command itself or by the stream's end; without a listener it would be printed.
+  // Callers are notified by the failed command or the closed stream. Without a listener, ioredis would print the error.
   redis.on('error', () => stream.destroy());
   return redis;
 }
 
-/** Nested arrays of clean text, as RESP has them. */
+/** Converts a reply to nested arrays of sanitised text. */
 function toReply(value: unknown): RedisReply {
   if (value === null || value === undefined) return null;
   if (typeof value === 'number') return value;
@@ -182,10 +184,8 @@ function toReply(value: unknown): RedisReply {
   return cleanText(String(value));
 }
 
-// Lets only commands that look pass to a reader's Redis connection: a closed list, because Redis has no read-only session.
-
-/** Command → the subcommands that may be used, or `any` where all of its forms only read. */
-const reading: Readonly<Record<string, 'any' | readonly string[]>> = {
+/** The allowed subcommands of each command, or `any` if all its forms are read-only. */
+const readOnlyCommands: Readonly<Record<string, 'any' | readonly string[]>> = {
   PING: 'any',
   INFO: 'any',
   ROLE: 'any',
@@ -231,9 +231,9 @@ const reading: Readonly<Record<string, 'any' | readonly string[]>> = {
 };
 
 /** Throws `refused` for a command that is not on the list. */
-export function assertReadingRedis(command: readonly [string, ...string[]], where: string): void {
+export function assertReadOnlyRedis(command: readonly [string, ...string[]], where: string): void {
   const [name, sub] = command;
-  const rule = reading[name.toUpperCase()];
+  const rule = readOnlyCommands[name.toUpperCase()];
   if (rule === 'any' || rule?.includes((sub ?? '').toUpperCase()) === true) return;
   const shown = Array.isArray(rule) ? `${name} ${sub ?? ''}` : name;
   throw new HpchaError({

@@ -1,4 +1,4 @@
-// What is read and written of a file as root, and the name that it may have.
+// Reads and writes files as root. Any number of files takes one small shell script.
 
 import {Buffer, isUtf8} from 'node:buffer';
 import {randomBytes} from 'node:crypto';
@@ -13,7 +13,7 @@ import {outputLimitBytes, type RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 import type {RootRights} from './root-rights.ts';
 
-/** Exit codes of our scripts, away from those that programs use. */
+/** The exit codes of our scripts, chosen not to collide with those of common programs. */
 export const scriptCodes = {noFile: 67, tooLong: 68, cutOff: 69} as const;
 
 export type FileToWrite = {
@@ -37,16 +37,14 @@ export function absolute(path: string, where: string): string {
   throw new HpchaError({code: 'bug', where, what: `not an absolute path: ${JSON.stringify(path)}`});
 }
 
-// Reads files as root, however many, through one small shell script.
-
-const readMs = 10_000;
-/** So much of the answer is left for what is said of the files. */
-const factsBytes = 16 * 1024;
+const readTimeoutMs = 10_000;
+/** The part of the output limit that is reserved for file metadata. */
+const metadataBytes = 16 * 1024;
 
 /**
- * First line: + for a file that is there, - for one that is not (a dangling symbolic link is none). Then a line for each that is there:
- * mode, owner, group, size. Then their contents. However many there are, two programs are started: processes are what a busy machine
- * is short of.
+ * The script first prints one line with + for each existing file and - for each missing one (a dangling link counts as
+ * missing). Then it prints mode, owner, group and size for each existing file, and then their contents. It starts only
+ * two processes for any number of files, because starting processes is slow on a busy host.
  */
 const readScript = withConstants(programText('transport/read-files.sh'), {
   noFile: scriptCodes.noFile,
@@ -54,8 +52,8 @@ const readScript = withConstants(programText('transport/read-files.sh'), {
 });
 
 /**
- * The bytes as text, raw: they are compared with what should be there, so they must not be cleaned. Never show them unclean.
- * In the order of `paths`; null for a file that is not there.
+ * Returns the files in the order of `paths`, with null for a missing one. The content is not sanitised, because it is
+ * compared with the desired content. Sanitise it before displaying it.
  */
 export async function readRootFiles(
   rights: RootRights,
@@ -63,12 +61,16 @@ export async function readRootFiles(
   paths: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly (FileRead | null)[]> {
-  const limit = outputLimitBytes - factsBytes;
+  const limit = outputLimitBytes - metadataBytes;
   const names = paths.map((path) => absolute(path, where));
   const output = await rights.run(
-    {argv: ['sh', '-c', readScript, 'sh', String(limit), ...names], as: 'any', timeoutMs: readMs + channelGraceMs},
+    {
+      argv: ['sh', '-c', readScript, 'sh', String(limit), ...names],
+      as: 'any',
+      timeoutMs: readTimeoutMs + channelGraceMs,
+    },
     signal,
-    (argv) => withEnvironment(withDeadline(argv, readMs)),
+    (argv) => withEnvironment(withDeadline(argv, readTimeoutMs)),
   );
   if (output.exitCode !== 0) throw readFailure(output, names, where);
   const files = output.truncated ? null : parseFiles(output.stdout, names.length);
@@ -80,13 +82,13 @@ export async function readRootFiles(
   });
 }
 
-/** null when it is not whole: the connection broke, or a file changed while it was read. */
-function parseFiles(answer: Buffer, count: number): readonly (FileRead | null)[] | null {
+/** Returns null if the output is incomplete, because the connection broke or a file changed while it was read. */
+function parseFiles(output: Buffer, count: number): readonly (FileRead | null)[] | null {
   let at = 0;
   const line = (): string | null => {
-    const end = answer.indexOf(10, at);
+    const end = output.indexOf(10, at);
     if (end < 0) return null;
-    const text = answer.toString('utf8', at, end);
+    const text = output.toString('utf8', at, end);
     at = end + 1;
     return text;
   };
@@ -98,9 +100,9 @@ function parseFiles(answer: Buffer, count: number): readonly (FileRead | null)[]
     const [mode = '', owner = '', group = '', size = ''] = fact;
     const from = at;
     at += Number(size);
-    return {mode, owner, group, content: textOfBytes(answer.subarray(from, at))};
+    return {mode, owner, group, content: textOfBytes(output.subarray(from, at))};
   });
-  return at === answer.length ? files : null;
+  return at === output.length ? files : null;
 }
 
 function readFailure(output: RawOutput, paths: readonly string[], where: string): HpchaError {
@@ -117,21 +119,20 @@ function readFailure(output: RawOutput, paths: readonly string[], where: string)
   return new HpchaError({code, where, what});
 }
 
-// Writes files as root, however many, through one small shell script; their contents travel by stdin, never in an argv.
-
-const writeMs = 30_000;
+const writeTimeoutMs = 30_000;
 
 /**
- * Words: a nonce, then five for each file: path, mode, owner, group, size. stdin: the contents, one after the other, and the nonce: a
- * connection that was lost half-way must not install half a file. A new file stands beside its target, readable by nobody else from its
- * first byte (noclobber: whoever may write in that directory cannot have put a link there); owner and mode before the renames, on disk
- * before the renames, and the directories after them. Only when every file is there whole is the first one renamed.
+ * The arguments are a nonce, then path, mode, owner, group and size for each file. stdin carries the contents, followed
+ * by the nonce, so that a lost connection cannot install a partial file.
+ * Each file is created next to its target, readable only by root, and with noclobber so that a planted link is not
+ * followed. The script sets owner and mode and syncs all files before it renames the first. It syncs the directories
+ * last.
  */
 const writeScript = withConstants(programText('transport/write-files.sh'), {cutOff: scriptCodes.cutOff});
 
 /**
- * Missing directories above a file are made, 0755. Throws `command` with what failed (a full disk says so): nothing is then changed,
- * unless a rename itself was refused; those before it have happened.
+ * Creates missing parent directories with mode 0755. Throws `command` on failure, with a hint if the disk is full. No
+ * file has then changed, unless a rename itself failed, in which case the earlier renames have taken effect.
  */
 export async function writeRootFiles(
   rights: RootRights,
@@ -149,10 +150,10 @@ export async function writeRootFiles(
       argv: ['sh', '-c', writeScript, 'sh', nonce, ...args],
       as: 'any',
       stdin: bytesOfText(`${files.map(({content}) => content).join('')}${nonce}\n`),
-      timeoutMs: writeMs + channelGraceMs,
+      timeoutMs: writeTimeoutMs + channelGraceMs,
     },
     signal,
-    (argv) => withEnvironment(withDeadline(argv, writeMs)),
+    (argv) => withEnvironment(withDeadline(argv, writeTimeoutMs)),
   );
   if (output.exitCode === 0) return;
   const printed = lastOutput(cleanBytes(output.stderr));
@@ -170,7 +171,10 @@ function diskHint(output: string): {hint?: Text} {
   return /No space left/i.test(output) ? {hint: t('the disk is full; check df -h and df -i on that host')} : {};
 }
 
-/** Lines that are no UTF-8 (a comment in CP949) keep each high byte as a lone surrogate, which no text has: written back, they are as they were. */
+/**
+ * Decodes bytes losslessly. In a line that is not UTF-8, such as a comment in CP949, each high byte becomes an unpaired
+ * surrogate. `bytesOfText` restores the original bytes.
+ */
 export function textOfBytes(bytes: Buffer): string {
   if (isUtf8(bytes)) return bytes.toString('utf8');
   const lines = bytes

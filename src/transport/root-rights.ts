@@ -1,4 +1,4 @@
-// Runs commands as root on one host: directly when logged in as root, else through sudo.
+// Runs commands as root on one host: directly for a root login, and otherwise through sudo.
 
 import {randomBytes} from 'node:crypto';
 import {programText} from '../assets.ts';
@@ -13,29 +13,29 @@ import {lastOutput, messageOf, timeoutError, waitFor} from './errors.ts';
 import type {ExecRequest, Link, RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 
-/** A password check may hash for a while (yescrypt) and PAM may delay a refusal by two seconds. */
+/** Hashing the password may be slow (yescrypt), and PAM may delay a refusal by two seconds. */
 const passwordCheckMs = 10_000;
-/** So long a question may stand unanswered for one who waits for it. */
-const questionMs = 5 * 60_000;
-/** The guard's exit code when sudo did not take the password off stdin. */
+/** How long a caller waits for the operator to enter the password. */
+const passwordPromptTimeoutMs = 5 * 60_000;
+/** The guard's exit code if sudo did not consume the password from stdin. */
 const notTaken = 97;
 
 export type RootRequest = ExecRequest & {
-  /** Another account than root. */
+  /** The account to run as, if not root. */
   readonly user?: string;
   /**
-   * `listed`: sent as exactly this argv, so that the sudoers file of a restricted account can list it (looks).
-   * `any`: for accounts that may run anything as root; a password then never reaches the command's stdin.
+   * `listed` sends exactly this argv, so that it matches the sudoers rule of a restricted account. Read commands use
+   * it. `any` requires full sudo privileges, and guarantees that the password never reaches the command's stdin.
    */
   readonly as: 'listed' | 'any';
 };
 
 export class RootRights {
-  /** `direct`: logged in as root. */
+  /** `direct` means that the login user is root. */
   readonly kind: 'direct' | 'sudo';
   readonly #link: Link;
   readonly #passwords: SudoPasswords;
-  /** Commands for which sudo wants a password; a restricted account may need it for some and not for others. */
+  /** The commands for which sudo requires a password. A restricted account may need it for only some commands. */
   readonly #withPassword = new Set<string>();
   #password: Promise<Secret> | undefined;
 
@@ -45,29 +45,32 @@ export class RootRights {
     this.kind = become === 'none' || (become === 'auto' && link.user === 'root') ? 'direct' : 'sudo';
   }
 
-  /** The words for a command that needs no password; what a batch of looks puts before a privileged one. */
-  words(argv: Argv, user?: string): Argv {
+  /** Returns the argv that runs a command as root, or as `user`, without a password. */
+  asRoot(argv: Argv, user?: string): Argv {
     if (this.kind === 'sudo')
       return user === undefined ? ['sudo', '-n', '--', ...argv] : ['sudo', '-n', '-u', user, '--', ...argv];
     return user === undefined ? argv : ['runuser', '-u', user, '--', ...argv];
   }
 
-  /** Whether this very look was refused without a password before. */
+  /** Whether sudo has already required a password for this exact command. */
   needsPassword(argv: Argv): boolean {
     return this.#withPassword.has(keyOf(argv));
   }
 
-  /** Runs it without a password where sudo allows that, else with one. `wrap` puts the deadline around it. Rejects with `auth` when sudo refuses. */
+  /**
+   * Runs the command without a password if sudo allows that, and otherwise with one. `wrap` adds the environment and
+   * the deadline. Rejects with `auth` if sudo refuses.
+   */
   async run(
     request: RootRequest,
     signal: AbortSignal,
     wrap: (argv: Argv) => Argv = withEnvironment,
   ): Promise<RawOutput> {
     const {argv, user} = request;
-    if (this.kind === 'direct') return this.#link.exec({...request, argv: wrap(this.words(argv, user))}, signal);
-    const key = request.as === 'any' ? anything : keyOf(argv);
+    if (this.kind === 'direct') return this.#link.exec({...request, argv: wrap(this.asRoot(argv, user))}, signal);
+    const key = request.as === 'any' ? unlistedCommandsKey : keyOf(argv);
     if (!this.#withPassword.has(key)) {
-      const output = await this.#link.exec({...request, argv: wrap(this.words(argv, user))}, signal);
+      const output = await this.#link.exec({...request, argv: wrap(this.asRoot(argv, user))}, signal);
       const refusal = sudoRefusal(output);
       if (refusal === undefined) return output;
       if (refusal.kind === 'denied') throw this.denied(argv, refusal.output);
@@ -76,22 +79,22 @@ export class RootRights {
     return this.#runWithPassword(request, signal, wrap);
   }
 
-  /** Resolves when the password is known and was seen to be right here: a person may have to type it first. Rejects with `auth`. */
+  /** Resolves once the password has been entered and verified on this host. Rejects with `auth`. */
   async ready(signal: AbortSignal): Promise<void> {
     await this.#passwordFor(signal);
   }
 
   /**
-   * How a program is started that goes on reading its stdin, as root where sudo wants a password: its words, and what its stdin has to
-   * begin with. Rejects with `auth` where there is no password.
+   * Prepares the start, through sudo with a password, of a program that keeps reading its stdin. Returns its argv and
+   * the text that stdin must begin with. Rejects with `auth` if no password is available.
    */
-  async opening(argv: Argv, signal: AbortSignal): Promise<{readonly argv: Argv; readonly stdin: string}> {
+  async prepareLaunch(argv: Argv, signal: AbortSignal): Promise<{readonly argv: Argv; readonly stdin: string}> {
     const password = await this.#passwordFor(signal);
     const nonce = randomBytes(12).toString('hex');
     return {argv: withEnvironment(guarded([], nonce, argv)), stdin: `${password.reveal()}\n${nonce}\n`};
   }
 
-  /** sudo's rules do not let this account run that command. */
+  /** The error for a command that the sudoers rules do not allow. */
   denied(argv: Argv, output: string): HpchaError {
     return new HpchaError({
       code: 'auth',
@@ -119,8 +122,8 @@ export class RootRights {
     const nonce = randomBytes(12).toString('hex');
     const head = `${password.reveal()}\n${nonce}\n`;
     const payload = Buffer.isBuffer(stdin) ? Buffer.concat([Buffer.from(head), stdin]) : head + (stdin ?? '');
-    const words = wrap(guarded(account, nonce, argv));
-    return this.#checked(argv, await this.#link.exec({...request, argv: words, stdin: payload}, signal));
+    const sudoArgv = wrap(guarded(account, nonce, argv));
+    return this.#checked(argv, await this.#link.exec({...request, argv: sudoArgv, stdin: payload}, signal));
   }
 
   #checked(argv: Argv, output: RawOutput): RawOutput {
@@ -136,15 +139,18 @@ export class RootRights {
     });
   }
 
-  /** The password, seen to be right on this host before any payload is sent: a wrong one would eat the payload's lines as further tries. */
+  /**
+   * The password is verified on this host before any payload is sent. After a wrong one, sudo would read the payload's
+   * lines as further attempts.
+   */
   async #passwordFor(signal: AbortSignal): Promise<Secret> {
     this.#password ??= this.#acquire();
     const {host} = this.#link;
-    const onTimeout = (): HpchaError => timeoutError(host, t('waiting for the sudo password'), questionMs);
-    return waitFor({signal, timeoutMs: questionMs, where: host, onTimeout}, this.#password);
+    const onTimeout = (): HpchaError => timeoutError(host, t('waiting for the sudo password'), passwordPromptTimeoutMs);
+    return waitFor({signal, timeoutMs: passwordPromptTimeoutMs, where: host, onTimeout}, this.#password);
   }
 
-  /** Goes on when the caller gives up: typing takes longer than a look may. */
+  /** Continues if the caller gives up, because typing a password takes longer than a probe's timeout. */
   #acquire(): Promise<Secret> {
     const {user, host} = this.#link;
     let tried: Secret | undefined;
@@ -162,19 +168,20 @@ export class RootRights {
       });
     });
     acquired.catch((error: unknown) => {
-      // Only a password that was refused is remembered as wrong: repeating it every two seconds would lock the account (pam_faillock).
+      // Only a rejected password is remembered as a failure. Retrying it every two seconds would lock the account
+      // (pam_faillock).
       if (!isHpchaError(error) || error.code !== 'auth') this.#password = undefined;
     });
     return acquired;
   }
 
   async #verify(password: Secret): Promise<boolean> {
-    // Not `sudo -v`: that asks for no password where all that the account may run needs none, and would call any word right.
+    // `sudo -v` cannot verify it: if all of the account's rules are NOPASSWD, it accepts any password.
     const argv = withEnvironment(['sudo', ...askForPassword, '--', 'true']);
     const request = {argv, stdin: `${password.reveal()}\n`, timeoutMs: passwordCheckMs};
     const output = await this.#link.exec(request, new AbortController().signal);
     const {user, host} = this.#link;
-    // sudo asks for the password first, and only then says that it would do nothing for that account.
+    // sudo checks the password first, and only then reports that the account has no rules.
     if (/may not run sudo|not in the sudoers file/i.test(cleanBytes(output.stderr))) {
       throw new HpchaError({
         code: 'auth',
@@ -186,20 +193,23 @@ export class RootRights {
         ),
       });
     }
-    // sudo checks the password before it says that an account may not run this one.
+    // "Not allowed to execute" is printed only after the password was accepted.
     return output.exitCode === 0 || /not allowed to execute/i.test(cleanBytes(output.stderr));
   }
 }
 
-/** The key of all commands that are not listed ones: they need the right to run anything, with or without a password. */
-const anything = '\0any';
+/** The key for all unlisted commands. They need full sudo privileges, with or without a password. */
+const unlistedCommandsKey = '\0any';
 
 const guardArgs = 'hpcha: the password was not taken';
 
-/** Runs the command only if the line after the password is the first one left on stdin; `read` takes it byte by byte and no further. */
+/**
+ * Runs the command only if the next line on stdin is the nonce, which proves that sudo consumed the password. `read`
+ * takes that line byte by byte and leaves the rest.
+ */
 const payloadGuard = withConstants(programText('transport/after-password.sh'), {guardArgs, notTaken});
 
-/** -k: the password is asked for whatever was cached, so that exactly one line of stdin is always sudo's. */
+/** -k ignores cached credentials, so that sudo always consumes exactly one line of stdin. */
 const askForPassword = ['-k', '-S', '-p', ''] as const;
 
 function guarded(account: readonly string[], nonce: string, argv: Argv): Argv {
@@ -208,7 +218,7 @@ function guarded(account: readonly string[], nonce: string, argv: Argv): Argv {
 
 type SudoRefusal = {readonly kind: 'password' | 'denied'; readonly output: string};
 
-/** Tells sudo's own refusal from an exit 1 of the command it ran. Messages are in English because LC_ALL is set. */
+/** Distinguishes sudo's own refusal from exit code 1 of the command. Its messages are English because LC_ALL is set. */
 export function sudoRefusal(output: RawOutput): SudoRefusal | undefined {
   if (output.exitCode !== 1) return undefined;
   const printed = cleanBytes(output.stderr);
@@ -224,15 +234,13 @@ function keyOf(argv: Argv): string {
   return argv.join('\0');
 }
 
-// Asks the operator for the password that sudo wants, once for all hosts of the same account, and keeps it in memory.
-
 export type AskPassword = (prompt: Text, isFirstTry: boolean) => Promise<Secret>;
 
-/** Tries it on the host that needs it first. Rejects when it could not be tried. */
+/** Tests the password on the first host that needs it. Rejects if it could not be tested. */
 export type VerifyPassword = (password: Secret) => Promise<boolean>;
 
-/** As often as sudo itself asks (passwd_tries); more could lock the account (pam_faillock). */
-const tries = 3;
+/** The same as sudo's passwd_tries. More attempts could lock the account (pam_faillock). */
+const maxPasswordAttempts = 3;
 
 export class SudoPasswords {
   readonly #ask: AskPassword | undefined;
@@ -243,30 +251,31 @@ export class SudoPasswords {
   }
 
   /**
-   * The account's password, seen to be right on one host. Hosts that need it at once share one question. Rejects with `auth` where
-   * nobody can be asked, and, until the program is started anew, after a question that was declined or answered wrongly.
+   * Returns the account's password, verified on one host. Concurrent callers share one prompt. Rejects with `auth` if
+   * there is no way to prompt. After a declined prompt or wrong passwords, it keeps rejecting until hpcha-tui is
+   * restarted.
    */
   of(user: string, where: string, verify: VerifyPassword): Promise<Secret> {
     const known = this.#known.get(user);
     if (known !== undefined) return known;
-    const asked = this.#acquire(user, where, verify);
-    this.#known.set(user, asked);
-    asked.catch((error: unknown) => {
-      // It could not be tried (the host went away): that says nothing about the password.
+    const acquiring = this.#acquire(user, where, verify);
+    this.#known.set(user, acquiring);
+    acquiring.catch((error: unknown) => {
+      // The password could not be tested, for example because the host went down. It may still be correct.
       if (!(error instanceof HpchaError) || error.code !== 'auth') this.#known.delete(user);
     });
-    return asked;
+    return acquiring;
   }
 
   async #acquire(user: string, where: string, verify: VerifyPassword): Promise<Secret> {
-    for (let round = 1; round <= tries; round += 1) {
+    for (let round = 1; round <= maxPasswordAttempts; round += 1) {
       const password = await this.#askOnce(user, where, round);
       if (await verify(password)) return password;
     }
     throw new HpchaError({
       code: 'auth',
       where,
-      what: t('sudo rejected the password for {user} {count} times', {user, count: tries}),
+      what: t('sudo rejected the password for {user} {count} times', {user, count: maxPasswordAttempts}),
       hint: t('run the command again and re-enter the password'),
     });
   }

@@ -1,3 +1,3 @@
-// What is used of mysql2, as an ES module of its own: a bundled CommonJS package loses its names when it is imported dynamically.
+// Re-exports what we use of mysql2. A bundled CommonJS package loses its named exports when imported dynamically.
 
 export {createConnection} from 'mysql2';

@@ -1,4 +1,4 @@
-// Asks a host's SQL server through its link, over one warm connection.
+// A client for a host's MariaDB server, with one persistent connection through the host's link.
 
 import type {Duplex} from 'node:stream';
 import type {Connection, QueryError} from 'mysql2';
@@ -17,14 +17,14 @@ const loginMs = 4000;
 
 type Driver = Pick<typeof import('./sql-driver.ts'), 'createConnection'>;
 
-/** Whom to log in as. No password: unix_socket authentication. */
+/** The account to log in with. Without a password, unix_socket authentication applies. */
 export type SqlAccount = {readonly user: string; readonly password?: Secret};
 
 export type SqlLogin = {
   readonly target: StreamTarget;
-  /** Asked at every new connection, because the password may be looked up on the host. */
+  /** Called for every new connection, because the password may have to be read from the host. */
   account(signal: AbortSignal): Promise<SqlAccount>;
-  /** Tried where this login cannot be had or is denied. */
+  /** The fallback if this login is unavailable or denied. */
   readonly otherwise?: Omit<SqlLogin, 'prepare'>;
   /** Statements that prepare the session. */
   readonly prepare: readonly string[];
@@ -44,8 +44,8 @@ export class SqlClient {
   }
 
   /**
-   * Values are text as the server sends it (bigints and dates untouched), NULL is null.
-   * Rejects with `timeout`, `missing`, `auth`, `unreachable`, or `command` (the server's own error).
+   * Values are returned as the server's text, including bigints and dates, and NULL as null. Rejects with `timeout`,
+   * `missing`, `auth`, `unreachable`, or `command` for a server error.
    */
   query(sql: string, timeoutMs: number, signal: AbortSignal): Promise<readonly SqlRow[]> {
     return this.#warm.use(timeoutMs, signal, (connection, resolve, reject) => {
@@ -68,7 +68,7 @@ export class SqlClient {
   }
 
   async #logIn(login: Omit<SqlLogin, 'prepare'>, signal: AbortSignal): Promise<OpenedClient<Connection>> {
-    // The driver takes 50 ms to load: that goes on while the host answers, and `status` without SQL never pays it.
+    // The driver takes 50 ms to load. It loads while the stream opens, and only if SQL is used at all.
     const driver = import('./sql-driver.ts');
     const account = await login.account(signal);
     const stream = await this.#link.openStream(login.target, signal);
@@ -102,7 +102,7 @@ export class SqlClient {
     if (error.errno === 1045 || error.errno === 1698) {
       return new HpchaError({code: 'auth', where, what: t('MariaDB rejected the login: {why}', {why: message})});
     }
-    // The message alone: the driver's error object carries the whole statement, which may hold a password.
+    // Keep only the message. The driver's error object contains the whole statement, which may include a password.
     if (error.errno !== undefined && error.sqlState !== undefined) {
       return new HpchaError({
         code: 'command',
@@ -125,12 +125,12 @@ function newConnection(mysql: Driver, stream: Duplex, account: SqlAccount): Conn
     ...(account.password === undefined ? {} : {password: account.password.reveal()}),
     charset: 'utf8mb4',
     multipleStatements: false,
-    // Ours counts.
+    // Our own login timeout applies instead.
     connectTimeout: 0,
-    // A server must never be able to ask for a file of this machine (LOAD DATA LOCAL).
+    // A server must never be able to request a local file (LOAD DATA LOCAL).
     flags: ['-LOCAL_FILES'],
   });
-  // Whoever waits for an answer is told by the stream's end; without a listener the process would die.
+  // Callers are notified when the stream closes. Without a listener, the error would crash the process.
   connection.on('error', () => stream.destroy());
   return connection;
 }
@@ -145,7 +145,7 @@ function send(
   );
 }
 
-/** Rows as clean text. What is no row (an OK packet) is no row. */
+/** Converts rows to sanitised text. A result without rows, such as an OK packet, gives an empty list. */
 function toRows(rows: unknown): readonly SqlRow[] {
   if (!Array.isArray(rows)) return [];
   return rows.map((row: unknown) =>
@@ -158,17 +158,17 @@ function toRows(rows: unknown): readonly SqlRow[] {
   );
 }
 
-// Lets only single statements that read pass to a reader's SQL connection. Defence in depth: the session is read-only as well.
+const readOnlyKeywords = ['select', 'show', 'describe', 'desc', 'explain', 'with'] as const;
 
-const readingKeywords = ['select', 'show', 'describe', 'desc', 'explain', 'with'] as const;
-
-/** Words that make a reading statement write, lock, wait or reach for files. */
+/** Keywords that make a read statement write, lock, wait or access files. */
 const forbidden =
   /\b(into\s+(outfile|dumpfile|@)|for\s+update|lock\s+in\s+share\s+mode|load_file|get_lock|release_lock|sleep|benchmark|master_gtid_wait|nextval|setval|lastval|insert|update|delete|replace\s+into|procedure\s+analyse|sys_exec|sys_eval)\b/i;
 
-/** Throws `refused` for anything but one reading statement. Text in quotes is not looked at; comments are not allowed at all. */
-export function assertReadingSql(sql: string, where: string): void {
-  const why = objection(sql);
+/**
+ * Throws `refused` for anything but a single read-only statement. Quoted text is ignored, and comments are not allowed.
+ */
+export function assertReadOnlySql(sql: string, where: string): void {
+  const why = refusalReason(sql);
   if (why === undefined) return;
   throw new HpchaError({
     code: 'refused',
@@ -177,19 +177,22 @@ export function assertReadingSql(sql: string, where: string): void {
   });
 }
 
-function objection(sql: string): string | undefined {
-  const bare = withoutQuoted(sql);
-  if (bare === undefined) return 'a quote is not closed';
-  if (/;\s*\S/.test(bare)) return 'more than one statement';
-  if (/--|#|\/\*/.test(bare)) return 'it contains a comment';
-  const first = /^[\s(]*([a-z]+)\b/i.exec(bare)?.[1]?.toLowerCase();
-  if (!readingKeywords.some((word) => word === first)) return 'it does not begin with SELECT or SHOW';
-  if (/:=/.test(bare)) return 'it assigns a variable';
-  const found = forbidden.exec(bare)?.[0];
+function refusalReason(sql: string): string | undefined {
+  const unquoted = withoutQuoted(sql);
+  if (unquoted === undefined) return 'a quote is not closed';
+  if (/;\s*\S/.test(unquoted)) return 'more than one statement';
+  if (/--|#|\/\*/.test(unquoted)) return 'it contains a comment';
+  const first = /^[\s(]*([a-z]+)\b/i.exec(unquoted)?.[1]?.toLowerCase();
+  if (!readOnlyKeywords.some((word) => word === first)) return 'it does not begin with SELECT or SHOW';
+  if (/:=/.test(unquoted)) return 'it assigns a variable';
+  const found = forbidden.exec(unquoted)?.[0];
   return found === undefined ? undefined : `it contains ${found}`;
 }
 
-/** The statement with every quoted text emptied; undefined when a quote stays open. Backslashes escape as the server's default has it. */
+/**
+ * Empties every quoted string. Returns undefined if a quote is not closed. Backslashes escape, as in the server's
+ * default mode.
+ */
 function withoutQuoted(sql: string): string | undefined {
   let out = '';
   for (let at = 0; at < sql.length; at += 1) {
@@ -214,8 +217,6 @@ function closingQuote(sql: string, from: number, quote: string): number {
   return -1;
 }
 
-// Reads what `mariadb --xml` prints: the one output of the client in which NULL, tabs and newlines cannot be mistaken.
-
 const entities: Readonly<Record<string, string>> = {
   '&lt;': '<',
   '&gt;': '>',
@@ -224,7 +225,7 @@ const entities: Readonly<Record<string, string>> = {
   '&apos;': "'",
 };
 
-/** Rows of the last result set. Throws `parse` for output that is cut off. */
+/** Returns the rows of the last result set. Throws `parse` if the output is truncated. */
 export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
   const start = text.lastIndexOf('<resultset');
   if (start < 0) return [];
@@ -237,10 +238,10 @@ export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
 function parseRow(row: string): SqlRow {
   const fields = row.matchAll(/<field name="([^"]*)"(?: xsi:nil="true"\s*\/>|>(.*?)<\/field>)/gs);
   return Object.fromEntries(
-    [...fields].map(([, name = '', value]) => [plain(name), value === undefined ? null : plain(value)]),
+    [...fields].map(([, name = '', value]) => [decodeXmlText(name), value === undefined ? null : decodeXmlText(value)]),
   );
 }
 
-function plain(text: string): string {
+function decodeXmlText(text: string): string {
   return cleanText(text.replace(/&(lt|gt|amp|quot|apos);/g, (entity) => entities[entity] ?? entity));
 }

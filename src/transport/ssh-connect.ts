@@ -1,4 +1,4 @@
-// Makes one ssh connection: TCP or through a jump host, host key, login; every way to fail ends in words.
+// Makes one SSH connection: TCP or a jump host, host key verification, and login.
 
 import {connect as connectTcp} from 'node:net';
 import type {Duplex} from 'node:stream';
@@ -12,12 +12,10 @@ import {type HostKeyCheck, openHostKeyCheck} from './host-keys.ts';
 import type {Identities, IdentitySettings} from './identities.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
-// Says in words why a login did not come about, by the stage that it had reached.
-
-/** How far a connection attempt had come. */
+/** The stage that a connection attempt has reached. */
 export type ConnectStage = 'tcp' | 'banner' | 'handshake' | 'login';
 
-/** Written by the attempt, read by those who stop waiting for it. */
+/** Updated by the attempt, and read by callers that time out while waiting for it. */
 export type ConnectProgress = {stage: ConnectStage};
 
 export type ConnectTarget = {
@@ -62,10 +60,12 @@ const tcpFailures: Readonly<Record<string, {readonly what: PhraseId; readonly hi
   },
 };
 
-/** The deadline passed. A hung sshd accepts TCP and then says nothing, which must not read like a powered-off machine. */
+/**
+ * The error for a timeout. A hung sshd accepts TCP but sends nothing, which must not be reported as a powered-off host.
+ */
 export function connectTimeout(target: ConnectTarget, stage: ConnectStage, ms: number): HpchaError {
   const name = `${target.address}:${target.port}`;
-  const words: Readonly<Record<ConnectStage, readonly [Text, Text]>> = {
+  const messages: Readonly<Record<ConnectStage, readonly [Text, Text]>> = {
     tcp: [
       t('{place} did not respond within {seconds} s', {place: name, seconds: inSeconds(ms)}),
       t('check whether the host is powered off, disconnected or blocked by a firewall'),
@@ -90,7 +90,7 @@ export function connectTimeout(target: ConnectTarget, stage: ConnectStage, ms: n
       t('check whether sshd is waiting for PAM or DNS (UseDNS), or the disk is full'),
     ],
   };
-  const [what, hint] = words[stage];
+  const [what, hint] = messages[stage];
   return new HpchaError({code: 'unreachable', where: target.host, what, hint});
 }
 
@@ -119,13 +119,18 @@ export function connectFailure(target: ConnectTarget, stage: ConnectStage, throw
   });
 }
 
-/** What sshd said while it refused: its words, and the ways to log in that it takes. */
-export type Refusal = {readonly notes: readonly string[]; readonly taken: readonly string[]};
+/** The messages received during a failed login, and the authentication methods that sshd accepts. */
+export type Refusal = {readonly notes: readonly string[]; readonly acceptedMethods: readonly string[]};
 
-/** Nothing was accepted: what was tried, what could not be, and what to do. */
-export function authFailure(target: ConnectTarget, identities: Identities, {notes, taken}: Refusal): HpchaError {
-  const copy = `ssh-copy-id ${target.port === 22 ? '' : `-p ${target.port} `}${target.user}@${target.address}`;
-  if (identities.methods.some(({type}) => type === 'password')) return passwordFailure(target, taken, copy);
+/** The error for a rejected login. It lists what was tried, what could not be tried, and what to do. */
+export function authFailure(
+  target: ConnectTarget,
+  identities: Identities,
+  {notes, acceptedMethods}: Refusal,
+): HpchaError {
+  const copyIdCommand = `ssh-copy-id ${target.port === 22 ? '' : `-p ${target.port} `}${target.user}@${target.address}`;
+  if (identities.methods.some(({type}) => type === 'password'))
+    return passwordFailure(target, acceptedMethods, copyIdCommand);
   const tried =
     identities.tried.length === 0
       ? t('no SSH key is available')
@@ -140,22 +145,22 @@ export function authFailure(target: ConnectTarget, identities: Identities, {note
     }),
     hint: t(
       'install your key ({command}) or set ssh.identity_file. In a terminal, hpcha-tui setup installs the key on all hosts',
-      {command: copy},
+      {command: copyIdCommand},
     ),
   });
 }
 
-/** Cause of a refusal that no password would change. */
-const noPasswords = new Error('sshd offers neither password nor keyboard-interactive');
+/** The `cause` of a refusal by a server that does not allow password login. */
+const passwordLoginDisabled = new Error('sshd offers neither password nor keyboard-interactive');
 
-/** Whether asking for another password is of no use. */
+/** Whether the server does not allow password login, so that prompting again is pointless. */
 export function takesNoPassword(error: HpchaError): boolean {
-  return error.cause === noPasswords;
+  return error.cause === passwordLoginDisabled;
 }
 
-function passwordFailure(target: ConnectTarget, taken: readonly string[], copy: string): HpchaError {
+function passwordFailure(target: ConnectTarget, acceptedMethods: readonly string[], copyIdCommand: string): HpchaError {
   const {host: where, address, user} = target;
-  if (taken.includes('password') || taken.includes('keyboard-interactive')) {
+  if (acceptedMethods.includes('password') || acceptedMethods.includes('keyboard-interactive')) {
     const hint = t('check that {user} is the right account (ssh.user) and is allowed to log in: {command}', {
       user,
       command: `ssh ${user}@${address}`,
@@ -173,24 +178,24 @@ function passwordFailure(target: ConnectTarget, taken: readonly string[], copy: 
     what: t('{address} does not allow password login (PasswordAuthentication no)', {address}),
     hint: t(
       'install the key from a host that can log in ({command}), or add it to ~/.ssh/authorized_keys on the server console',
-      {command: copy},
+      {command: copyIdCommand},
     ),
-    cause: noPasswords,
+    cause: passwordLoginDisabled,
   });
 }
 
 /**
- * A dead peer is noticed 4 s after its last answer (ssh2 gives up when one more than the count is due), below the 5 s that are
- * promised.
+ * A dead peer is detected 4 s after its last response (ssh2 waits for count + 1 intervals), within the promised 5 s.
  */
 export const keepalive = {intervalMs: 1000, count: 3} as const;
 
-/** Opens the byte stream to the host's sshd when it is not plain TCP. */
+/** Opens the byte stream to the host's sshd through a jump host. */
 export type OpenVia = (signal: AbortSignal) => Promise<Duplex>;
 
 /**
- * Resolves to a client that is logged in: by a key, or with `password` by that alone. Rejects with `unreachable`, `auth`, `host-key`,
- * `config` or `cancelled`, within the settings' time. The password is sent only after the host's key was believed.
+ * Resolves to a logged-in client. It uses keys, or only the password if one is given. Rejects within the configured
+ * timeout with `unreachable`, `auth`, `host-key`, `config` or `cancelled`. The password is sent only after the host key
+ * has been verified.
  */
 export async function connectSsh(
   settings: SshSettings,
@@ -199,7 +204,7 @@ export async function connectSsh(
   signal: AbortSignal,
   password?: Secret,
 ): Promise<Client> {
-  // Loaded only now: the console's first picture does not wait for ssh2.
+  // Loaded here so that the console's first frame does not wait for ssh2.
   const {findIdentities, newClient, passwordIdentity} = await import('./identities.ts');
   const [check, identities] = await Promise.all([
     openHostKeyCheck({
@@ -212,7 +217,7 @@ export async function connectSsh(
     }),
     password === undefined ? findIdentities(identitiesOf(settings)) : passwordIdentity(settings.user, password),
   ]);
-  const attempt = new Attempt(newClient(), settings, check, identities, progress);
+  const attempt = new ConnectAttempt(newClient(), settings, check, identities, progress);
   const socket = via === undefined ? undefined : await via(signal);
   return attempt.run(socket, signal);
 }
@@ -222,7 +227,7 @@ export function identitiesOf(settings: SshSettings): IdentitySettings {
   return {user, files, only, agent};
 }
 
-class Attempt {
+class ConnectAttempt {
   readonly #settings: SshSettings;
   readonly #check: HostKeyCheck;
   readonly #identities: Identities;
@@ -230,8 +235,8 @@ class Attempt {
   readonly #notes: string[] = [];
   readonly #progress: ConnectProgress;
   #refusal: unknown;
-  /** What sshd says it takes, once it has refused something. */
-  #taken: readonly string[] = [];
+  /** The authentication methods that sshd accepts, known after its first rejection. */
+  #acceptedMethods: readonly string[] = [];
 
   constructor(
     client: Client,
@@ -276,7 +281,7 @@ class Attempt {
       this.#client.connect({
         sock: socket,
         username: user,
-        // Ours counts: the whole attempt is bounded above.
+        // Our own timeout covers the whole attempt.
         readyTimeout: 0,
         keepaliveInterval: keepalive.intervalMs,
         keepaliveCountMax: keepalive.count,
@@ -295,10 +300,10 @@ class Attempt {
 
   #nextMethod(methods: AnyAuthMethod[]): (left: readonly string[] | null) => AnyAuthMethod | false {
     return (left) => {
-      this.#taken = left ?? this.#taken;
+      this.#acceptedMethods = left ?? this.#acceptedMethods;
       const next = methods.shift();
-      // PAM's question is for the same password: a wrong one must not count twice (pam_faillock).
-      if (next?.type === 'keyboard-interactive' && this.#taken.includes('password')) return false;
+      // PAM would prompt for the same password, and a wrong one must not count twice (pam_faillock).
+      if (next?.type === 'keyboard-interactive' && this.#acceptedMethods.includes('password')) return false;
       return next ?? false;
     };
   }
@@ -319,7 +324,7 @@ class Attempt {
       this.#progress.stage = 'login';
     });
     client.on('error', (error) => {
-      if (this.#isNote(error)) this.#notes.push(messageOf(error));
+      if (this.#isNonFatal(error)) this.#notes.push(messageOf(error));
       else reject(this.#failure(error));
     });
     client.on('close', () => reject(this.#failure(new Error('closed by the remote host'))));
@@ -329,8 +334,8 @@ class Attempt {
     });
   }
 
-  /** ssh2 reports an agent that does not answer, or a signature that failed, as an error and then goes on with the next key. */
-  #isNote(error: Error & {level?: string}): boolean {
+  /** ssh2 reports an unresponsive agent or a failed signature as an error, and then continues with the next key. */
+  #isNonFatal(error: Error & {level?: string}): boolean {
     return error.level === 'agent' || (error.level === 'client-authentication' && !isExhausted(error));
   }
 
@@ -341,7 +346,7 @@ class Attempt {
       (this.#progress.stage === 'login' && /Too many authentication failures/i.test(error.message))
     ) {
       const notes = [...this.#notes, ...(isExhausted(error) ? [] : [messageOf(error)])];
-      return authFailure(this.#settings, this.#identities, {notes, taken: this.#taken});
+      return authFailure(this.#settings, this.#identities, {notes, acceptedMethods: this.#acceptedMethods});
     }
     return connectFailure(this.#settings, this.#progress.stage, error);
   }

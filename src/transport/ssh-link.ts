@@ -1,4 +1,4 @@
-// Commands and streams over one shared ssh connection.
+// Runs commands and opens streams over one shared SSH connection.
 
 import type {Duplex} from 'node:stream';
 import type {Client, ClientChannel} from 'ssh2';
@@ -11,23 +11,23 @@ import {describeTarget, type ExecRequest, type Link, type RawOutput, type Stream
 import {type ConnectProgress, connectTimeout} from './ssh-connect.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
-/** A status must be answered within 6 s although a host is off (issue: done when 5), so nobody waits longer than this for a login. */
-const patienceMs = 4000;
+/** `status` must finish within 6 s even if a host is powered off, so no caller waits longer than this for a login. */
+const maxLoginWaitMs = 4000;
 
-/** After the n-th failure in a row the next attempt waits this long; a console that polls every 2 s is answered from memory. */
+/** The delay after each consecutive failure. Until it has passed, callers get the previous error. */
 const backoffMs: readonly number[] = [500, 1000, 2000, 3000, 5000];
-/** A refused login or key does not heal by itself, and sshd (PerSourcePenalties) and fail2ban count attempts. */
+/** A rejected login or host key does not fix itself, and sshd (PerSourcePenalties) and fail2ban count the attempts. */
 const refusedBackoffMs: readonly number[] = [5000, 15_000, 30_000, 60_000];
 
-const goodbyeMs = 300;
+const disconnectTimeoutMs = 300;
 
-/** A live connection. `onLost` calls back once when it goes away and returns the function that stops listening. */
+/** An open connection. `onLost` registers a listener that is called once, and returns a function that removes it. */
 export type LiveSsh = {
   readonly client: Client;
   onLost(listener: (error: HpchaError) => void): () => void;
 };
 
-/** Makes one attempt and writes into `progress` how far it has come. */
+/** Makes one connection attempt, and records its stage in `progress`. */
 export type Connect = (progress: ConnectProgress, signal: AbortSignal) => Promise<Client>;
 
 type Connecting = {
@@ -56,15 +56,15 @@ export class SshSession {
     this.#connect = connect;
   }
 
-  /** The live connection; concurrent callers share one attempt, which goes on for the next caller when this one gives up. */
+  /** Returns the open connection. Concurrent callers share one attempt, which continues if a caller gives up. */
   async live(signal: AbortSignal): Promise<LiveSsh> {
     const state = this.#state;
     if (state.kind === 'up') return state.live;
     if (state.kind === 'closed') throw this.#closedError();
     if (state.kind === 'failed' && performance.now() < state.until) throw this.#repeated(state.error, state.until);
     const attempt = state.kind === 'connecting' ? state : this.#start();
-    const left = Math.max(0, this.#patience() - (performance.now() - attempt.since));
-    const onTimeout = (): HpchaError => connectTimeout(this.settings, attempt.progress.stage, this.#patience());
+    const left = Math.max(0, this.#loginWaitMs() - (performance.now() - attempt.since));
+    const onTimeout = (): HpchaError => connectTimeout(this.settings, attempt.progress.stage, this.#loginWaitMs());
     return waitFor({signal, timeoutMs: left, where: this.settings.host, onTimeout}, attempt.live);
   }
 
@@ -72,11 +72,11 @@ export class SshSession {
     const state = this.#state;
     this.#state = {kind: 'closed'};
     this.#closing.abort();
-    if (state.kind === 'up') await hangUp(state.live.client);
+    if (state.kind === 'up') await disconnect(state.live.client);
   }
 
-  #patience(): number {
-    return Math.min(this.settings.connectTimeoutMs, patienceMs);
+  #loginWaitMs(): number {
+    return Math.min(this.settings.connectTimeoutMs, maxLoginWaitMs);
   }
 
   #start(): Connecting {
@@ -85,7 +85,7 @@ export class SshSession {
       (client) => this.#up(client),
       (error: unknown) => this.#failed(toHpchaError(error, this.settings.host)),
     );
-    // A caller that gave up no longer listens; the failure is kept in the state for the next one.
+    // All callers may have given up. The failure is kept in the state for the next one.
     live.catch(() => undefined);
     const state = {kind: 'connecting', since: performance.now(), progress, live} as const;
     this.#state = state;
@@ -146,13 +146,13 @@ export class SshSession {
   }
 }
 
-/** Says goodbye; a peer that does not answer is let go, so that the process can end. */
-function hangUp(client: Client): Promise<void> {
+/** Disconnects. The socket is destroyed if the peer does not respond, so that the process can exit. */
+function disconnect(client: Client): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => {
       client.destroy();
       resolve();
-    }, goodbyeMs);
+    }, disconnectTimeoutMs);
     client.once('close', () => {
       clearTimeout(timer);
       resolve();
@@ -166,9 +166,7 @@ function describeLoss(error: Error): Text {
   return error.message === 'Keepalive timeout' ? t('the host stopped responding') : messageOf(error);
 }
 
-// Keeps the number of commands that run at once over one connection below sshd's MaxSessions (10 by default), first come first served.
-
-/** Two below sshd_config(5) MaxSessions 10: an administrator's own multiplexed session keeps room. */
+/** Two below sshd's default MaxSessions of 10, which leaves room for an administrator's multiplexed session. */
 export const maxChannels = 8;
 
 export class ChannelSlots {
@@ -181,7 +179,7 @@ export class ChannelSlots {
     this.#free = slots;
   }
 
-  /** Resolves to the function that gives the slot back (calling it twice does nothing). Rejects with `timeout` or `cancelled`. */
+  /** Resolves to an idempotent function that releases the slot. Rejects with `timeout` or `cancelled`. */
   async take(timeoutMs: number, signal: AbortSignal): Promise<() => void> {
     await bounded<void>({signal, timeoutMs, where: this.#where, onTimeout: () => this.#tooBusy(timeoutMs)}, (resolve) =>
       this.#queue(resolve),
@@ -225,9 +223,9 @@ export class ChannelSlots {
   }
 }
 
-/** A stream to a local service of the host must open within this. */
+/** The timeout for opening a stream to a service on the host. */
 const openStreamMs = 4000;
-/** RFC 4254 §5.1. */
+/** A channel open failure code (RFC 4254 §5.1). */
 const administrativelyProhibited = 1;
 
 export class SshLink implements Link {

@@ -1,4 +1,4 @@
-// Knows the way to every host: its settings, and the connections to jump hosts that several hosts share.
+// Resolves the route to each host: its SSH settings, and the jump host connections that several hosts share.
 
 import {join} from 'node:path';
 import type {Duplex} from 'node:stream';
@@ -14,35 +14,38 @@ import {
   type JumpSpec,
   readSshConfig,
   type SshConfigFile,
+  type SshEnvironment,
   type SshSettings,
-  type SshSurroundings,
   settingsFor,
   settingsForJump,
 } from './ssh-settings.ts';
 
 const openStreamMs = 4000;
-/** A jump host that goes through itself would never end. */
-const longestChain = 8;
+/** Stops a loop of jump hosts. */
+const maxJumpHosts = 8;
 
 export type SshNode = {readonly hostname: string; readonly ip_address: string; readonly ssh: SshConfig};
 
 export class SshRoutes {
-  readonly #around: SshSurroundings & {readonly login: string};
+  readonly #environment: SshEnvironment & {readonly login: string};
   readonly #files = new Map<string, SshConfigFile>();
   readonly #jumps = new Map<string, SshSession>();
 
-  constructor(around: SshSurroundings & {readonly login: string}) {
-    this.#around = around;
+  constructor(environment: SshEnvironment & {readonly login: string}) {
+    this.#environment = environment;
   }
 
-  /** With `password` the host itself is logged into by that, and hosts on the way by keys. Throws `config` when ~/.ssh/config or `ssh.jump` cannot be understood. */
+  /**
+   * `password` applies only to the host itself; jump hosts use keys. Throws `config` if ~/.ssh/config or `ssh.jump`
+   * cannot be parsed.
+   */
   link(node: SshNode, password?: Secret): SshLink {
     return new SshLink(this.#session(this.settings(node), node.ssh, 0, password));
   }
 
-  /** How that host is logged into. Throws as `link` does. */
+  /** Returns the host's SSH settings. Throws like `link`. */
   settings(node: SshNode): SshSettings {
-    return settingsFor(node, this.#file(node.ssh), this.#around);
+    return settingsFor(node, this.#file(node.ssh), this.#environment);
   }
 
   async close(): Promise<void> {
@@ -51,12 +54,12 @@ export class SshRoutes {
   }
 
   #session(settings: SshSettings, ssh: SshConfig, depth: number, password?: Secret): SshSession {
-    if (depth > longestChain) {
+    if (depth > maxJumpHosts) {
       throw new HpchaError({
         code: 'config',
         where: settings.host,
         what: t('the chain of jump hosts is longer than {count}; check ssh.jump and ProxyJump for a loop', {
-          count: longestChain,
+          count: maxJumpHosts,
         }),
       });
     }
@@ -64,24 +67,24 @@ export class SshRoutes {
     return new SshSession(settings, (progress, signal) => connectSsh(settings, via, progress, signal, password));
   }
 
-  /** The stream through the last of the jump hosts; each of them is reached through the one before. */
+  /** Opens the stream through the last jump host. Each jump host is reached through the previous one. */
   #via(settings: SshSettings, ssh: SshConfig, depth: number): OpenVia | undefined {
-    let before: SshSession | undefined;
-    for (const spec of settings.jumps) before = this.#jump(spec, before, ssh, depth + 1);
-    const last = before;
+    let previous: SshSession | undefined;
+    for (const spec of settings.jumps) previous = this.#jump(spec, previous, ssh, depth + 1);
+    const last = previous;
     return last === undefined ? undefined : (signal) => openThrough(last, settings, signal);
   }
 
-  #jump(spec: JumpSpec, before: SshSession | undefined, ssh: SshConfig, depth: number): SshSession {
-    const settings = settingsForJump(spec, ssh, this.#file(ssh), this.#around);
-    const key = [before?.settings.address ?? '', settings.user, settings.address, settings.port].join(' ');
+  #jump(spec: JumpSpec, previous: SshSession | undefined, ssh: SshConfig, depth: number): SshSession {
+    const settings = settingsForJump(spec, ssh, this.#file(ssh), this.#environment);
+    const key = [previous?.settings.address ?? '', settings.user, settings.address, settings.port].join(' ');
     const known = this.#jumps.get(key);
     if (known !== undefined) return known;
     const session =
-      before === undefined
+      previous === undefined
         ? this.#session(settings, ssh, depth)
         : new SshSession(settings, (progress, signal) =>
-            connectSsh(settings, (inner) => openThrough(before, settings, inner), progress, signal),
+            connectSsh(settings, (inner) => openThrough(previous, settings, inner), progress, signal),
           );
     this.#jumps.set(key, session);
     return session;
@@ -89,10 +92,11 @@ export class SshRoutes {
 
   #file(ssh: SshConfig): SshConfigFile {
     if (ssh.config_file === false) return emptySshConfig;
-    const path = ssh.config_file?.replace(/^~(?=\/)/, this.#around.home) ?? join(this.#around.home, '.ssh', 'config');
+    const path =
+      ssh.config_file?.replace(/^~(?=\/)/, this.#environment.home) ?? join(this.#environment.home, '.ssh', 'config');
     const known = this.#files.get(path);
     if (known !== undefined) return known;
-    const file = readSshConfig(path, this.#around.home);
+    const file = readSshConfig(path, this.#environment.home);
     this.#files.set(path, file);
     return file;
   }

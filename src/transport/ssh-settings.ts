@@ -1,4 +1,4 @@
-// Works out how one host is logged into: the YAML's ssh section first, then ~/.ssh/config, then ssh's own defaults. Pure.
+// Computes a host's SSH settings from the configuration's ssh section, then ~/.ssh/config, then ssh's defaults.
 
 import {globSync, readFileSync} from 'node:fs';
 import {isAbsolute, join} from 'node:path';
@@ -8,69 +8,82 @@ import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
 import {messageOf, systemCode} from './errors.ts';
 
-/** The parts of the environment that ssh looks at. */
-export type SshSurroundings = {readonly home: string; readonly agent: string | undefined};
+/** The parts of the environment that ssh uses. */
+export type SshEnvironment = {readonly home: string; readonly agent: string | undefined};
 
 export type SshSettings = {
-  /** For messages. */
+  /** The host to name in messages. */
   readonly host: string;
   readonly address: string;
   readonly port: number;
   readonly user: string;
-  readonly identityFiles: readonly {readonly path: string; readonly asked: boolean}[];
+  readonly identityFiles: readonly {readonly path: string; readonly isExplicit: boolean}[];
   readonly identitiesOnly: boolean;
   readonly agent: string | undefined;
   readonly knownHosts: readonly string[];
   readonly aliases: readonly string[];
   readonly hostKey: 'strict' | 'accept-new';
-  /** Hosts to go through, the nearest first. */
+  /** The jump hosts, nearest first. */
   readonly jumps: readonly JumpSpec[];
   readonly connectTimeoutMs: number;
 };
 
 export type JumpSpec = {readonly host: string; readonly user?: string; readonly port?: number};
 
-/** The schema's defaults: a value that equals its default does not outrank ~/.ssh/config, because nobody need have written it. */
+/** The schema's defaults. A value equal to its default may not have been set, so it does not override ~/.ssh/config. */
 const defaultUser = 'root';
 const defaultPort = 22;
-const usualKeys = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
+const defaultKeyNames = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
 
-/** Settings of a controller or compute node. `ip_address` of the YAML says which machine is meant; an alias that names another is not used. */
+/**
+ * Returns the settings of a controller or compute node. Its `ip_address` identifies the host, so an ssh alias that
+ * points to another address is ignored.
+ */
 export function settingsFor(
   node: {readonly hostname: string; readonly ip_address: string; readonly ssh: SshConfig},
   file: SshConfigFile,
-  around: SshSurroundings,
+  environment: SshEnvironment,
 ): SshSettings {
   const {options, address} = optionsOfNode(node.hostname, node.ip_address, file);
   const {ssh} = node;
   const user = ssh.user === defaultUser ? (first(options, 'user') ?? ssh.user) : ssh.user;
   const port = ssh.port === defaultPort ? numberOf(first(options, 'port'), ssh.port) : ssh.port;
   const jump = ssh.jump ?? first(options, 'proxyjump');
-  return complete({host: node.hostname, address, port, user, aliases: [node.hostname], jump, ssh, options, around});
+  return completeSettings({
+    host: node.hostname,
+    address,
+    port,
+    user,
+    aliases: [node.hostname],
+    jump,
+    ssh,
+    options,
+    environment: environment,
+  });
 }
 
-/** Settings of a host to go through: its own entry in ~/.ssh/config, its own words, and the cluster's ssh section for the rest. */
+/** Returns the settings of a jump host from its spec, its entry in ~/.ssh/config, and the cluster's ssh section. */
 export function settingsForJump(
   spec: JumpSpec,
   ssh: SshConfig,
   file: SshConfigFile,
-  around: SshSurroundings & {readonly login: string},
+  environment: SshEnvironment & {readonly login: string},
 ): SshSettings {
   const options = file.optionsFor(spec.host);
-  return complete({
+  return completeSettings({
     host: spec.host,
     address: first(options, 'hostname') ?? spec.host,
     port: spec.port ?? numberOf(first(options, 'port'), defaultPort),
-    user: spec.user ?? first(options, 'user') ?? around.login,
+    user: spec.user ?? first(options, 'user') ?? environment.login,
     aliases: [spec.host],
     jump: first(options, 'proxyjump'),
     ssh,
     options,
-    around,
+    environment: environment,
   });
 }
 
-/** `[user@]host[:port]`, comma-separated for several; `ssh://` and brackets around IPv6 as ssh takes them. Throws `config`. */
+/** Parses a comma-separated list of `[user@]host[:port]`, allowing `ssh://` and IPv6 brackets. Throws `config`. */
 export function parseJumps(text: string | undefined): readonly JumpSpec[] {
   if (text === undefined || text.toLowerCase() === 'none') return [];
   return text.split(',').map((part) => {
@@ -93,12 +106,12 @@ function optionsOfNode(hostname: string, ip: string, file: SshConfigFile): {opti
   const address = first(byAddress, 'hostname') ?? ip;
   const byName = file.optionsFor(hostname);
   const named = first(byName, 'hostname');
-  // The same host name in another cluster: its entry must not lead there.
+  // The entry is for a host of the same name in another cluster, and must not be used.
   if (named !== undefined && /^[\d.]+$|:/.test(named) && named !== ip) return {options: byAddress, address};
   return {options: {...byAddress, ...byName}, address};
 }
 
-type Parts = {
+type PartialSettings = {
   readonly host: string;
   readonly address: string;
   readonly port: number;
@@ -107,28 +120,28 @@ type Parts = {
   readonly jump: string | undefined;
   readonly ssh: SshConfig;
   readonly options: SshOptions;
-  readonly around: SshSurroundings;
+  readonly environment: SshEnvironment;
 };
 
-function complete(parts: Parts): SshSettings {
-  const {ssh, options, around, host, address, port, user} = parts;
-  const expand = (path: string): string => expandPath(path, {home: around.home, host: address, user});
+function completeSettings(parts: PartialSettings): SshSettings {
+  const {ssh, options, environment, host, address, port, user} = parts;
+  const expand = (path: string): string => expandPath(path, {home: environment.home, host: address, user});
   const fromFile = options['identityfile'] ?? [];
-  const asked = (ssh.identity_file === undefined ? fromFile : [ssh.identity_file]).map((path) => ({
+  const configuredKeys = (ssh.identity_file === undefined ? fromFile : [ssh.identity_file]).map((path) => ({
     path: expand(path),
-    asked: true,
+    isExplicit: true,
   }));
-  const usual = usualKeys.map((name) => ({path: join(around.home, '.ssh', name), asked: false}));
+  const defaultKeys = defaultKeyNames.map((name) => ({path: join(environment.home, '.ssh', name), isExplicit: false}));
   const alias = first(options, 'hostkeyalias');
   return {
     host,
     address,
     port,
     user,
-    identityFiles: asked.length > 0 ? asked : usual,
+    identityFiles: configuredKeys.length > 0 ? configuredKeys : defaultKeys,
     identitiesOnly: first(options, 'identitiesonly')?.toLowerCase() === 'yes',
-    agent: agentOf(first(options, 'identityagent'), around, expand),
-    knownHosts: knownHostsOf(ssh, options, around).map(expand),
+    agent: agentOf(first(options, 'identityagent'), environment, expand),
+    knownHosts: knownHostsOf(ssh, options, environment).map(expand),
     aliases: [...(alias === undefined ? [] : [alias]), ...parts.aliases],
     hostKey: ssh.host_key,
     jumps: parseJumps(parts.jump),
@@ -136,24 +149,26 @@ function complete(parts: Parts): SshSettings {
   };
 }
 
-function knownHostsOf(ssh: SshConfig, options: SshOptions, around: SshSurroundings): readonly string[] {
+function knownHostsOf(ssh: SshConfig, options: SshOptions, environment: SshEnvironment): readonly string[] {
   if (ssh.known_hosts !== undefined) return [ssh.known_hosts];
   const words = (key: string): readonly string[] =>
     (options[key] ?? []).flatMap((value) => value.split(/\s+/)).filter((one) => one !== '' && one !== 'none');
   const own = words('userknownhostsfile');
   const system = words('globalknownhostsfile');
   return [
-    ...(own.length > 0 ? own : [join(around.home, '.ssh', 'known_hosts'), join(around.home, '.ssh', 'known_hosts2')]),
+    ...(own.length > 0
+      ? own
+      : [join(environment.home, '.ssh', 'known_hosts'), join(environment.home, '.ssh', 'known_hosts2')]),
     ...(system.length > 0 ? system : ['/etc/ssh/ssh_known_hosts', '/etc/ssh/ssh_known_hosts2']),
   ];
 }
 
 function agentOf(
   identityAgent: string | undefined,
-  around: SshSurroundings,
+  environment: SshEnvironment,
   expand: (path: string) => string,
 ): string | undefined {
-  if (identityAgent === undefined || identityAgent === 'SSH_AUTH_SOCK') return around.agent;
+  if (identityAgent === undefined || identityAgent === 'SSH_AUTH_SOCK') return environment.agent;
   return identityAgent.toLowerCase() === 'none' ? undefined : expand(identityAgent);
 }
 
@@ -175,9 +190,7 @@ function numberOf(text: string | undefined, otherwise: number): number {
   return text !== undefined && Number.isInteger(value) && value > 0 && value < 65536 ? value : otherwise;
 }
 
-// Reads ~/.ssh/config with its Include lines and says what it holds for one name.
-
-/** Keywords in lower case, each with its values in the file's order (the first one wins, except for IdentityFile). */
+/** Lower-case keywords with their values in file order. The first value wins, except for IdentityFile. */
 export type SshOptions = Readonly<Record<string, readonly string[]>>;
 
 export type SshConfigFile = {optionsFor(name: string): SshOptions};
@@ -188,14 +201,14 @@ export const emptySshConfig: SshConfigFile = {optionsFor: () => ({})};
 const maxDepth = 16;
 
 /**
- * Throws `config` for a file that cannot be read or parsed; a missing file is an empty one. Read at once and not in the background,
- * because who logs in must be known before anything can be asked, and it is one small local file.
+ * Throws `config` if the file cannot be read or parsed. A missing file counts as empty. It is read synchronously,
+ * because it is one small local file and the login user must be known before any command is built.
  */
 export function readSshConfig(path: string, home: string): SshConfigFile {
   const text = readWithIncludes(path, home, 0);
   try {
     const parsed = SSHConfig.parse(text);
-    // `Match exec` would run commands at every look; what depends on one is left out.
+    // `Match exec` would run commands on every lookup, so blocks that depend on it are skipped.
     return {optionsFor: (name) => toOptions(parsed.compute(name, {ignoreCase: true, matchExec: false}))};
   } catch (error) {
     throw new HpchaError({
@@ -231,7 +244,7 @@ function readWithIncludes(path: string, home: string, depth: number): string {
       continue;
     }
     for (const file of expand(patterns, home)) lines.push(readWithIncludes(file, home, depth + 1));
-    // An included file's own Host lines end there: what follows belongs to the block around the Include.
+    // An included file's Host blocks end with that file. The following lines belong to the block around the Include.
     lines.push(block);
   }
   return lines.join('\n');

@@ -1,4 +1,5 @@
-// Keeps one connection to one service warm: opened when needed, shared by all who ask, thrown away when it breaks or a question hangs.
+// Keeps one persistent connection to a service. It is opened on demand, shared by all callers, and discarded when it
+// breaks or a request times out.
 
 import type {Duplex} from 'node:stream';
 import type {HpchaError} from '../core/error.ts';
@@ -6,14 +7,14 @@ import {concat, type Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {bounded, lostError, timeoutError, waitFor} from './errors.ts';
 
-/** ssh, the stream and the login together. */
+/** The timeout for SSH, the stream and the login together. */
 const openMs = 12_000;
 
 export type OpenedClient<C> = {readonly client: C; readonly stream: Duplex; dispose(): void};
 
 type Live<C> = OpenedClient<C> & {broken: boolean; readonly pending: Set<(error: HpchaError) => void>};
 
-/** Sends one question and calls back once. */
+/** Sends one request and calls back once. */
 export type Exchange<C, T> = (client: C, resolve: (value: T) => void, reject: (error: HpchaError) => void) => void;
 
 export class WarmConnection<C> {
@@ -30,14 +31,14 @@ export class WarmConnection<C> {
   }
 
   /**
-   * Asks one question. When it hangs the connection is thrown away, because the next question would wait behind it. When the caller
-   * gives up the question goes on until its own deadline, so that one cancelled look does not cost the others their connection.
-   * Rejects with what the exchange rejects, `timeout`, `cancelled`, `unreachable` (the connection broke), or why it could not be opened.
+   * Sends one request. If it times out, the connection is discarded, because the next request would queue behind it. If
+   * the caller aborts, the request continues until its own deadline, so that other callers keep their connection.
+   * Rejects with the exchange's error, `timeout`, `cancelled`, `unreachable`, or the error from connecting.
    */
   async use<T>(timeoutMs: number, signal: AbortSignal, exchange: Exchange<C, T>): Promise<T> {
     const live = await this.#live(signal);
     const onTimeout = (): HpchaError => timeoutError(this.#where, this.#name, timeoutMs);
-    // The deadline below comes first and throws the connection away before anybody can ask it again.
+    // The inner timer fires first, and discards the connection before another caller can use it.
     return bounded<T>({signal, timeoutMs: timeoutMs + 1000, where: this.#where, onTimeout}, (resolve, reject) => {
       const timer = setTimeout(() => {
         fail(onTimeout());
@@ -82,7 +83,7 @@ export class WarmConnection<C> {
     return live.broken ? this.#live(signal) : live;
   }
 
-  /** Shared: a caller that gives up must not take the connection away from those who wait with it. */
+  /** The attempt is shared, so one caller's abort must not cancel it for the others. */
   #start(): Promise<Live<C>> {
     const open = this.#openClient(this.#closing.signal).then((opened) => this.#watch(opened));
     this.#open = open;
@@ -95,7 +96,7 @@ export class WarmConnection<C> {
   #watch(opened: OpenedClient<C>): Live<C> {
     const live: Live<C> = {...opened, broken: false, pending: new Set()};
     const lose = (): void => this.#drop(live, t('closed by the server'));
-    // An ssh channel says `end` when the server hangs up and `close` only after we have closed our side as well.
+    // An SSH channel emits `end` when the server disconnects, and `close` only after we have closed our side too.
     opened.stream.on('end', lose).on('close', lose);
     if (opened.stream.readableEnded || opened.stream.destroyed) lose();
     return live;

@@ -10,13 +10,13 @@ import {seenValue} from '../../src/core/reading.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {hostNamer} from '../../src/probes/glusterfs/parse.ts';
 import {fstabOptions, inFstab} from '../../src/probes/glusterfs/read.ts';
-import {canonical, withAliases} from '../../src/probes/host-names.ts';
+import {canonicalName, withAliases} from '../../src/probes/host-names.ts';
 import {galeraOptionsCommand, optionRoots} from '../../src/probes/mariadb/commands.ts';
 import {galeraSettings, mariadbInclude} from '../../src/probes/mariadb/read.ts';
 import {withIncludes} from '../../src/probes/option-files.ts';
 import {parseInfo} from '../../src/probes/redis/read.ts';
 import {slurmConfCommand} from '../../src/probes/slurm/commands.ts';
-import {parseSlurmConf, wholeSlurmConf} from '../../src/probes/slurm/conf.ts';
+import {expandedSlurmConf, parseSlurmConf} from '../../src/probes/slurm/conf.ts';
 import {parseNodes} from '../../src/probes/slurm/read-cluster.ts';
 import {parseLogLine} from '../../src/probes/streams.ts';
 import {parseCertificate} from '../../src/probes/web/read.ts';
@@ -115,7 +115,7 @@ describe('slurm.conf', () => {
   ])('with %s', async (_name, main, wanted, others) => {
     const reader = fileHost({'/etc/slurm/slurm.conf': main, ...others});
     const {stdout} = await reader.read(slurmConfCommand({}), signal);
-    const text = await wholeSlurmConf(
+    const text = await expandedSlurmConf(
       reader,
       '/etc/slurm/slurm.conf',
       stdout,
@@ -141,7 +141,7 @@ describe('a name', () => {
     ['10.20.30.99', '10.20.30.99'],
   ])('%s stands for %s', async (name, meant) => {
     const config = await withAliases(fileHost({}, names), labConfig(), [name], signal);
-    expect([canonical(config, name, 'hostname'), hostNamer(config, 'server1')(name)]).toEqual([meant, meant]);
+    expect([canonicalName(config, name, 'hostname'), hostNamer(config, 'server1')(name)]).toEqual([meant, meant]);
   });
 
   it('in full makes no foreigner of a healthy member, of Galera, Gluster, Redis or Slurm', async () => {

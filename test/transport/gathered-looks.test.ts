@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../src/core/argv.ts';
-import type {AskedResult} from '../../src/transport/agent.ts';
+import type {ReadOutcome} from '../../src/transport/agent.ts';
 import {BatchedReads} from '../../src/transport/read-commands.ts';
 
 const look = (name: string, timeoutMs = 1000): ReadCommand => ({name, argv: [name], privileged: false, timeoutMs});
-const raw = (text: string): AskedResult => ({
+const raw = (text: string): ReadOutcome => ({
   kind: 'raw',
   raw: {exitCode: 0, stdout: Buffer.from(text), stderr: Buffer.alloc(0), tookMs: 1, truncated: false},
 });
@@ -15,12 +15,12 @@ function gathered() {
   const batches: {
     readonly looks: readonly ReadCommand[];
     readonly signal: AbortSignal;
-    readonly answer: Map<string, (result: AskedResult) => void>;
+    readonly answer: Map<string, (result: ReadOutcome) => void>;
   }[] = [];
   const looks = new BatchedReads('server1', (all, signal) => {
-    const answer = new Map<string, (result: AskedResult) => void>();
+    const answer = new Map<string, (result: ReadOutcome) => void>();
     batches.push({looks: all, signal, answer});
-    return {results: all.map((each) => new Promise<AskedResult>((resolve) => answer.set(each.name, resolve)))};
+    return {results: all.map((each) => new Promise<ReadOutcome>((resolve) => answer.set(each.name, resolve)))};
   });
   return {looks, batches};
 }

@@ -1,8 +1,8 @@
 // A reader cannot change anything, whatever it is told to send.
 
 import {describe, expect, it} from 'vitest';
-import {assertReadingRedis} from '../../src/transport/redis.ts';
-import {assertReadingSql} from '../../src/transport/sql.ts';
+import {assertReadOnlyRedis} from '../../src/transport/redis.ts';
+import {assertReadOnlySql} from '../../src/transport/sql.ts';
 
 describe('a reader of SQL', () => {
   it.each([
@@ -14,7 +14,7 @@ describe('a reader of SQL', () => {
     "SELECT 'it''s', \"a\\\"b\", `odd;name` FROM t",
     'WITH a AS (SELECT 1) SELECT * FROM a',
   ])('asks %s', (sql) => {
-    expect(() => assertReadingSql(sql, 'server1')).not.toThrow();
+    expect(() => assertReadOnlySql(sql, 'server1')).not.toThrow();
   });
 
   it.each([
@@ -38,7 +38,7 @@ describe('a reader of SQL', () => {
     'SHUTDOWN',
     '',
   ])('refuses %s', (sql) => {
-    expect(() => assertReadingSql(sql, 'server1')).toThrow(/a reader does not send/);
+    expect(() => assertReadOnlySql(sql, 'server1')).toThrow(/a reader does not send/);
   });
 });
 
@@ -52,7 +52,7 @@ describe('a reader of Redis', () => {
     ['SENTINEL', 'masters'],
     ['SENTINEL', 'ckquorum', 'm'],
   ] as const)('asks %s %s', (...command) => {
-    expect(() => assertReadingRedis(command, 'server1')).not.toThrow();
+    expect(() => assertReadOnlyRedis(command, 'server1')).not.toThrow();
   });
 
   it.each([
@@ -72,6 +72,6 @@ describe('a reader of Redis', () => {
     ['SUBSCRIBE', 'x'],
     ['constructor'],
   ] as const)('refuses %s %s', (...command) => {
-    expect(() => assertReadingRedis(command, 'server1')).toThrow(/a reader does not send/);
+    expect(() => assertReadOnlyRedis(command, 'server1')).toThrow(/a reader does not send/);
   });
 });

@@ -1,4 +1,5 @@
-// The load of many browsers in one process: sockets that listen, requests at a fixed rate; told by lines on stdin (`go`, with requests a second, and `end`).
+// Simulates many browsers in one process: open WebSockets, and requests at a fixed rate. It is controlled by lines on
+// stdin: `go RATE` and `end`.
 
 import {request as plainRequest} from 'node:http';
 import {Agent as SecureAgent, request as secureRequest} from 'node:https';
@@ -10,7 +11,7 @@ import {listen, type Sockets} from './sockets.ts';
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 const job: LoadJob = JSON.parse(await nextLine());
 const secure = job.site.startsWith('https:');
-/** Of the timer that measures how late this process itself is. */
+/** The resolution of the timer that measures this process's own event loop delay. */
 const resolutionMs = 2;
 const agents = new Map<string, SecureAgent>();
 
@@ -20,7 +21,7 @@ async function nextLine(): Promise<string> {
   return value;
 }
 
-function say(value: object): void {
+function printJson(value: object): void {
   process.stdout.write(`${JSON.stringify(value)}\n`);
 }
 
@@ -32,22 +33,22 @@ function agentOf({from}: Visitor): SecureAgent {
   return made;
 }
 
-/** Resolves to the status; 0: there was no answer. */
+/** Resolves to the HTTP status, or 0 if there was no response. */
 function get(visitor: Visitor, path: string): Promise<number> {
   return new Promise((resolve) => {
     const headers = {cookie: `__Host-hpcha_access=${visitor.token}`};
     const common = {headers, signal: AbortSignal.timeout(20_000)};
     const tls = {agent: agentOf(visitor), localAddress: visitor.from, rejectUnauthorized: false};
-    const asked = secure
+    const request = secure
       ? secureRequest(`${job.site}${path}`, {...common, ...tls})
       : plainRequest(`${job.site}${path}`, common);
-    asked.once('error', () => resolve(0));
-    asked.once('response', (answer) => {
+    request.once('error', () => resolve(0));
+    request.once('response', (answer) => {
       answer.resume();
       answer.once('error', () => resolve(0));
       answer.once('end', () => resolve(answer.statusCode ?? 0));
     });
-    asked.end();
+    request.end();
   });
 }
 
@@ -56,14 +57,14 @@ const withHomes = job.visitors.filter(({home}) => home !== null);
 const operators = job.visitors.filter(({operator}) => operator);
 const pick = <T>(from: readonly T[], n: number): T => {
   const one = from[n % from.length];
-  if (one === undefined) throw new Error('nobody is there');
+  if (one === undefined) throw new Error('the list to pick from is empty');
   return one;
 };
 
-type Asked = {readonly kind: string; readonly visitor: Visitor; readonly path: string};
+type PlannedRequest = {readonly kind: string; readonly visitor: Visitor; readonly path: string};
 
-/** The kinds in turn, each by the next of those who may. */
-function nth(n: number): Asked {
+/** Cycles through the request kinds, each sent by the next user who is allowed to. */
+function nth(n: number): PlannedRequest {
   const turn = Math.floor(n / job.kinds.length);
   const anybody = pick(job.visitors, turn * 7);
   switch (pick(job.kinds, n)) {
@@ -93,10 +94,10 @@ function nth(n: number): Asked {
 
 type Timed = {readonly kind: string; readonly ms: number; readonly status: number};
 
-/** Asks at the times at which it is due, whether or not the answers before have come; late is late from when it was due. */
-async function askSteadily(perSecond: number, seconds: number): Promise<readonly Timed[]> {
+/** Sends requests on schedule without waiting for earlier responses. Latency counts from the scheduled time. */
+async function requestAtRate(perSecond: number, seconds: number): Promise<readonly Timed[]> {
   const began = performance.now();
-  const under: Promise<Timed>[] = [];
+  const pending: Promise<Timed>[] = [];
   for (let n = 0; n < perSecond * seconds; ) {
     const due = began + (n * 1000) / perSecond;
     if (performance.now() < due) {
@@ -104,17 +105,17 @@ async function askSteadily(perSecond: number, seconds: number): Promise<readonly
       continue;
     }
     const {kind, visitor, path} = nth(n);
-    under.push(get(visitor, path).then((status) => ({kind, status, ms: performance.now() - due})));
+    pending.push(get(visitor, path).then((status) => ({kind, status, ms: performance.now() - due})));
     n += 1;
   }
-  return Promise.all(under);
+  return Promise.all(pending);
 }
 
-/** Everybody's connection, and every helper, is there before it is measured; answers do not count. */
+/** Opens every user's connection and starts every helper before the measurement. These responses are not counted. */
 async function warmUp(): Promise<void> {
   for (const [n, visitor] of job.visitors.entries()) {
-    const asked = get(visitor, '/api/auth/me');
-    if (n % job.rampPerSecond === job.rampPerSecond - 1) await asked;
+    const request = get(visitor, '/api/auth/me');
+    if (n % job.rampPerSecond === job.rampPerSecond - 1) await request;
     await new Promise((resolve) => setTimeout(resolve, 1000 / job.rampPerSecond));
   }
   for (const visitor of withHomes) {
@@ -140,23 +141,23 @@ function resultOf(timed: readonly Timed[], sockets: Sockets, loopDelay: Spread, 
 
 const sockets = await listen(job);
 await warmUp();
-say({ready: true});
+printJson({ready: true});
 for (let word = await nextLine(); word !== 'end'; word = await nextLine()) {
   const requestsPerSecond = Number(word.split(' ')[1]);
   sockets.begin();
-  // A round of steady requests that is not counted: what it finds cold is not the load's.
-  await askSteadily(requestsPerSecond, 5);
+  // A warm-up round that is not counted.
+  await requestAtRate(requestsPerSecond, 5);
   sockets.begin();
   const histogram = monitorEventLoopDelay({resolution: resolutionMs});
   histogram.enable();
   const cpu = process.cpuUsage();
-  const timed = await askSteadily(requestsPerSecond, job.seconds);
+  const timed = await requestAtRate(requestsPerSecond, job.seconds);
   const used = process.cpuUsage(cpu);
   histogram.disable();
-  // The histogram counts the whole interval of its own timer.
+  // The histogram includes the interval of its own timer.
   const late = (q: number): number => Math.max(0, histogram.percentile(q) / 1e6 - resolutionMs);
   const loopDelay = {count: histogram.count, p50: late(50), p95: late(95), p99: late(99), max: late(100)};
-  say(resultOf(timed, sockets, loopDelay, (used.user + used.system) / 1e6));
+  printJson(resultOf(timed, sockets, loopDelay, (used.user + used.system) / 1e6));
 }
 sockets.close();
 for (const agent of agents.values()) agent.destroy();

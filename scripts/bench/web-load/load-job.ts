@@ -1,6 +1,6 @@
-// What the load generator is told, and what it tells: JSON lines between it and the bench.
+// The JSON messages between the bench and the load generator.
 
-/** One of the people: an own session, an own address; `home` where a Unix account belongs to it. */
+/** A simulated user with its own session and address. `home` is set if it has a Unix account. */
 export type Visitor = {
   readonly token: string;
   readonly from: string;
@@ -8,14 +8,14 @@ export type Visitor = {
   readonly home: string | null;
 };
 
-/** What the load asks for; `readings` is the status and Prometheus' page by turns. */
+/** The kinds of request. `readings` alternates between the status and the Prometheus metrics. */
 export const loadKinds = ['me', 'jobs', 'files', 'readings', 'history'] as const;
 export type LoadKind = (typeof loadKinds)[number];
 
 export type LoadJob = {
   /** `https://ADDRESS`, or `http://ADDRESS:PORT` for a rehearsal. */
   readonly site: string;
-  /** What the pages of the site would say. */
+  /** The Origin header that the site's pages would send. */
   readonly origin: string;
   readonly visitors: readonly Visitor[];
   readonly sockets: number;
@@ -34,21 +34,21 @@ export type Spread = {
 };
 
 export type LoadResult = {
-  /** Milliseconds from when a request was due to its last byte, by what was asked; `all` together. */
+  /** Milliseconds from a request's scheduled time to its last byte, by kind. `all` covers every kind. */
   readonly requests: Readonly<Record<string, Spread>>;
-  /** How the answers ended, by what was asked and status: `jobs 200`. */
+  /** The number of responses by kind and status, such as `jobs 200`. */
   readonly answers: Readonly<Record<string, number>>;
   readonly sockets: {
     readonly open: number;
     readonly closed: number;
-    /** Milliseconds from asking to the first snapshot. */
+    /** Milliseconds from connecting to the first snapshot. */
     readonly joined: Spread;
     /** Milliseconds from a judgement to its delta at a client, over all clients. */
     readonly deltas: Spread;
     readonly events: number;
     readonly bytes: number;
   };
-  /** Of the generator itself: what it was late by is in the latencies above. */
+  /** The generator's own event loop delay, which is included in the latencies above. */
   readonly loopDelay: Spread;
   readonly cpuSeconds: number;
 };

@@ -1,4 +1,5 @@
-// The people of the load: accounts in the database with a session each, some of them with a Unix account, files and jobs; and their end.
+// Creates and removes the simulated users. Each has a database account and a session, and some have a Unix account,
+// files and jobs.
 
 import {randomBytes} from 'node:crypto';
 import {Secret} from '../../../src/core/secret.ts';
@@ -7,7 +8,7 @@ import {makeSignToken} from '../../../src/web/auth/tokens.ts';
 import {settingsPath, webSettingsSchema} from '../../../src/web/settings.ts';
 import type {Visitor} from './load-job.ts';
 
-export const networkOfPeople = '10.78.0.0/22';
+export const userNetwork = '10.78.0.0/22';
 const firstUid = 5200;
 const filesOfOne = 20;
 const waitingJobsOfOne = 3;
@@ -23,10 +24,10 @@ export async function on(lab: Lab, host: string, command: string, input?: string
 }
 
 /**
- * `count` users, each tenth an operator, the first `withHomes` with a Unix account. Their tokens are signed with the cluster's own seed,
- * as Auth would: five hundred passwords would take argon2 minutes, and signing in is not what is measured.
+ * Creates `count` users. Every tenth is an operator, and the first `withHomes` have a Unix account. Their tokens are
+ * signed directly with the cluster's seed, because hashing 500 passwords would take minutes and login is not measured.
  */
-export async function makePeople(lab: Lab, host: string, count: number, withHomes: number): Promise<People> {
+export async function createUsers(lab: Lab, host: string, count: number, withHomes: number): Promise<People> {
   const settings = webSettingsSchema.parse(JSON.parse(await on(lab, host, `cat ${settingsPath}`)));
   const seed = new Secret((await on(lab, host, 'cat /etc/hpcha/web/secrets/jwt_seed')).trim());
   const sign = makeSignToken(seed, settings, () => Date.now());
@@ -68,7 +69,7 @@ function firstRoot(roots: readonly string[], unix: string): string {
   return (roots[0] ?? '').replace('{user}', unix);
 }
 
-/** One for each of them: nginx counts requests by address, and five hundred people do not share a desk. */
+/** Each user has its own address, because nginx limits requests per address. */
 function addressOf(n: number): string {
   return `10.78.${Math.floor(n / 250)}.${1 + (n % 250)}`;
 }
@@ -80,7 +81,7 @@ async function makeUnixAccounts(lab: Lab, count: number): Promise<void> {
   await Promise.all(machines.map((machine) => on(lab, machine, each)));
 }
 
-/** Some files, and jobs that wait, so that lists have something in them. */
+/** Creates some files and pending jobs, so that the lists are not empty. */
 async function fillHomes(lab: Lab, host: string, mount: string, root: string, count: number): Promise<void> {
   const each = `for n in $(seq ${count}); do name=load$(printf %03d $n); home=${mount}/${root}$name
     install -d -m 0700 -o $name -g $name $home || exit 1
@@ -91,8 +92,8 @@ async function fillHomes(lab: Lab, host: string, mount: string, root: string, co
   await on(lab, host, each);
 }
 
-/** Everything of them goes: rows, jobs, files, accounts. */
-export async function endPeople(lab: Lab, host: string, withHomes: number): Promise<void> {
+/** Removes the users' rows, jobs, files and accounts. */
+export async function removeUsers(lab: Lab, host: string, withHomes: number): Promise<void> {
   const settings = webSettingsSchema.parse(JSON.parse(await on(lab, host, `cat ${settingsPath}`)));
   const folder = `${settings.files.mount}/${firstRoot(settings.files.roots, '')}`;
   await on(lab, host, `mariadb ${settings.database.name}`, "DELETE FROM users WHERE name LIKE 'load%'");

@@ -1,29 +1,29 @@
-// What the services of one controller cost while something is measured: memory and processor time of each, and what they asked of it.
+// Samples the memory, CPU time and probe count of one controller's web services during a measurement.
 
 import {webServices} from '../../../src/core/web/services.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {on} from './people.ts';
 
 export type ServiceCost = {
-  /** The most that was seen, MiB: of the unit's control group (its share of the page cache included; 0: not counted here), and of the process. */
+  /** Peak MiB of the unit's cgroup (including its page cache; 0 if not accounted), and of the process. */
   readonly group: number;
   readonly resident: number;
-  /** Of `resident`, what is the process's own: not the executable that all of them share. */
+  /** The private part of `resident`, without the shared executable. */
   readonly own: number;
-  /** Percent of one processor. */
+  /** Percent of one CPU. */
   readonly cpu: number;
 };
 
-export type Asked = {
-  /** Questions to the look helper since realtime's start: every run of a probe is made of them. */
-  readonly looks: number;
+export type ProbeCounters = {
+  /** Requests to the probe helper since the realtime service started. */
+  readonly probes: number;
   readonly clients: number;
   readonly at: number;
 };
 
 const everySeconds = 10;
 
-/** One shell on the controller looks at all of them: eight times `systemctl` a second would be a load of its own. */
+/** One shell on the controller samples all services. Running `systemctl` for each would add its own load. */
 export async function watchServices(
   lab: Lab,
   host: string,
@@ -31,8 +31,8 @@ export async function watchServices(
 ): Promise<ReadonlyMap<string, ServiceCost>> {
   const names = webServices.map(({name}) => name).join(' ');
   const rounds = Math.ceil(seconds / everySeconds) + 1;
-  // Beside the controllers of version 1 the tree of version 2 lies one deeper, and memory is not counted in it.
-  // One process a round reads all of it: a loop of small ones took a twelfth of a processor from what is measured.
+  // On a host with cgroup v1 controllers, the v2 tree is one level deeper and has no memory accounting. One process per
+  // round reads everything; a loop of small processes used 8 % of a CPU.
   const script = `root=/sys/fs/cgroup; [ -e $root/cgroup.procs ] || root=$root/unified; files=
   for s in ${names}; do
     pid=$(systemctl show -P MainPID hpcha-web@$s); group=$root$(systemctl show -P ControlGroup hpcha-web@$s)
@@ -75,15 +75,15 @@ export async function watchServices(
   );
 }
 
-/** From the metrics service of the controller, as its Prometheus asks. */
-export async function askedSoFar(lab: Lab, host: string): Promise<Asked> {
+/** Reads the counters from the controller's metrics service, as Prometheus does. */
+export async function readProbeCounters(lab: Lab, host: string): Promise<ProbeCounters> {
   const path = '/api/monitoring/metrics';
   const command = `exec 3<>/dev/tcp/127.0.0.1/5003; printf 'GET ${path} HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3`;
   const text = await on(lab, host, `bash -c "${command.replaceAll('"', '\\"')}"`);
   const figure = (name: string): number => {
     const found = new RegExp(`^${name}(?:\\{[^}]*\\})? ([\\d.e+]+)$`, 'm').exec(text)?.[1];
-    if (found === undefined) throw new Error(`${host} does not tell ${name}`);
+    if (found === undefined) throw new Error(`${host} does not report ${name}`);
     return Number(found);
   };
-  return {looks: figure('hpcha_live_looks_total'), clients: figure('hpcha_live_clients'), at: performance.now()};
+  return {probes: figure('hpcha_live_looks_total'), clients: figure('hpcha_live_clients'), at: performance.now()};
 }

@@ -1,24 +1,24 @@
-// The sockets of the load: each of a visitor of its own, all listening to everything; notes when what was judged arrives.
+// Opens one WebSocket per simulated user, subscribed to all events, and records when updates arrive.
 
 import {performance} from 'node:perf_hooks';
 import {WebSocket} from 'ws';
 import {type LoadJob, type LoadResult, spreadOf, type Visitor} from './load-job.ts';
 
 export type Sockets = {
-  /** Forgets what was noted so far. */
+  /** Resets the recorded measurements. */
   readonly begin: () => void;
   readonly figures: () => LoadResult['sockets'];
   readonly close: () => void;
 };
 
-/** Opens them at the job's pace; resolves when every one has its first snapshot. */
+/** Opens the sockets at the job's ramp rate. Resolves when each has received its first snapshot. */
 export async function listen(job: LoadJob): Promise<Sockets> {
   const joined: number[] = [];
   let deltas: number[] = [];
   let [events, bytes, closed] = [0, 0, 0];
-  const hear = (data: Buffer, onSnapshot: () => void): void => {
+  const onFrame = (data: Buffer, onSnapshot: () => void): void => {
     bytes += data.length;
-    // Only the head of a frame is read: five hundred browsers would not share one processor either.
+    // Only the start of a frame is parsed, because 500 real browsers would not share one CPU.
     const head = data.toString('latin1', 0, 120);
     if (head.startsWith('{"type":"delta"')) deltas.push(Date.now() - Number(/"at":(\d+)/.exec(head)?.[1]));
     else if (head.startsWith('{"type":"event"')) events += 1;
@@ -33,12 +33,12 @@ export async function listen(job: LoadJob): Promise<Sockets> {
       perMessageDeflate: false,
     });
     return new Promise((resolve, reject) => {
-      let there = false;
+      let hasSnapshot = false;
       socket.on('open', () => socket.send('{"type":"subscribe","events":["jobs","runs","alerts"]}'));
       socket.on('message', (data: Buffer) =>
-        hear(data, () => {
-          if (!there) joined.push(performance.now() - began);
-          there = true;
+        onFrame(data, () => {
+          if (!hasSnapshot) joined.push(performance.now() - began);
+          hasSnapshot = true;
           resolve(socket);
         }),
       );

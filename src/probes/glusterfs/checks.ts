@@ -1,4 +1,4 @@
-// Checks of Gluster that plans may name: the pool, the volume's shape, its bricks, what is left to heal.
+// The GlusterFS checks that plans may name: the pool, the volume layout, its bricks and pending heals.
 
 import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
@@ -11,40 +11,40 @@ import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} f
 import {inspect} from '../host/checks.ts';
 import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type VolumeInfo} from './parse.ts';
 
-/** Heal summaries ask every brick. */
-const slowMs = 20_000;
+/** A heal summary queries every brick. */
+const glusterTimeoutMs = 20_000;
 
-const status = programText('glusterfs/standing.sh');
+const brickStateScript = programText('glusterfs/standing.sh');
 
-const nearestMount = programText('glusterfs/nearest-mount.sh');
+const nearestMountScript = programText('glusterfs/nearest-mount.sh');
 
-async function xml(context: CheckContext, words: readonly string[], signal: AbortSignal): Promise<string> {
+async function glusterXml(context: CheckContext, words: readonly string[], signal: AbortSignal): Promise<string> {
   const argv: Argv = ['gluster', '--xml', '--mode=script', ...words];
-  return (await inspect(context, argv, signal, slowMs)).stdout;
+  return (await inspect(context, argv, signal, glusterTimeoutMs)).stdout;
 }
 
 async function volumeNamed(context: CheckContext, name: string, signal: AbortSignal): Promise<VolumeInfo | undefined> {
-  const volumes = parseVolumeInfo(await xml(context, ['volume', 'info'], signal), context.host);
+  const volumes = parseVolumeInfo(await glusterXml(context, ['volume', 'info'], signal), context.host);
   return volumes.find((volume) => volume.name === name);
 }
 
 export const glusterChecks: CheckGroup = {
-  /** count: so many other members are connected, and none is rejected or away. */
+  /** Argument: `count`. Holds if at least that many peers are connected and none is disconnected. */
   'gluster-peers-connected': async (context, args, signal) => {
-    const {peers} = parsePool(await xml(context, ['pool', 'list'], signal), context.host);
+    const {peers} = parsePool(await glusterXml(context, ['pool', 'list'], signal), context.host);
     const connected = peers.filter((peer) => peer.connected).length;
     const saw = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'disconnected'}`).join(', ');
     return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || t('no peers in the pool'));
   },
 
-  /** volume */
+  /** Argument: `volume`. */
   'gluster-volume-started': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
     if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
     return holds(volume.started, `${volume.name} is ${volume.started ? 'started' : 'not started'}`);
   },
 
-  /** volume, replica, bricks (`host:/path`) */
+  /** Arguments: `volume`, `replica`, `bricks` (as `host:/path`). */
   'gluster-volume-shape': async (context, args, signal) => {
     const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
     if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
@@ -53,20 +53,23 @@ export const glusterChecks: CheckGroup = {
     return holds(same && volume.replicaCount === numberArg(args, 'replica'), saw);
   },
 
-  /** volume, bricks: so many bricks, all with a living process. */
+  /** Arguments: `volume`, `bricks` (a count). Holds if the volume has that many bricks and all are online. */
   'gluster-bricks-online': (context, args, signal) =>
-    waitingForLock(async () => {
+    unknownWhileLocked(async () => {
       const volume = textArg(args, 'volume');
-      const {bricks} = parseVolumeStatus(await xml(context, ['volume', 'status', volume], signal), context.host);
+      const {bricks} = parseVolumeStatus(await glusterXml(context, ['volume', 'status', volume], signal), context.host);
       const down = [...bricks].filter(([, {online}]) => !online).map(([name]) => name);
       if (down.length > 0) return no(t('offline: {bricks}', {bricks: down.join(', ')}));
       return holds(bricks.size === numberArg(args, 'bricks'), t('{count} bricks are online', {count: bricks.size}));
     }),
 
-  /** volume: nothing is left to heal, and every brick said so. */
+  /** Argument: `volume`. Holds if every brick reports that no heals are pending. */
   'gluster-heal-zero': (context, args, signal) => nothingToHeal(context, textArg(args, 'volume'), signal),
 
-  /** volume, leaving: nobody waits for what the brick of that controller holds. One without a process gives nothing to anybody. */
+  /**
+   * Arguments: `volume`, `leaving`. Holds if no pending heal can depend on the brick of the leaving controller. A brick
+   * without a process cannot be a heal source.
+   */
   'gluster-brick-spare': async (context, args, signal) => {
     const host = textArg(args, 'leaving');
     const {exitCode} = await inspect({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
@@ -74,23 +77,31 @@ export const glusterChecks: CheckGroup = {
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
-  /** volume, path: this controller has received what it missed. A brick that is gone receives nothing until it is replaced. */
+  /**
+   * Arguments: `volume`, `path`. Holds if this controller's brick is fully healed. A missing or empty brick also
+   * passes, because it cannot heal until it is replaced.
+   */
   'gluster-caught-up': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const found = await presenceOf(context, path, signal);
+    const found = await brickState(context, path, signal);
     if (found === 'absent' || found === 'blank')
       return yes(t('{path} is missing or empty; run replace-brick --host {host}', {path, host: context.host}));
     return nothingToHeal(context, textArg(args, 'volume'), signal);
   },
 
   /**
-   * path, others: the directory does not lie on the system's disk while those of the others lie on disks of their own. A disk that is
-   * not mounted looks like an empty one; what is filled in its place fills the system's disk and is hidden by the next mount.
+   * Arguments: `path`, `others`. Fails if the directory is on the root filesystem here but on a separate disk on the
+   * other hosts. An unmounted disk looks like an empty one. Data written in its place would fill the root filesystem
+   * and be hidden by the next mount.
    */
   'gluster-brick-disk': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const mountOf = async (host: HostName): Promise<string> => {
-      const output = await inspect({...context, host}, ['sh', '-c', nearestMount, 'hpcha-brick-disk', path], signal);
+      const output = await inspect(
+        {...context, host},
+        ['sh', '-c', nearestMountScript, 'hpcha-brick-disk', path],
+        signal,
+      );
       return output.exitCode === 0 ? output.stdout.trim() : '';
     };
     const own = await mountOf(context.host);
@@ -103,22 +114,22 @@ export const glusterChecks: CheckGroup = {
       return yes(t('{path} is on the root filesystem, as on another controller', {path}));
     if (unresponsive.length > 0)
       return unknown(t('cannot determine the filesystem of {path} on {host}', {host: unresponsive.join(', '), path}));
-    const there = others.map(({host, mount}) => `${host}: ${mount}`).join(', ');
+    const otherMounts = others.map(({host, mount}) => `${host}: ${mount}`).join(', ');
     return no(
       t(
         '{path} would be on the root filesystem of {host}, but the other controllers use a separate disk ({others}). Mount the brick disk, then run this again',
-        {path, host: context.host, others: there},
+        {path, host: context.host, others: otherMounts},
       ),
     );
   },
 
   /**
-   * path: a forced start can be trusted with it. glusterd passes by a directory that is missing; an empty one it marks as a brick,
-   * which then counts as a full copy and is never filled.
+   * Argument: `path`. Holds if `gluster volume start force` is safe for this brick. glusterd skips a missing directory.
+   * But it marks an empty one as a brick, which then counts as a complete replica and is never healed.
    */
   'gluster-brick-known': async (context, args, signal) => {
     const path = textArg(args, 'path');
-    const found = await presenceOf(context, path, signal);
+    const found = await brickState(context, path, signal);
     const {host} = context;
     if (found === 'used') return yes(t('{path} is a brick', {path}));
     if (found === 'absent') return yes(t('{path} does not exist, so no brick will start on it', {path}));
@@ -132,7 +143,7 @@ export const glusterChecks: CheckGroup = {
     );
   },
 
-  /** path, volume: no volume has ever used the directory, and nothing lies in it. */
+  /** Arguments: `path`, `volume`. Holds if the directory is empty or missing, so no volume has used it. */
   'gluster-brick-unused': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const output = await inspect(
@@ -147,14 +158,14 @@ export const glusterChecks: CheckGroup = {
   },
 };
 
-async function presenceOf(context: CheckContext, path: string, signal: AbortSignal): Promise<string> {
-  return (await inspect(context, ['sh', '-c', status, 'hpcha-brick', path], signal)).stdout.trim();
+async function brickState(context: CheckContext, path: string, signal: AbortSignal): Promise<string> {
+  return (await inspect(context, ['sh', '-c', brickStateScript, 'hpcha-brick', path], signal)).stdout.trim();
 }
 
 function nothingToHeal(context: CheckContext, volume: string, signal: AbortSignal): Promise<CheckResult> {
-  return waitingForLock(async () => {
+  return unknownWhileLocked(async () => {
     const words = ['volume', 'heal', volume, 'info', 'summary'];
-    const bricks = [...parseHealSummary(await xml(context, words, signal), context.host)];
+    const bricks = [...parseHealSummary(await glusterXml(context, words, signal), context.host)];
     const unresponsive = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);
     if (unresponsive.length > 0) return unknown(t('no heal count from {hosts}', {hosts: unresponsive.join(', ')}));
     const pending = bricks.reduce((sum, [, each]) => sum + (each.pending ?? 0), 0);
@@ -166,10 +177,10 @@ function nothingToHeal(context: CheckContext, volume: string, signal: AbortSigna
   });
 }
 
-/** "Another transaction is in progress" says that somebody else asks too: neither yes nor no, ask again. */
-async function waitingForLock(ask: () => Promise<CheckResult>): Promise<CheckResult> {
+/** "Another transaction is in progress" means that another client holds the lock. `unknown` makes the caller retry. */
+async function unknownWhileLocked(check: () => Promise<CheckResult>): Promise<CheckResult> {
   try {
-    return await ask();
+    return await check();
   } catch (thrown) {
     if (isHpchaError(thrown) && thrown.code === 'locked') return unknown(thrown.what);
     throw thrown;

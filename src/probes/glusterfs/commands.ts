@@ -1,4 +1,4 @@
-// What may be asked about GlusterFS. Whatever touches the mount is a look of its own; pool-wide locks are marked.
+// The read commands for GlusterFS. Commands that touch the mount may hang, so each of them runs separately.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -7,10 +7,10 @@ import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {repairReportFile, uptimeFile} from './repair-report.ts';
 
-/** Renewed by the service that phase 1 installs, after each write check on the mount that succeeded. */
-export const writeCheckMark = '/run/hpcha/checks/gluster-write';
+/** The service that phase 1 installs touches this file after each successful test write to the mount. */
+export const writeCheckFile = '/run/hpcha/checks/gluster-write';
 
-/** A file of the process that asks: its time is the host's own now. */
+/** A file of the calling process. Its modification time is the current time on the host. */
 export const nowFile = '/proc/self/stat';
 
 export const glusterUnits = ['glusterd.service'] as const;
@@ -19,39 +19,42 @@ export function glusterUnitCommand(): ReadCommand {
   return unitShowCommand('gluster-unit', glusterUnits);
 }
 
-/** The daemon's own word on its peers; 80 ms of processor each, so only asked where the cheap signs leave a doubt. Exit 1: it does not run. */
+/**
+ * Asks glusterd for its peers. It costs 80 ms of CPU, so it runs only if glusterd's files and connections are
+ * inconclusive. Exit code 1 means that glusterd is not running.
+ */
 export function glusterPoolCommand(): ReadCommand {
   return defineCommand('gluster-pool', ['gluster', '--xml', 'pool', 'list'], {privileged: true, answers: [0, 1]});
 }
 
-/** Identity, peers, kernel mounts and fstab in one command; none of it touches the mounted filesystem. */
+/** Reads the node identity, peers, kernel mounts and fstab in one command, without touching the mounted filesystem. */
 export function glusterFilesCommand(): ReadCommand {
   const files = ['/var/lib/glusterd/glusterd.info', '/var/lib/glusterd/peers', '/proc/mounts', '/etc/fstab'];
   return defineCommand('gluster-files', ['grep', '-rHs', '', ...files], {privileged: true, answers: [0, 2]});
 }
 
-/** Daemon, bricks, self-heal daemon and FUSE clients that run here: the view that needs no lock and no answer of glusterd. */
+/** Lists the local glusterd, brick, self-heal and FUSE processes. It needs no lock and no response from glusterd. */
 export function glusterProcessesCommand(): ReadCommand {
   const argv = ['ps', '-C', 'glusterd,glusterfsd,glusterfs', '-o', 'stat=,comm=,args='] as const;
   return defineCommand('gluster-processes', argv, {answers: [0, 1]});
 }
 
-/** Connections to other daemons' management port, with whose they are. */
+/** Lists the connections to the management port of other glusterd daemons, with the owning process. */
 export function glusterLinksCommand(): ReadCommand {
   const argv = ['ss', '-Htnp', 'state', 'established', '( dport = :24007 )'] as const;
   return defineCommand('gluster-links', argv, {privileged: true});
 }
 
-/** statfs on the mount: answers only if the volume does. May hang in the kernel, so it travels alone. */
+/** Calls statfs on the mount, which succeeds only if the volume responds. It may hang in the kernel. */
 export function glusterMountCommand(config: ClusterConfig): ReadCommand {
   const argv = ['stat', '-f', '-c', '%T %S %b %a', config.storage.gluster.mount_point] as const;
   return defineCommand('gluster-mount', argv, {timeoutMs: 4_000});
 }
 
 /**
- * What this controller's brick knows to be unhealed: the directories of its index, and the first entry if there is any, what other
- * bricks missed before what is being written. The base files, of which every entry is a hard link, are none (features/index
- * translator). Two milliseconds, where glfsheal costs eighty on every controller.
+ * Lists the directories of the brick's heal index and its first entry, if any. Entries that other bricks missed come
+ * before entries for writes in progress. The base files, to which every entry is a hard link, are excluded
+ * (features/index translator). This takes 2 ms, whereas glfsheal takes 80 ms on every controller.
  */
 export function glusterIndexCommand(config: ClusterConfig): ReadCommand {
   const index = `${config.storage.gluster.brick_path}/.glusterfs/indices`;
@@ -63,7 +66,7 @@ export function glusterIndexCommand(config: ClusterConfig): ReadCommand {
   return defineCommand('gluster-index', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** To which bricks the mount is connected, as the FUSE client itself says. Like everything on the mount it may hang, so it travels alone. */
+/** Asks the FUSE client which bricks it is connected to. Like every access to the mount, it may hang. */
 export function glusterClientsCommand(config: ClusterConfig): ReadCommand {
   const {mount_point, volume_name} = config.storage.gluster;
   const clients = controllersOf(config, 'glusterfs').map(
@@ -73,24 +76,24 @@ export function glusterClientsCommand(config: ClusterConfig): ReadCommand {
   return defineCommand('gluster-clients', argv, {privileged: true, timeoutMs: 4_000, answers: [0, 1, 2]});
 }
 
-/** When the write check last succeeded, and now by the same clock: the second file is made by asking. */
+/** Reads the time of the last successful write check, and the current time from the same clock. */
 export function glusterWriteCheckCommand(): ReadCommand {
-  return defineCommand('gluster-write-check', ['stat', '-c', '%Y %n', writeCheckMark, nowFile], {answers: [0, 1]});
+  return defineCommand('gluster-write-check', ['stat', '-c', '%Y %n', writeCheckFile, nowFile], {answers: [0, 1]});
 }
 
-/** The report of the automatic repair. Exit code 2: there is none. */
+/** Reads the report of the automatic repair. Exit code 2 means that there is none. */
 export function glusterRepairReportCommand(): ReadCommand {
   return defineCommand('gluster-repair-report', ['grep', '-Hs', '', repairReportFile, uptimeFile], {answers: [0, 2]});
 }
 
-/** Shape and options of every volume, as glusterd stores them. Only these keys: others of the file are secret. */
+/** Reads the layout and options of every volume from glusterd's files. Other keys in these files are secret. */
 export function glusterVolumeFilesCommand(): ReadCommand {
   const keys = '^(type|status|replica_count|arbiter_count|brick-[0-9]+|[a-z]+\\.[a-z.-]+)=';
   const argv = ['grep', '-rHsE', '--include=info', keys, '/var/lib/glusterd/vols'] as const;
   return defineCommand('gluster-volume-files', argv, {privileged: true, answers: [0, 1, 2]});
 }
 
-/** Every volume of the pool with its options as the daemon tells it; local, no lock. */
+/** Asks the local glusterd for every volume and its options. It takes no lock. */
 export function glusterVolumeInfoCommand(): ReadCommand {
   return defineCommand('gluster-volume-info', ['gluster', '--xml', 'volume', 'info'], {
     privileged: true,
@@ -98,13 +101,13 @@ export function glusterVolumeInfoCommand(): ReadCommand {
   });
 }
 
-/** Takes the pool-wide lock: one vantage only (docs/services.md#principles). */
+/** Takes the pool-wide lock, so only one observer runs it (docs/services.md#principles). */
 export function glusterVolumeStatusCommand(config: ClusterConfig): ReadCommand {
   const argv = ['gluster', '--xml', 'volume', 'status', config.storage.gluster.volume_name] as const;
   return defineCommand('gluster-volume-status', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** glfsheal talks to the bricks itself; slow while much is pending, so it has more time than the others. */
+/** Runs glfsheal, which connects to the bricks directly. It is slow while many heals are pending. */
 export function glusterHealCommand(config: ClusterConfig): ReadCommand {
   const argv = ['gluster', '--xml', 'volume', 'heal', config.storage.gluster.volume_name, 'info', 'summary'] as const;
   return defineCommand('gluster-heal-summary', argv, {privileged: true, timeoutMs: 5_000, answers: [0, 1]});

@@ -1,4 +1,4 @@
-// Judges what the automatic repair on the controllers has found. Gluster's own counts do not show these entries.
+// Judges the reports of the automatic repair on the controllers. Gluster's own counts do not show these entries.
 
 import {controllersOf} from '../../config/order.ts';
 import type {GlusterRepairFacts} from '../../core/facts/services.ts';

@@ -1,4 +1,5 @@
-// Judges GlusterFS: the pool from every vantage, the volume from one, each mount by itself (docs/services.md#gluster-thresholds).
+// Judges GlusterFS: the pool from every controller, the volume from one observer, and each mount separately
+// (docs/services.md#gluster-thresholds).
 
 import {
   areApart,
@@ -23,28 +24,26 @@ import type {Cell} from '../../core/verdict.ts';
 import {joined, word} from '../../text/cells.ts';
 import {
   confirmation,
+  inactiveServiceLine,
   type JudgeInput,
   type JudgePart,
-  levelOn,
   lostCell,
-  majoritySlack,
   noneCell,
-  partOf,
-  quietLine,
+  serviceJudgement,
+  votesAboveMajority,
+  worstLevelOn,
 } from '../judge-kit.ts';
 import {repairFindings} from './judge-repair.ts';
 import {
   type BrickView,
   brickView,
-  entriesOf,
+  countEntries,
   lostVolumeFindings,
   type ReportedVolume,
-  reportBricks,
+  resolveBrickStates,
   type Volume,
   volumeFindings,
 } from './judge-volume.ts';
-
-// Judges the pool: asymmetry, rejected peers, members that do not know each other, stopped daemons.
 
 export function peerFindings(input: JudgeInput): readonly Finding[] {
   const members = controllersOf(input.config, 'glusterfs');
@@ -63,19 +62,21 @@ function pairFindings(
   pair: Pair,
 ): readonly Finding[] {
   const [a, b] = pair;
-  const held = (rule: (matrix: PeerMatrix, pair: Pair) => boolean): boolean =>
+  const isConfirmed = (rule: (matrix: PeerMatrix, pair: Pair) => boolean): boolean =>
     confirmation(input, () => (before === undefined ? undefined : rule(before, pair))) === 'confirmed';
   const evidence = {
     command: 'gluster pool list',
     raw: `${a} sees ${b}: ${matrix.see(a, b)}\n${b} sees ${a}: ${matrix.see(b, a)}`,
   };
-  const make = (code: CodeWith<'peer'>, level: Finding['level']): readonly Finding[] => [
+  const peerFinding = (code: CodeWith<'peer'>, level: Finding['level']): readonly Finding[] => [
     asFinding({code, level, where: b, service: 'glusterfs', params: {peer: a}, evidence, remedy: 'start'}),
   ];
-  if (matrix.see(a, b) === 'absent' || matrix.see(b, a) === 'absent') return make('GlusterPeerMissing', 'critical');
-  // Two daemons are not asked at the same instant: while a link goes or comes back they differ for a moment.
-  if (isAsymmetric(matrix, pair)) return make('GlusterPeerAsymmetry', held(isAsymmetric) ? 'critical' : 'warning');
-  return areApart(matrix, pair) ? make('GlusterPeersApart', 'warning') : [];
+  if (matrix.see(a, b) === 'absent' || matrix.see(b, a) === 'absent')
+    return peerFinding('GlusterPeerMissing', 'critical');
+  // The two daemons are not read at the same instant, so they disagree briefly while a link goes down or comes up.
+  if (isAsymmetric(matrix, pair))
+    return peerFinding('GlusterPeerAsymmetry', isConfirmed(isAsymmetric) ? 'critical' : 'warning');
+  return areApart(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
 }
 
 function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[] {
@@ -93,9 +94,7 @@ function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[]
     }));
 }
 
-// Judges one controller's daemon and mount: a mount that hangs or lacks is what stops Slurm (docs/services.md#gluster-mount).
-
-/** The write check runs every 10 s and may take 5: three missed ones are a trouble. */
+/** The write check runs every 10 s and may take 5 s. This threshold means that three checks were missed. */
 const writeCheckWarningSeconds = 35;
 
 type MountFinding = <Code extends FindingCode>(
@@ -122,7 +121,7 @@ function daemonFindings(host: HostName, facts: GlusterFacts): readonly Finding[]
   ];
 }
 
-/** Where a brick runs, a self-heal daemon must: without it copies there are not repaired. Seen by its process, no lock needed. */
+/** Every host with a brick needs a self-heal daemon, or its replicas are not repaired. The process list shows it. */
 function selfHealFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
   const {volume_name, replica_count} = input.config.storage.gluster;
   if (facts.selfHealProcess || facts.brickProcesses.length === 0 || replica_count < 2) return [];
@@ -160,12 +159,20 @@ function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): 
     return [finding('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, String(facts.mountError ?? ''))];
   return [
     ...writeCheckFindings(facts, finding),
-    ...(facts.mountInFstab ? oneServer(input, facts, finding) : [finding('GlusterMountNotInFstab', 'info', {}, '')]),
+    ...(facts.mountInFstab
+      ? singleVolfileServerFindings(input, facts, finding)
+      : [finding('GlusterMountNotInFstab', 'info', {}, '')]),
   ];
 }
 
-/** L17: mount.glusterfs asks one server for the volume's shape; the others only if it is told their names (mount.glusterfs(8)). */
-function oneServer({config}: JudgeInput, {fstabOptions = ''}: GlusterFacts, finding: MountFinding): readonly Finding[] {
+/**
+ * L17: mount.glusterfs fetches the volume file from one server, unless backup servers are listed (mount.glusterfs(8)).
+ */
+function singleVolfileServerFindings(
+  {config}: JudgeInput,
+  {fstabOptions = ''}: GlusterFacts,
+  finding: MountFinding,
+): readonly Finding[] {
   const alone = config.nodes.controllers.filter(({services}) => services.glusterfs).length < 2;
   if (alone || fstabOptions === '' || /(^|,)backup-?volfile-servers?=/.test(fstabOptions)) return [];
   return [finding('GlusterMountOneServer', 'info', {}, fstabOptions)];
@@ -178,46 +185,47 @@ function writeCheckFindings(facts: GlusterFacts, finding: MountFinding): readonl
   return [finding('GlusterWriteCheckStale', level, {seconds: Math.round(age)}, `last success ${age} s ago`)];
 }
 
-/** slurmctld there is active or standby: it would take over without its state. */
+/** Whether slurmctld is active or standby on the host. Without the mount it would run without its state. */
 function slurmRunsOn({snapshot}: JudgeInput, host: HostName): boolean {
   const reading = readingOf(snapshot, 'slurm', host);
   return reading.kind === 'seen' && isRunning(reading.value.slurmctld);
 }
 
-/** A mount is only expected once the volume exists or fstab promises it. */
+/** A mount is expected only once the volume exists or fstab lists it. */
 export function isDeployed(facts: GlusterFacts): boolean {
   return facts.peers.length > 0 || facts.mountInFstab || facts.brickProcesses.length > 0 || facts.mount !== null;
 }
 
-// How many more controllers Gluster may lose abruptly: bricks of the worst replica set, and the pool's own quorum.
-
-/** null: not known. A volume with stale copies tolerates nothing more, because the next loss may be the only good one. */
+/**
+ * Returns null if unknown. With stale replicas the tolerance is 0, because the next failure may hit the only good one.
+ */
 export function glusterTolerance(input: JudgeInput, volume: Volume | null, bricks: BrickView): number | null {
   const pool = poolTolerance(input);
-  if (volume === null) return unseenTolerance(input, bricks, pool);
+  if (volume === null) return toleranceFromProcesses(input, bricks, pool);
   if (!volume.started) return 0;
-  const pending = entriesOf(volume, (brick) => brick.healPending);
+  const pending = countEntries(volume, (brick) => brick.healPending);
   const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostSlack(set, volume));
   const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
-  // Stale copies, or none to spare: nothing more may go. With copies to spare, not knowing how current they are is not knowing.
+  // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
+  // tolerance is unknown.
   if (slack === 0 || (pending ?? 0) > 0) return 0;
   return pending === null ? null : slack;
 }
 
-/** The volume's word may be older than the loss of a controller: a brick on one that is lost now is none to count on. */
+/** The volume reading may predate a controller failure, so bricks on unreachable controllers count as offline. */
 function reachedBricks({snapshot}: JudgeInput, {bricks}: Volume): Volume['bricks'] {
   return bricks.map((brick) =>
     readingOf(snapshot, 'reach', brick.host).kind === 'lost' ? {...brick, online: false} : brick,
   );
 }
 
-/** The volume is silent but its processes were seen: better one cautious number than none. */
-function unseenTolerance(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
+/** The volume could not be read, but its processes were. A conservative estimate is more useful than none. */
+function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
   if (input.snapshot.shared.glusterVolume.kind !== 'lost' || bricks.total === 0) return null;
-  return Math.min(majoritySlack(bricks.online, bricks.total), pool ?? 0);
+  return Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
 }
 
-/** Connected members as the best-connected controller counts them; null where no glusterd was heard. */
+/** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */
 function poolTolerance(input: JudgeInput): number | null {
   const members = controllersOf(input.config, 'glusterfs');
   const matrix = peerMatrix(input.snapshot, members);
@@ -231,11 +239,11 @@ function poolTolerance(input: JudgeInput): number | null {
 export function judgeGluster(input: JudgeInput): JudgePart {
   const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
   const deployed = isPoolDeployed(input, members);
-  const asked = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
-  const brickReport = asked === null ? null : reportBricks(input, asked);
+  const observedVolume = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
+  const brickReport = observedVolume === null ? null : resolveBrickStates(input, observedVolume);
   const volume = brickReport?.volume ?? null;
   const findings: Finding[] = deployed
-    ? [...peerFindings(input), ...sharedFindings(input, brickReport), ...repairFindings(input)]
+    ? [...peerFindings(input), ...volumeReadingFindings(input, brickReport), ...repairFindings(input)]
     : [];
   const bricks = brickView(input, volume);
   const cells: Record<HostName, Cell> = {};
@@ -247,18 +255,24 @@ export function judgeGluster(input: JudgeInput): JudgePart {
       findings.push(...lost.findings);
     } else if (reading.kind === 'none') {
       cells[hostname] = noneCell(reading.why);
-      if (deployed && reading.why === 'not-deployed') findings.push(notHere(hostname));
+      if (deployed && reading.why === 'not-deployed') findings.push(notDeployedFinding(hostname));
     } else if (!deployed) cells[hostname] = noneCell('not-deployed');
     else {
       findings.push(...memberFindings(input, hostname, reading.value));
-      cells[hostname] = seenCell(reading.value, reading.at, findings, hostname, bricks);
+      cells[hostname] = controllerCell(reading.value, reading.at, findings, hostname, bricks);
     }
   }
   const tolerance = deployed ? glusterTolerance(input, volume, bricks) : null;
-  return partOf({cells, findings, tolerance, line: lineOf(cells, volume, bricks), facts: factsOf(volume, bricks)});
+  return serviceJudgement({
+    cells,
+    findings,
+    tolerance,
+    line: summaryLine(cells, volume, bricks),
+    facts: serviceFacts(volume, bricks),
+  });
 }
 
-/** Installed packages alone are no deployment: a pool, a volume, a mount or its promise in fstab is. */
+/** Installed packages are not a deployment. A pool, a volume, a mount or an fstab entry is. */
 function isPoolDeployed(input: JudgeInput, members: readonly HostName[]): boolean {
   const any = members.some((host) => {
     const facts = seenValue(readingOf(input.snapshot, 'glusterfs', host));
@@ -267,7 +281,7 @@ function isPoolDeployed(input: JudgeInput, members: readonly HostName[]): boolea
   return any || (seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null) !== null;
 }
 
-function sharedFindings(input: JudgeInput, reported: ReportedVolume | null): readonly Finding[] {
+function volumeReadingFindings(input: JudgeInput, reported: ReportedVolume | null): readonly Finding[] {
   const reading = input.snapshot.shared.glusterVolume;
   if (reading.kind === 'lost') return lostVolumeFindings(input, reading);
   if (reported !== null) return volumeFindings(input, reported);
@@ -287,7 +301,7 @@ function sharedFindings(input: JudgeInput, reported: ReportedVolume | null): rea
   ];
 }
 
-function notHere(host: HostName): Finding {
+function notDeployedFinding(host: HostName): Finding {
   return {
     code: 'GlusterNotDeployedHere',
     level: 'warning',
@@ -298,7 +312,7 @@ function notHere(host: HostName): Finding {
   };
 }
 
-function seenCell(
+function controllerCell(
   facts: GlusterFacts,
   at: number,
   findings: readonly Finding[],
@@ -308,8 +322,8 @@ function seenCell(
   const brick = bricks.byHost.get(host);
   return {
     reading: 'seen',
-    level: levelOn(findings, host),
-    word: wordOf(facts, brick, findings, host),
+    level: worstLevelOn(findings, host),
+    word: cellLabel(facts, brick, findings, host),
     at,
     facts: {
       glusterd: facts.unit.active,
@@ -328,7 +342,7 @@ function seenCell(
   };
 }
 
-function wordOf(
+function cellLabel(
   facts: GlusterFacts,
   brick: {readonly online: boolean} | undefined,
   findings: readonly Finding[],
@@ -343,24 +357,24 @@ function wordOf(
   return word(facts.mount === null ? 'gluster.brick-no-mount' : 'gluster.brick-mount');
 }
 
-function lineOf(cells: Readonly<Record<HostName, Cell>>, volume: Volume | null, bricks: BrickView): Message {
-  if (Object.values(cells).every((cell) => cell.level === 'none')) return quietLine(cells);
+function summaryLine(cells: Readonly<Record<HostName, Cell>>, volume: Volume | null, bricks: BrickView): Message {
+  if (Object.values(cells).every((cell) => cell.level === 'none')) return inactiveServiceLine(cells);
   const up = {online: bricks.online, total: bricks.total};
   if (volume === null) return bricks.total === 0 ? word('gluster.no-volume') : word('gluster.bricks-blind', up);
   if (!volume.started) return word('gluster.volume-stopped', {volume: volume.name});
-  const pending = entriesOf(volume, (brick) => brick.healPending);
+  const pending = countEntries(volume, (brick) => brick.healPending);
   const heal = pending === null ? word('gluster.heal-unknown') : word('gluster.heal', {count: pending});
   return joined([word('gluster.bricks', up), heal]);
 }
 
-function factsOf(volume: Volume | null, bricks: BrickView): JudgePart['verdict']['facts'] {
+function serviceFacts(volume: Volume | null, bricks: BrickView): JudgePart['verdict']['facts'] {
   return {
     volume: volume?.name ?? null,
     started: volume?.started ?? null,
     bricks_online: bricks.total === 0 ? null : bricks.online,
     bricks: bricks.total === 0 ? null : bricks.total,
     replica: volume?.replicaCount ?? null,
-    heal_pending: volume === null ? null : entriesOf(volume, (brick) => brick.healPending),
-    split_brain: volume === null ? null : entriesOf(volume, (brick) => brick.splitBrain),
+    heal_pending: volume === null ? null : countEntries(volume, (brick) => brick.healPending),
+    split_brain: volume === null ? null : countEntries(volume, (brick) => brick.splitBrain),
   };
 }

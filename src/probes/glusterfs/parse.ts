@@ -1,4 +1,4 @@
-// Reads the XML of the gluster command line: the pool, the volume, its status and what is left to heal.
+// Parses the XML output of the gluster command into a generic tree.
 
 import {XMLParser} from 'fast-xml-parser';
 import {controllerNamed} from '../../config/order.ts';
@@ -9,21 +9,24 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
 
-/** An element of the tree: text, or children by name; a name that occurs once or often is always a list here. */
+/** An XML element with its children by name. Every child is stored in a list, even if it occurs only once. */
 export type XmlNode = {readonly [name: string]: readonly (XmlNode | string)[]};
 
 const parser = new XMLParser({ignoreAttributes: true, parseTagValue: false, isArray: (name) => name !== '?xml'});
 
-/** Words by which gluster says that somebody else holds the pool-wide lock: worth asking again (docs/services.md#gluster-thresholds). */
+/**
+ * Matches the errors for a pool-wide lock held by another client. These are worth retrying
+ * (docs/services.md#gluster-thresholds).
+ */
 const busyPattern = /Another transaction is in progress|Locking failed|Another operation is in progress/i;
 
-/** The content of cliOutput. Throws `command` where opRet is not 0, `parse` where it is no such document. */
+/** Returns the content of cliOutput. Throws `command` if opRet is not 0, and `parse` for any other kind of document. */
 export function parseCliOutput(text: string, where: string, what: string): XmlNode {
-  const root = tree(text, where, what);
+  const root = parseXml(text, where, what);
   const output = child(root, 'cliOutput');
-  if (output === undefined) throw new HpchaError({code: 'parse', where, what: `${what}: ${oneLine(text)}`});
-  if (textOf(output, 'opRet') !== '0') {
-    const reason = textOf(output, 'opErrstr') || `opRet ${textOf(output, 'opRet')}`;
+  if (output === undefined) throw new HpchaError({code: 'parse', where, what: `${what}: ${firstLine(text)}`});
+  if (childText(output, 'opRet') !== '0') {
+    const reason = childText(output, 'opErrstr') || `opRet ${childText(output, 'opRet')}`;
     const busy = busyPattern.test(reason);
     throw new HpchaError({
       code: busy ? 'locked' : 'command',
@@ -34,9 +37,9 @@ export function parseCliOutput(text: string, where: string, what: string): XmlNo
   return output;
 }
 
-function tree(text: string, where: string, what: string): XmlNode {
+function parseXml(text: string, where: string, what: string): XmlNode {
   if (!text.trimStart().startsWith('<'))
-    throw new HpchaError({code: 'command', where, what: `${what}: ${oneLine(text)}`});
+    throw new HpchaError({code: 'command', where, what: `${what}: ${firstLine(text)}`});
   if (!text.includes('</cliOutput>'))
     throw new HpchaError({code: 'parse', where, what: t('{command}: the output is not valid XML', {command: what})});
   try {
@@ -62,55 +65,51 @@ function toNode(value: unknown): XmlNode {
   return Object.fromEntries(entries);
 }
 
-function oneLine(text: string): string {
+function firstLine(text: string): string {
   return text.trim().split('\n')[0]?.slice(0, 200) ?? '';
 }
 
-/** First child element of that name. */
+/** Returns the first child element with that name. */
 export function child(node: XmlNode | undefined, name: string): XmlNode | undefined {
   const first = node?.[name]?.[0];
   return typeof first === 'object' ? first : undefined;
 }
 
-/** All child elements of that name. */
+/** Returns all child elements with that name. */
 export function children(node: XmlNode | undefined, name: string): readonly XmlNode[] {
   return (node?.[name] ?? []).filter((each): each is XmlNode => typeof each === 'object');
 }
 
-/** Text of the first child of that name; '' where there is none. */
-export function textOf(node: XmlNode | undefined, name: string): string {
+/** Returns the text of the first child with that name, or '' if there is none. */
+export function childText(node: XmlNode | undefined, name: string): string {
   const first = node?.[name]?.[0];
   if (typeof first === 'string') return first;
   const text = first?.['#text']?.[0];
   return typeof text === 'string' ? text : '';
 }
 
-/** A whole number, or null: `-` and `N/A` are not 0. */
-export function countOf(node: XmlNode | undefined, name: string): number | null {
-  const text = textOf(node, name).trim();
+/** Returns an integer, or null. `-` and `N/A` do not mean 0. */
+export function childCount(node: XmlNode | undefined, name: string): number | null {
+  const text = childText(node, name).trim();
   return /^\d+$/.test(text) ? Number(text) : null;
 }
 
-// Reads `gluster --xml pool list`: this node's own identity and how it sees every other member.
-
 export type PoolView = {readonly uuid: string; readonly peers: readonly GlusterPeerFacts[]};
 
-/** The entry `localhost` is the node itself; without it the answer is no answer. */
+/** The entry `localhost` is the node itself. Output without it is invalid. */
 export function parsePool(text: string, where: string): PoolView {
   const output = parseCliOutput(text, where, 'gluster pool list');
   const members = children(child(output, 'peerStatus'), 'peer').map((peer) => ({
-    uuid: textOf(peer, 'uuid'),
-    hostname: textOf(peer, 'hostname'),
-    connected: textOf(peer, 'connected') === '1',
-    state: textOf(peer, 'stateStr'),
+    uuid: childText(peer, 'uuid'),
+    hostname: childText(peer, 'hostname'),
+    connected: childText(peer, 'connected') === '1',
+    state: childText(peer, 'stateStr'),
   }));
   const self = members.find((member) => member.hostname === 'localhost');
   if (self === undefined)
     throw new HpchaError({code: 'parse', where, what: t('gluster pool list: localhost is missing')});
   return {uuid: self.uuid, peers: members.filter((member) => member !== self)};
 }
-
-// Reads volume info, volume status and heal summary, and joins them into one picture of the volume.
 
 export type VolumeInfo = {
   readonly name: string;
@@ -119,38 +118,43 @@ export type VolumeInfo = {
   readonly replicaCount: number;
   readonly arbiterCount: number;
   readonly disperse?: {readonly count: number; readonly redundancy: number};
-  /** `host:/path` as gluster writes it, in the order of creation. */
+  /** Each brick as `host:/path`, in the order of creation. */
   readonly bricks: readonly string[];
   readonly options: Readonly<Record<string, string>>;
 };
 
-/** `gluster --xml volume info`: every volume of the pool. */
+/** Parses `gluster --xml volume info`, which lists every volume of the pool. */
 export function parseVolumeInfo(text: string, where: string): readonly VolumeInfo[] {
   const output = parseCliOutput(text, where, 'gluster volume info');
   return children(child(child(output, 'volInfo'), 'volumes'), 'volume').map((volume) => ({
-    name: textOf(volume, 'name'),
-    type: textOf(volume, 'typeStr'),
-    started: textOf(volume, 'statusStr') === 'Started',
-    replicaCount: countOf(volume, 'replicaCount') ?? 0,
-    arbiterCount: countOf(volume, 'arbiterCount') ?? 0,
-    ...((countOf(volume, 'disperseCount') ?? 0) > 0
-      ? {disperse: {count: countOf(volume, 'disperseCount') ?? 0, redundancy: countOf(volume, 'redundancyCount') ?? 0}}
+    name: childText(volume, 'name'),
+    type: childText(volume, 'typeStr'),
+    started: childText(volume, 'statusStr') === 'Started',
+    replicaCount: childCount(volume, 'replicaCount') ?? 0,
+    arbiterCount: childCount(volume, 'arbiterCount') ?? 0,
+    ...((childCount(volume, 'disperseCount') ?? 0) > 0
+      ? {
+          disperse: {
+            count: childCount(volume, 'disperseCount') ?? 0,
+            redundancy: childCount(volume, 'redundancyCount') ?? 0,
+          },
+        }
       : {}),
-    bricks: children(child(volume, 'bricks'), 'brick').map((brick) => textOf(brick, 'name')),
+    bricks: children(child(volume, 'bricks'), 'brick').map((brick) => childText(brick, 'name')),
     options: Object.fromEntries(
       children(child(volume, 'options'), 'option').map((option) => [
-        textOf(option, 'name'),
-        textOf(option, 'value').replace(' (DEFAULT)', ''),
+        childText(option, 'name'),
+        childText(option, 'value').replace(' (DEFAULT)', ''),
       ]),
     ),
   }));
 }
 
-/** GF_CLUSTER_TYPE_REPLICATE and GLUSTERD_STATUS_STARTED, as glusterd numbers them in its files. */
-const replicate = '2';
+/** The values of GF_CLUSTER_TYPE_REPLICATE and GLUSTERD_STATUS_STARTED in glusterd's files. */
+const replicateType = '2';
 const startedStatus = '1';
 
-/** `vols/NAME/info` files. Bricks are `host:-path-with-dashes` there, so only their number is of use. */
+/** Parses the `vols/NAME/info` files. They write bricks as `host:-path-with-dashes`, which is not the real path. */
 export function parseVolumeFiles(text: string): readonly VolumeInfo[] {
   return [...linesByFile(text)].flatMap(([file, lines]) => {
     const name = /\/vols\/([^/]+)\/info$/.exec(file)?.[1];
@@ -164,7 +168,7 @@ export function parseVolumeFiles(text: string): readonly VolumeInfo[] {
     return [
       {
         name,
-        type: values.get('type') === replicate ? 'Replicate' : 'other',
+        type: values.get('type') === replicateType ? 'Replicate' : 'other',
         started: values.get('status') === startedStatus,
         replicaCount: count('replica_count'),
         arbiterCount: count('arbiter_count'),
@@ -176,16 +180,16 @@ export function parseVolumeFiles(text: string): readonly VolumeInfo[] {
 }
 
 /**
- * The volume by its cheap signs: a real client (glfsheal) is connected to every brick and each told its counts. null: a doubt,
- * and then glusterd is asked.
+ * Builds a healthy volume without querying glusterd, if a client (glfsheal) is connected to every brick and each
+ * reported its counts. Returns null in any other case, and the caller then queries glusterd.
  */
-export function volumeBySigns(
+export function healthyVolumeFromHealCounts(
   info: VolumeInfo,
   heal: ReadonlyMap<string, HealCounts> | null,
   nameOf: (host: string) => HostName,
 ): NonNullable<GlusterVolumeFacts['volume']> | null {
   if (heal === null || !info.started || info.type !== 'Replicate' || heal.size !== info.bricks.length) return null;
-  // A list of bricks that fills no whole sets was cut off.
+  // A brick list that does not fill whole replica sets was truncated.
   if (info.bricks.length === 0 || info.bricks.length % info.replicaCount !== 0) return null;
   const counts = [...heal.values()];
   if (counts.some((each) => !each.connected || each.pending === null || each.splitBrain === null)) return null;
@@ -194,36 +198,36 @@ export function volumeBySigns(
 }
 
 export type VolumeStatus = {
-  /** `host:/path` → process; a brick whose controller is away has no row at all. */
+  /** The process of each `host:/path`. A brick on a disconnected controller has no row. */
   readonly bricks: ReadonlyMap<string, {readonly online: boolean; readonly pid: number | null}>;
-  /** Host as gluster writes it (`localhost` for the vantage) → its self-heal daemon runs. */
+  /** Whether the self-heal daemon runs, by host name as gluster prints it (`localhost` for the observer). */
   readonly selfHeal: ReadonlyMap<string, boolean>;
 };
 
-/** `gluster --xml volume status NAME`. */
+/** Parses `gluster --xml volume status NAME`. */
 export function parseVolumeStatus(text: string, where: string): VolumeStatus {
   const output = parseCliOutput(text, where, 'gluster volume status');
   const volume = children(child(child(output, 'volStatus'), 'volumes'), 'volume')[0];
   const bricks = new Map<string, {online: boolean; pid: number | null}>();
   const selfHeal = new Map<string, boolean>();
-  for (const node of nodesOf(volume)) {
-    const host = textOf(node, 'hostname');
-    const path = textOf(node, 'path');
-    const online = textOf(node, 'status') === '1';
+  for (const node of statusRows(volume)) {
+    const host = childText(node, 'hostname');
+    const path = childText(node, 'path');
+    const online = childText(node, 'status') === '1';
     if (path.startsWith('/')) bricks.set(`${host}:${path}`, {online, pid: pidOf(node)});
     else if (host === 'Self-heal Daemon') selfHeal.set(path, online);
   }
   return {bricks, selfHeal};
 }
 
-/** Rows are `node` elements, some of them nested in a `node` of their own in older versions. */
-function nodesOf(volume: XmlNode | undefined): readonly XmlNode[] {
-  return children(volume, 'node').flatMap((node) => [node, ...nodesOf(node)]);
+/** Rows are `node` elements. Older versions nest some of them inside another `node`. */
+function statusRows(volume: XmlNode | undefined): readonly XmlNode[] {
+  return children(volume, 'node').flatMap((node) => [node, ...statusRows(node)]);
 }
 
-/** gluster writes pid -1 for a process that does not run. */
+/** gluster prints pid -1 for a process that is not running. */
 function pidOf(node: XmlNode): number | null {
-  const pid = countOf(node, 'pid');
+  const pid = childCount(node, 'pid');
   return pid === null || pid <= 0 ? null : pid;
 }
 
@@ -233,30 +237,32 @@ export type HealCounts = {
   readonly splitBrain: number | null;
 };
 
-/** `gluster --xml volume heal NAME info summary`: brick → counts; `-` of an unconnected brick is null. */
+/**
+ * Parses `gluster --xml volume heal NAME info summary` into counts by brick. A disconnected brick's counts are null.
+ */
 export function parseHealSummary(text: string, where: string): ReadonlyMap<string, HealCounts> {
   const output = parseCliOutput(text, where, 'gluster volume heal info summary');
   return new Map(
     children(child(child(output, 'healInfo'), 'bricks'), 'brick').map((brick) => [
-      textOf(brick, 'name'),
+      childText(brick, 'name'),
       {
-        connected: textOf(brick, 'status') === 'Connected',
-        pending: sumOf(
-          countOf(brick, 'numberOfEntriesInHealPending'),
-          countOf(brick, 'numberOfEntriesPossiblyHealing'),
+        connected: childText(brick, 'status') === 'Connected',
+        pending: pendingTotal(
+          childCount(brick, 'numberOfEntriesInHealPending'),
+          childCount(brick, 'numberOfEntriesPossiblyHealing'),
         ),
-        splitBrain: countOf(brick, 'numberOfEntriesInSplitBrain'),
+        splitBrain: childCount(brick, 'numberOfEntriesInSplitBrain'),
       },
     ]),
   );
 }
 
-/** What is being healed right now is still pending. */
-function sumOf(pending: number | null, healing: number | null): number | null {
+/** Entries that are being healed still count as pending. */
+function pendingTotal(pending: number | null, healing: number | null): number | null {
   return pending === null ? null : pending + (healing ?? 0);
 }
 
-/** Names of hosts as this cluster's configuration has them: gluster may know them by address, and the vantage as localhost. */
+/** Maps gluster's host names to the configured ones. gluster may use an address, and calls the observer localhost. */
 export function hostNamer(config: ClusterConfig, observer: HostName): (name: string) => HostName {
   return (name) => {
     if (name === 'localhost') return observer;
@@ -264,7 +270,10 @@ export function hostNamer(config: ClusterConfig, observer: HostName): (name: str
   };
 }
 
-/** One picture. Without a heal summary every count is null: not known, never 0; but of one copy there is nothing that could be healed. */
+/**
+ * Combines info, status and heal summary. Without a heal summary the counts are null (unknown), except for a volume
+ * without replicas, which has nothing to heal.
+ */
 export function joinVolume(
   info: VolumeInfo,
   status: VolumeStatus | null,
@@ -272,7 +281,7 @@ export function joinVolume(
   nameOf: (host: string) => HostName,
 ): NonNullable<GlusterVolumeFacts['volume']> {
   const {bricks, ...rest} = info;
-  const unheard = info.type === 'Distribute' ? 0 : null;
+  const defaultCount = info.type === 'Distribute' ? 0 : null;
   return {
     ...rest,
     bricks: bricks.map((brick): GlusterBrickFacts => {
@@ -291,8 +300,8 @@ export function joinVolume(
         pid: row?.pid ?? null,
         sizeBytes: null,
         freeBytes: null,
-        healPending: counts?.pending ?? unheard,
-        splitBrain: counts?.splitBrain ?? unheard,
+        healPending: counts?.pending ?? defaultCount,
+        splitBrain: counts?.splitBrain ?? defaultCount,
       };
     }),
     selfHealDaemons: Object.fromEntries([...(status?.selfHeal ?? [])].map(([host, runs]) => [nameOf(host), runs])),

@@ -1,4 +1,5 @@
-// Asks one elected controller about the volume: bricks, self-heal daemons, heal counts. Pool-wide locks, so never all at once.
+// Reads the volume from one observer: bricks, self-heal daemons and heal counts. Some of these commands take the
+// pool-wide lock, so they never run on all controllers concurrently.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -10,10 +11,11 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {withAliases} from '../host-names.ts';
 import {type ClusterProbeContext, type OwnReports, type PerClusterProbeDefinition, pause} from '../probe.ts';
-import {answersOf, mustHave} from '../read-kit.ts';
+import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 import {
   type HealCounts,
+  healthyVolumeFromHealCounts,
   hostNamer,
   joinVolume,
   parseHealSummary,
@@ -22,70 +24,68 @@ import {
   parseVolumeStatus,
   type VolumeInfo,
   type VolumeStatus,
-  volumeBySigns,
 } from './parse.ts';
 
-// Nothing to heal, by the bricks' own signs: good enough to say "well", never to say "ill" or "how much".
+/** Older per-host readings are not trusted. This is twice the interval of the per-host probe. */
+const maxReadingAgeMs = 10_000;
 
-/** Twice the interval of the controllers' own probe: what is older says nothing about now. */
-const freshMs = 10_000;
-
-/** Files that are being written are in an index too; whether some are left over from a dead writer glfsheal is asked this often. */
+/** Files being written also appear in the index. glfsheal runs this often to find entries left by a crashed writer. */
 const writesTrustedMs = 30_000;
 
-export type QuietBricks = {
+export type InferredHealCounts = {
   readonly counts: ReadonlyMap<string, HealCounts>;
-  /** When it was last certain that nothing is pending. */
+  /** The last time at which it was certain that no heal was pending. */
   readonly since: Instant;
 };
 
-type Asked = Pick<ClusterProbeContext<'glusterVolume'>, 'config' | 'now' | 'before'>;
+type VolumeProbeContext = Pick<ClusterProbeContext<'glusterVolume'>, 'config' | 'now' | 'before'>;
 
 /**
- * What glfsheal would say of a healthy volume, told by those who know it first: every brick's process runs on its controller, no
- * brick's index lists anything that another one missed, and the vantage's mount is connected to every brick. null: a doubt, and
- * then glfsheal is asked. Writes under way are no doubt for as long as it was certain a moment ago that nothing was pending.
+ * Infers the heal summary of a healthy volume without running glfsheal. It requires that every brick process runs, that
+ * no brick's index lists a missed write, and that the observer's mount is connected to every brick. Otherwise it
+ * returns null, and the caller runs glfsheal. Writes in progress are accepted only if nothing was pending a short time
+ * ago.
  */
-export function healBySigns(
+export function inferHealCounts(
   volumes: readonly VolumeInfo[],
   own: OwnReports,
   observer: HostName,
-  {config, now, before}: Asked,
-): QuietBricks | null {
+  {config, now, before}: VolumeProbeContext,
+): InferredHealCounts | null {
   const info = volumes.find((volume) => volume.name === config.storage.gluster.volume_name);
   if (info === undefined) return null;
-  const fresh = (host: HostName): GlusterFacts | null => freshWord(own[host], now());
+  const fresh = (host: HostName): GlusterFacts | null => freshFacts(own[host], now());
   const links = fresh(observer)?.brickLinks ?? [];
   if (links.length !== info.bricks.length || links.includes(false)) return null;
   const nameOf = hostNamer(config, observer);
   const counts = new Map<string, HealCounts>();
-  let isWritten = false;
+  let hasWritesInProgress = false;
   for (const brick of info.bricks) {
     const cut = brick.indexOf(':');
     const host = brick.slice(0, cut);
-    const quiet = quietBrick(fresh(nameOf(host)), brick.slice(cut + 1));
-    if (quiet === null) return null;
-    isWritten ||= quiet.pending === 'writes';
-    counts.set(`${host}:${quiet.path}`, {connected: true, pending: 0, splitBrain: 0});
+    const inferred = cleanBrickIndex(fresh(nameOf(host)), brick.slice(cut + 1));
+    if (inferred === null) return null;
+    hasWritesInProgress ||= inferred.pending === 'writes';
+    counts.set(`${host}:${inferred.path}`, {connected: true, pending: 0, splitBrain: 0});
   }
   if (counts.size !== info.bricks.length) return null;
-  if (!isWritten) return {counts, since: now()};
+  if (!hasWritesInProgress) return {counts, since: now()};
   const since = before?.nothingPendingAt;
   return since !== undefined && now() - since <= writesTrustedMs ? {counts, since} : null;
 }
 
-function freshWord(reading: Reading<GlusterFacts> | undefined, now: Instant): GlusterFacts | null {
-  return reading?.kind === 'seen' && now - reading.at <= freshMs ? reading.value : null;
+function freshFacts(reading: Reading<GlusterFacts> | undefined, now: Instant): GlusterFacts | null {
+  return reading?.kind === 'seen' && now - reading.at <= maxReadingAgeMs ? reading.value : null;
 }
 
-/** The brick's path, if it runs there and its index lists nothing missed. glusterd's files write paths with dashes for slashes. */
-function quietBrick(facts: GlusterFacts | null, dashed: string): GlusterFacts['brickIndex'] {
+/** Returns the brick's index if the brick runs and lists no missed write. glusterd's files replace `/` with `-`. */
+function cleanBrickIndex(facts: GlusterFacts | null, dashed: string): GlusterFacts['brickIndex'] {
   const path = facts?.brickProcesses.find((each) => each.replaceAll('/', '-') === dashed);
   if (path === undefined || facts?.brickIndex?.path !== path) return null;
   return facts.brickIndex.pending === 'entries' ? null : facts.brickIndex;
 }
 
-const attempts = 4;
+const maxLockAttempts = 4;
 
 export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   per: 'cluster',
@@ -95,75 +95,77 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   watchedMs: 20_000,
   timeoutMs: 9_000,
   observers,
-  isWhole,
+  isWhole: seesMajorityOfBricks,
   read: async (reader, context, signal) => {
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
       Promise.race([context.ownReports(), pause(quickReportsMs, signal).then(() => null)]),
     ]);
     const volumes = parseVolumeFiles(
-      mustHave(answersOf(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
+      requiredOutput(resultsByName(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
     );
     const hosts = volumes.flatMap(({bricks}) => bricks.map((brick) => brick.slice(0, brick.indexOf(':'))));
     const config = await withAliases(reader, context.config, hosts, signal);
-    const quiet = own === null ? null : healBySigns(volumes, own, reader.host, {...context, config});
-    const well = quiet === null ? null : bySigns(volumes, quiet.counts, reader, config);
-    if (quiet !== null && well !== null) return {...well, nothingPendingAt: quiet.since};
-    const byClient = await askClient(volumes, reader, config, signal);
-    return byClient === 'not-deployed' || !isAllQuiet(byClient)
+    const inferred = own === null ? null : inferHealCounts(volumes, own, reader.host, {...context, config});
+    const healthy = inferred === null ? null : healthyVolumeFacts(volumes, inferred.counts, reader, config);
+    if (inferred !== null && healthy !== null) return {...healthy, nothingPendingAt: inferred.since};
+    const byClient = await readWithGlfsheal(volumes, reader, config, signal);
+    return byClient === 'not-deployed' || !hasNoPendingHeals(byClient)
       ? byClient
       : {...byClient, nothingPendingAt: context.now()};
   },
 };
 
-/** Every brick told its count, and it was none. */
-function isAllQuiet({volume}: GlusterVolumeFacts): boolean {
+/** Whether every brick reported a count of zero. */
+function hasNoPendingHeals({volume}: GlusterVolumeFacts): boolean {
   return volume?.bricks.every(({healPending, splitBrain}) => healPending === 0 && splitBrain === 0) === true;
 }
 
-/** What the controllers say of their own bricks is there within this on a healthy cluster; whoever takes longer is a doubt. */
+/** In a healthy cluster the per-host readings arrive within this time. If they do not, glfsheal is used. */
 const quickReportsMs = 1_000;
 
-/** glfsheal, a real client, tells what is pending; where it finds a doubt too, glusterd has the word. */
-async function askClient(
+/**
+ * Gets the pending heals from glfsheal, which is a real client. If its result is not clearly healthy, queries glusterd.
+ */
+async function readWithGlfsheal(
   volumes: readonly VolumeInfo[],
   reader: HostReader,
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<GlusterVolumeFacts | 'not-deployed'> {
-  const heal = askHeal(reader, config, signal);
-  // The rest may fail before anybody waits for it; where it is waited for, its failure is seen there.
+  const heal = readHealSummary(reader, config, signal);
+  // The code below may throw before it awaits this promise. Where it is awaited, its rejection is handled.
   heal.catch(() => undefined);
   const early = await Promise.race([heal, pause(quickHealMs, signal).then(() => 'slow' as const)]);
-  const well = early === 'slow' ? null : bySigns(volumes, early, reader, config);
-  if (well !== null) return well;
-  const byDaemon = await askDaemonPatiently(reader, config, signal);
+  const healthy = early === 'slow' ? null : healthyVolumeFacts(volumes, early, reader, config);
+  if (healthy !== null) return healthy;
+  const byDaemon = await queryGlusterdWithRetry(reader, config, signal);
   if (byDaemon === 'not-deployed') return byDaemon;
-  // A brick that is down makes glfsheal wait for it (10 s and more); its counts then decide nothing that must be known now.
-  const summary = early !== 'slow' ? early : byDaemon.status === null || hasGap(byDaemon) ? null : await heal;
-  return joined(byDaemon, summary, reader, config);
+  // glfsheal waits 10 s or more for an offline brick. Its counts are not urgent in that case.
+  const summary = early !== 'slow' ? early : byDaemon.status === null || hasOfflineBrick(byDaemon) ? null : await heal;
+  return volumeFacts(byDaemon, summary, reader, config);
 }
 
-/** A healthy volume's heal summary takes a tenth of this. */
+/** The heal summary of a healthy volume takes a tenth of this. */
 const quickHealMs = 800;
 
-async function askDaemonPatiently(
+async function queryGlusterdWithRetry(
   reader: HostReader,
   config: ClusterConfig,
   signal: AbortSignal,
-): Promise<DaemonWord | 'not-deployed'> {
+): Promise<GlusterdReport | 'not-deployed'> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await askDaemon(reader, config, signal);
+      return await queryGlusterd(reader, config, signal);
     } catch (thrown) {
-      if (!isHpchaError(thrown) || thrown.code !== 'locked' || attempt === attempts) throw thrown;
-      // Somebody else holds the pool's lock: a little later, and not at the same moment as they (docs/services.md#gluster-thresholds).
+      if (!isHpchaError(thrown) || thrown.code !== 'locked' || attempt === maxLockAttempts) throw thrown;
+      // Another client holds the pool-wide lock. Retry after a random delay (docs/services.md#gluster-thresholds).
       await pause(60 + Math.random() * 140 * attempt, signal);
     }
   }
 }
 
-/** Controllers whose glusterd was last seen running come first; the order is otherwise the columns'. */
+/** Controllers whose glusterd was last seen running come first. Otherwise the configured order applies. */
 function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const hosts = controllersOf(config, 'glusterfs').map((controller) => controller.hostname);
   const runs = (host: HostName): boolean => {
@@ -173,8 +175,11 @@ function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName
   return [...hosts.filter(runs), ...hosts.filter((host) => !runs(host))];
 }
 
-/** One node's opinion is never the cluster's state (docs/services.md#principles): a vantage that reaches a minority of bricks may be cut off. */
-function isWhole({volume}: GlusterVolumeFacts): boolean {
+/**
+ * An observer that reaches only a minority of the bricks may be partitioned, so its view is not the cluster's state
+ * (docs/services.md#principles).
+ */
+function seesMajorityOfBricks({volume}: GlusterVolumeFacts): boolean {
   if (volume === null || !volume.started) return true;
   const known = volume.bricks.filter((brick) => brick.untold !== true).length;
   return known > volume.bricks.length / 2;
@@ -182,49 +187,49 @@ function isWhole({volume}: GlusterVolumeFacts): boolean {
 
 type HealSummary = ReadonlyMap<string, HealCounts> | null;
 
-/** All is well by the signs, or null: then somebody who knows more is asked. */
-function bySigns(
+/** Returns the facts of a clearly healthy volume, or null if a more expensive query is needed. */
+function healthyVolumeFacts(
   volumes: readonly VolumeInfo[],
   heal: HealSummary,
   reader: HostReader,
   config: ClusterConfig,
 ): GlusterVolumeFacts | null {
   const info = volumes.find((volume) => volume.name === config.storage.gluster.volume_name);
-  const volume = info === undefined ? null : volumeBySigns(info, heal, hostNamer(config, reader.host));
+  const volume = info === undefined ? null : healthyVolumeFromHealCounts(info, heal, hostNamer(config, reader.host));
   return volume === null ? null : {askedOf: reader.host, volumes: volumes.map((each) => each.name), volume};
 }
 
-/** What glusterd says of the pool's volumes; `status` is null where the volume is missing or not started. */
-type DaemonWord = {
+/** The volumes as glusterd reports them. `status` is null if the volume is missing or not started. */
+type GlusterdReport = {
   readonly volumes: readonly string[];
   readonly info: VolumeInfo | undefined;
   readonly status: VolumeStatus | null;
 };
 
-async function askDaemon(
+async function queryGlusterd(
   reader: HostReader,
   config: ClusterConfig,
   signal: AbortSignal,
-): Promise<DaemonWord | 'not-deployed'> {
+): Promise<GlusterdReport | 'not-deployed'> {
   const commands = [catalogue.glusterVolumeInfoCommand(), catalogue.glusterVolumeStatusCommand(config)];
-  const answers = answersOf(await reader.readAll(commands, signal));
-  const asked = answers.get(catalogue.glusterVolumeInfoCommand().name);
-  if (asked?.kind === 'error' && asked.error.code === 'missing') return 'not-deployed';
-  const text = mustHave(answers, catalogue.glusterVolumeInfoCommand(), reader.host).stdout;
+  const results = resultsByName(await reader.readAll(commands, signal));
+  const infoResult = results.get(catalogue.glusterVolumeInfoCommand().name);
+  if (infoResult?.kind === 'error' && infoResult.error.code === 'missing') return 'not-deployed';
+  const text = requiredOutput(results, catalogue.glusterVolumeInfoCommand(), reader.host).stdout;
   const all = parseVolumeInfo(text, reader.host);
   const info = all.find((volume) => volume.name === config.storage.gluster.volume_name);
   const volumes = all.map((volume) => volume.name);
   if (info === undefined || !info.started) return {volumes, info, status: null};
-  const status = mustHave(answers, catalogue.glusterVolumeStatusCommand(config), reader.host).stdout;
+  const status = requiredOutput(results, catalogue.glusterVolumeStatusCommand(config), reader.host).stdout;
   return {volumes, info, status: parseVolumeStatus(status, reader.host)};
 }
 
-function hasGap({info, status}: DaemonWord): boolean {
+function hasOfflineBrick({info, status}: GlusterdReport): boolean {
   return info === undefined || info.bricks.some((brick) => status?.bricks.get(brick)?.online !== true);
 }
 
-function joined(
-  reported: DaemonWord,
+function volumeFacts(
+  reported: GlusterdReport,
   heal: HealSummary,
   reader: HostReader,
   config: ClusterConfig,
@@ -234,8 +239,8 @@ function joined(
   return {askedOf: reader.host, volumes, volume};
 }
 
-/** A heal summary that fails leaves the counts unknown; the bricks are still worth knowing. */
-async function askHeal(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<HealSummary> {
+/** If the heal summary fails, the counts are unknown but the brick states are still useful. */
+async function readHealSummary(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<HealSummary> {
   try {
     return parseHealSummary((await reader.read(catalogue.glusterHealCommand(config), signal)).stdout, reader.host);
   } catch (thrown) {

@@ -1,4 +1,4 @@
-// Asks one controller for its own view of Gluster: daemon, pool, mount, processes. Nothing here takes a pool-wide lock.
+// Reads one controller's view of Gluster: daemon, pool, mount and processes. Nothing here takes a pool-wide lock.
 
 import {posix} from 'node:path';
 import {controllerNamed} from '../../config/order.ts';
@@ -8,17 +8,15 @@ import type {GlusterFacts, GlusterPeerFacts} from '../../core/facts/services.ts'
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
-import {canonical, withAliases} from '../host-names.ts';
+import {canonicalName, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, linesByFile, mustHave} from '../read-kit.ts';
+import {linesByFile, type ResultsByName, requiredOutput, resultsByName} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {type PoolView, parsePool} from './parse.ts';
 import {parseRepairReport} from './repair-report.ts';
 
-// Reads a controller's mounts, fstab, identity and Gluster processes.
-
-/** The mount on that path, as the last line of /proc/mounts has it: a later mount hides an earlier one. */
+/** Returns the last entry of /proc/mounts for the path, because a later mount hides an earlier one. */
 export function mountAt(lines: readonly string[], path: string): GlusterFacts['mount'] {
   for (const line of [...lines].reverse()) {
     const [source = '', target = '', fstype = '', options = ''] = line.split(' ').map(unescapeMount);
@@ -27,7 +25,7 @@ export function mountAt(lines: readonly string[], path: string): GlusterFacts['m
   return null;
 }
 
-/** The kernel and fstab write blanks as \040. */
+/** The kernel and fstab write a space as \040. */
 function unescapeMount(word: string): string {
   return word.replace(/\\([0-3][0-7]{2})/g, (_all, code: string) => String.fromCodePoint(Number.parseInt(code, 8)));
 }
@@ -43,14 +41,14 @@ export function inFstab(lines: readonly string[], path: string): boolean {
   return fstabEntry(lines, path) !== undefined;
 }
 
-/** The options of that path's line, further servers before the volume among them; undefined where there is no such line. */
+/** Returns the fstab options of the path, or undefined. Extra servers in the source become backup-volfile-servers. */
 export function fstabOptions(lines: readonly string[], path: string): string | undefined {
   const [source = '', , , options] = fstabEntry(lines, path) ?? [];
   const others = source.split(':')[0]?.split(',').slice(1) ?? [];
   return others.length === 0 ? options : `${options ?? 'defaults'},backup-volfile-servers=${others.join(':')}`;
 }
 
-/** `glusterd.info` holds UUID= and operating-version=. */
+/** Parses UUID= and operating-version= from `glusterd.info`. */
 export function glusterdInfo(lines: readonly string[]): {
   readonly uuid: string | null;
   readonly version: string | null;
@@ -63,14 +61,17 @@ export function glusterdInfo(lines: readonly string[]): {
 }
 
 export type GlusterProcesses = Pick<GlusterFacts, 'brickProcesses' | 'selfHealProcess'> & {
-  /** A daemon that is stopped, dead or stuck in the kernel holds its connections and answers nothing. */
+  /** A stopped, zombie or uninterruptibly sleeping glusterd keeps its connections but does not respond. */
   readonly daemonStuck: boolean;
 };
 
-/** `ps -o stat=,comm=,args=`: bricks (`--brick-name PATH`), the self-heal daemon (`--process-name glustershd`), glusterd's state. */
+/**
+ * Parses `ps -o stat=,comm=,args=` for bricks (`--brick-name PATH`), the self-heal daemon (`--process-name glustershd`)
+ * and the process state of glusterd.
+ */
 export function parseGlusterProcesses(text: string): GlusterProcesses {
   const lines = text.split('\n');
-  // A process that is stopped (T) serves nothing, whatever its arguments say.
+  // A stopped (T) or dead process serves nothing, whatever its arguments are.
   const working = lines.filter((line) => !/^[TtZX]/.test(line));
   return {
     brickProcesses: working.flatMap((line) => / --brick-name (\S+)/.exec(line)?.[1] ?? []),
@@ -79,7 +80,9 @@ export function parseGlusterProcesses(text: string): GlusterProcesses {
   };
 }
 
-/** `stat -c '%Y %n' MARK NOW`: seconds since the last success, by the host's own clock; null where there is no mark. */
+/**
+ * Parses `stat -c '%Y %n' MARKER NOW` into seconds since the last successful write check. Null without a marker file.
+ */
 export function writeCheckAge(text: string, mark: string, now: string): number | null {
   const times = new Map(
     text.split('\n').flatMap((line): readonly (readonly [string, number])[] => {
@@ -87,26 +90,27 @@ export function writeCheckAge(text: string, mark: string, now: string): number |
       return match?.[1] === undefined || match[2] === undefined ? [] : [[match[2], Number(match[1])]];
     }),
   );
-  const then = times.get(mark);
-  const asked = times.get(now);
-  return then === undefined || asked === undefined ? null : Math.max(0, asked - then);
+  const lastSuccess = times.get(mark);
+  const currentTime = times.get(now);
+  return lastSuccess === undefined || currentTime === undefined ? null : Math.max(0, currentTime - lastSuccess);
 }
 
 /**
- * `find` over the brick's index. Only an index that shows its parts and no entry is empty; one that could not be read, or is not
- * there (a brick that never started), proves nothing. Parts are walked in order, so an entry of `dirty` is the first only where the
- * others have none. `entry-changes` is missing where granular heal was never used; then exit 1 is no failure.
+ * Parses `find` over the brick's heal index. The index is empty only if its directories are listed and it has no entry.
+ * An unreadable or missing index (a brick that never started) proves nothing.
+ * The directories are searched in order, so an entry in `dirty` comes first only if the others are empty.
+ * `entry-changes` is missing if granular heal was never used, so exit code 1 is not a failure.
  */
 export function brickIndex(text: string, path: string): GlusterFacts['brickIndex'] {
   const lines = text.split('\n');
   const index = `${path}/.glusterfs/indices`;
-  const whole = ['xattrop', 'dirty'].every((part) => lines.includes(`d ${index}/${part}`));
+  const isComplete = ['xattrop', 'dirty'].every((part) => lines.includes(`d ${index}/${part}`));
   const entry = lines.find((line) => line.startsWith('e '));
   if (entry !== undefined) return {path, pending: entry.startsWith(`e ${index}/dirty/`) ? 'writes' : 'entries'};
-  return whole ? {path, pending: 'empty'} : null;
+  return isComplete ? {path, pending: 'empty'} : null;
 }
 
-/** `connected = 0|1` of each client translator of the mount, in the volume's order of bricks. */
+/** Parses `connected = 0|1` for each client translator of the mount, in brick order. */
 export function brickLinks(text: string): GlusterFacts['brickLinks'] {
   const links = new Map<number, boolean>();
   for (const line of text.split('\n')) {
@@ -117,16 +121,14 @@ export function brickLinks(text: string): GlusterFacts['brickLinks'] {
   return Array.from({length: Math.max(...links.keys()) + 1}, (_unused, index) => links.get(index) ?? false);
 }
 
-// The pool by its cheap signs: glusterd's own files and its open connections. Good enough to say "well", never to say "ill".
-
-/** GD_FRIEND_STATE_BEFRIENDED: the only state in which a peer is a member with nothing pending. */
+/** GD_FRIEND_STATE_BEFRIENDED, the only state in which a peer is a full member. */
 const befriended = '3';
 
 /**
- * Peers as the files in peers/ list them, if every one is befriended and glusterd holds an idle connection to it. null: a doubt,
- * and then the daemon itself must be asked (a peer that is away, rejected, unknown by name, or whose data pile up unread).
+ * Returns the peers listed in peers/ if all are befriended and glusterd has an idle connection to each. Returns null if
+ * a peer is disconnected, rejected or unknown by name, or has unread data queued. The caller then queries glusterd.
  */
-export function peersBySigns(
+export function inferConnectedPeers(
   files: ReadonlyMap<string, readonly string[]>,
   links: string,
   config: ClusterConfig,
@@ -136,14 +138,14 @@ export function peersBySigns(
   const peers: GlusterPeerFacts[] = [];
   for (const [file, lines] of files) {
     if (!/\/peers\/[^/]+$/.test(file)) continue;
-    const peer = peerOf(lines, connected, config);
+    const peer = connectedPeer(lines, connected, config);
     if (peer === null) return null;
     peers.push(peer);
   }
   return peers;
 }
 
-function peerOf(
+function connectedPeer(
   lines: readonly string[],
   connected: ReadonlySet<string>,
   config: ClusterConfig,
@@ -161,7 +163,7 @@ function peerOf(
   return {uuid: value('uuid'), hostname, connected: true, state: 'Peer in Cluster'};
 }
 
-/** Addresses to which glusterd itself holds a connection, from `ss -Htnp`; null where one of them has data that nobody reads. */
+/** Parses `ss -Htnp` into the addresses that glusterd is connected to. Null if any connection has unread data. */
 function linkedAddresses(text: string): ReadonlySet<string> | null {
   const found = new Set<string>();
   for (const line of text.split('\n')) {
@@ -181,32 +183,34 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
   watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
-    const [results, mountAnswer, links] = await Promise.all([
+    const [results, mountCheck, links] = await Promise.all([
       reader.readAll([...localCommands, catalogue.glusterIndexCommand(config)], signal),
-      askMount(reader, config, signal),
-      askClients(reader, config, signal),
+      checkMount(reader, config, signal),
+      readBrickLinks(reader, config, signal),
     ]);
-    const answers = answersOf(results);
-    const show = mustHave(answers, catalogue.glusterUnitCommand(), reader.host).stdout;
+    const answers = resultsByName(results);
+    const show = requiredOutput(answers, catalogue.glusterUnitCommand(), reader.host).stdout;
     const unit = parseUnitShow(show, catalogue.glusterUnits, reader.host).get('glusterd.service');
     if (unit === undefined || unit.active === 'not-found') return 'not-deployed';
-    const files = linesByFile(mustHave(answers, catalogue.glusterFilesCommand(), reader.host).stdout);
+    const files = linesByFile(requiredOutput(answers, catalogue.glusterFilesCommand(), reader.host).stdout);
     const info = glusterdInfo(files.get('/var/lib/glusterd/glusterd.info') ?? []);
     const mount = mountAt(files.get('/proc/mounts') ?? [], config.storage.gluster.mount_point);
     const {daemonStuck, ...processes} = parseGlusterProcesses(
-      mustHave(answers, catalogue.glusterProcessesCommand(), reader.host).stdout,
+      requiredOutput(answers, catalogue.glusterProcessesCommand(), reader.host).stdout,
     );
-    const signs = daemonStuck ? null : signsOf(answers, files, reader, config);
-    const listed = isRunning(unit) ? (signs ?? (await askPool(reader, signal)).peers) : [];
+    const inferredPeers = daemonStuck ? null : inferPeers(answers, files, reader, config);
+    const listed = isRunning(unit) ? (inferredPeers ?? (await queryPool(reader, signal)).peers) : [];
     const known = await withAliases(
       reader,
       config,
       listed.map(({hostname}) => hostname),
       signal,
     );
-    const peers = listed.map((peer) => ({...peer, hostname: canonical(known, peer.hostname, 'hostname')}));
+    const peers = listed.map((peer) => ({...peer, hostname: canonicalName(known, peer.hostname, 'hostname')}));
     const options = fstabOptions(files.get('/etc/fstab') ?? [], config.storage.gluster.mount_point);
-    const repair = parseRepairReport(mustHave(answers, catalogue.glusterRepairReportCommand(), reader.host).stdout);
+    const repair = parseRepairReport(
+      requiredOutput(answers, catalogue.glusterRepairReportCommand(), reader.host).stdout,
+    );
     return {
       unit,
       version: info.version,
@@ -215,14 +219,14 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
       mount,
       mountInFstab: inFstab(files.get('/etc/fstab') ?? [], config.storage.gluster.mount_point),
       ...(options === undefined ? {} : {fstabOptions: options}),
-      mountAnswers: mount === null ? null : mountAnswer.answers,
-      mountError: mount === null ? null : mountAnswer.error,
+      mountAnswers: mount === null ? null : mountCheck.answers,
+      mountError: mount === null ? null : mountCheck.error,
       ...processes,
-      brickIndex: indexOf(answers, reader, config),
+      brickIndex: readBrickIndex(answers, reader, config),
       brickLinks: mount === null ? null : links,
       writeCheckAgeSeconds: writeCheckAge(
-        mustHave(answers, catalogue.glusterWriteCheckCommand(), reader.host).stdout,
-        catalogue.writeCheckMark,
+        requiredOutput(answers, catalogue.glusterWriteCheckCommand(), reader.host).stdout,
+        catalogue.writeCheckFile,
         catalogue.nowFile,
       ),
       ...(repair === undefined ? {} : {repair}),
@@ -239,27 +243,31 @@ const localCommands = [
   catalogue.glusterRepairReportCommand(),
 ];
 
-function signsOf(
-  answers: Answers,
+function inferPeers(
+  answers: ResultsByName,
   files: ReadonlyMap<string, readonly string[]>,
   reader: HostReader,
   config: ClusterConfig,
 ): GlusterFacts['peers'] | null {
-  return peersBySigns(files, mustHave(answers, catalogue.glusterLinksCommand(), reader.host).stdout, config);
+  return inferConnectedPeers(
+    files,
+    requiredOutput(answers, catalogue.glusterLinksCommand(), reader.host).stdout,
+    config,
+  );
 }
 
-/** glusterd runs, so it must say who its peers are: no answer is a lost reading, never "no peers". */
-async function askPool(reader: HostReader, signal: AbortSignal): Promise<PoolView> {
+/** glusterd is running, so a failed query fails the reading. It never means that there are no peers. */
+async function queryPool(reader: HostReader, signal: AbortSignal): Promise<PoolView> {
   return parsePool((await reader.read(catalogue.glusterPoolCommand(), signal)).stdout, reader.host);
 }
 
-function indexOf(answers: Answers, reader: HostReader, config: ClusterConfig): GlusterFacts['brickIndex'] {
-  const output = mustHave(answers, catalogue.glusterIndexCommand(config), reader.host);
+function readBrickIndex(answers: ResultsByName, reader: HostReader, config: ClusterConfig): GlusterFacts['brickIndex'] {
+  const output = requiredOutput(answers, catalogue.glusterIndexCommand(config), reader.host);
   return brickIndex(output.stdout, config.storage.gluster.brick_path);
 }
 
-/** A mount that does not say it is the mount's fault and is judged elsewhere; here it only means that we do not know. */
-async function askClients(reader: HostReader, config: ClusterConfig, signal: AbortSignal) {
+/** A mount that does not respond is judged elsewhere. Here it only makes the connections unknown. */
+async function readBrickLinks(reader: HostReader, config: ClusterConfig, signal: AbortSignal) {
   try {
     return brickLinks((await reader.read(catalogue.glusterClientsCommand(config), signal)).stdout);
   } catch (thrown) {
@@ -268,10 +276,10 @@ async function askClients(reader: HostReader, config: ClusterConfig, signal: Abo
   }
 }
 
-type MountAnswer = {readonly answers: boolean; readonly error: Text | null};
+type MountCheck = {readonly answers: boolean; readonly error: Text | null};
 
-/** A mount that fails or hangs is a fact about the mount; it must not cost us the other facts. */
-async function askMount(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<MountAnswer> {
+/** A failing or hanging mount is a fact to report. It must not fail the whole reading. */
+async function checkMount(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<MountCheck> {
   try {
     const output = await reader.read(catalogue.glusterMountCommand(config), signal);
     return {answers: true, error: output.stderr.trim() || null};

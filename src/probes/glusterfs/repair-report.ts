@@ -9,8 +9,8 @@ export const repairReportFile = '/run/hpcha/checks/gluster-repair';
 export const uptimeFile = '/proc/uptime';
 
 /**
- * Takes the output of `grep -H '' REPORT /proc/uptime`. Returns undefined where there is no report, as on a cluster
- * that others built. A report that cannot be understood counts as a failed check, never as zero entries.
+ * Takes the output of `grep -H '' REPORT /proc/uptime`. Returns undefined if there is no report, as on a cluster that
+ * hpcha-tui did not deploy. A report that cannot be parsed counts as a failed check, never as zero entries.
  */
 export function parseRepairReport(text: string): GlusterRepairFacts | undefined {
   const files = linesByFile(text);

@@ -1,4 +1,4 @@
-// Checks of a host that plans may name: units, packages, files, ports, mounts, the firewall table.
+// The host checks that plans may name: units, packages, files, ports, mounts and the firewall table.
 
 import type {Argv} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -9,7 +9,7 @@ import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../c
 
 const readTimeoutMs = 10_000;
 
-/** One look of a check on its own host; output that was cut is not an answer. */
+/** Runs a read-only command on the check's host. Throws `parse` if the output is truncated. */
 export async function inspect(
   context: CheckContext,
   argv: Argv,
@@ -39,19 +39,19 @@ async function unitState(context: CheckContext, unit: string, signal: AbortSigna
 }
 
 export const hostChecks: CheckGroup = {
-  /** unit */
+  /** Argument: `unit`. */
   'unit-active': async (context, args, signal) => {
     const state = await unitState(context, textArg(args, 'unit'), signal);
     return holds(state === 'active', `${textArg(args, 'unit')} is ${state}`);
   },
 
-  /** unit. A failed unit is at rest too. */
+  /** Argument: `unit`. A failed unit also counts as inactive. */
   'unit-inactive': async (context, args, signal) => {
     const state = await unitState(context, textArg(args, 'unit'), signal);
     return holds(['inactive', 'failed'].includes(state), `${textArg(args, 'unit')} is ${state}`);
   },
 
-  /** names: all of them are installed, says dpkg. */
+  /** Argument: `names`. Holds if dpkg lists all of them as installed. */
   'packages-installed': async (context, args, signal) => {
     const names = listArg(args, 'names');
     const output = await inspect(
@@ -66,7 +66,7 @@ export const hostChecks: CheckGroup = {
       : no(t('not installed: {names}', {names: missing.join(', ')}));
   },
 
-  /** path */
+  /** Argument: `argv`. Holds if the command exits with 0. */
   'command-succeeds': async (context, args, signal) => {
     const [program = 'false', ...words] = listArg(args, 'argv');
     const output = await context.inspector(context.host).inspect([program, ...words], {timeoutMs: 12_000}, signal);
@@ -81,7 +81,7 @@ export const hostChecks: CheckGroup = {
     );
   },
 
-  /** path, seconds: it was written within the last seconds, by this host's clock. */
+  /** Arguments: `path`, `seconds`. Holds if the file was modified within that time, by the host's clock. */
   'file-fresh': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const within = numberArg(args, 'seconds');
@@ -95,7 +95,7 @@ export const hostChecks: CheckGroup = {
     return holds(age <= within, t('{path} is {seconds} s old', {path, seconds: age}));
   },
 
-  /** port: something listens on it. */
+  /** Argument: `port`. Holds if a process listens on it. */
   'port-open': async (context, args, signal) => {
     const port = numberArg(args, 'port');
     const output = await inspect(context, ['ss', '-Hltn', `sport = :${port}`], signal);
@@ -103,14 +103,14 @@ export const hostChecks: CheckGroup = {
     return holds(open, open ? t('port {port} is open', {port}) : t('nothing is listening on port {port}', {port}));
   },
 
-  /** path, fstype. From the kernel's table: never touches the mount, which may hang. */
+  /** Arguments: `path`, `fstype`. Reads /proc/mounts and never touches the mount, which may hang. */
   mounted: async (context, args, signal) => {
     const path = textArg(args, 'path');
     const types = await mountedTypes(context, path, signal);
     return holds(types.at(-1) === textArg(args, 'fstype'), concat`${path}: ${types.at(-1) ?? t('nothing is mounted')}`);
   },
 
-  /** path: nothing is mounted on it. */
+  /** Argument: `path`. Holds if nothing is mounted there. */
   'not-mounted': async (context, args, signal) => {
     const path = textArg(args, 'path');
     const types = await mountedTypes(context, path, signal);

@@ -1,13 +1,13 @@
-// What may be asked of a host itself. Nothing here touches the Gluster mount, which may hang.
+// The read commands for the host itself. None of them touches the Gluster mount, which may hang.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {services, serviceTable} from '../../core/service.ts';
 import {addressesCommand} from '../keepalived/read.ts';
-import {defineCommand, managerCommand} from '../read-kit.ts';
+import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 
-/** Whether a peer's network answers at all: several tries, the first answer ends it. Exit 1: none within a second. */
+/** Pings a peer repeatedly until the first reply. Exit code 1 means no reply within one second. */
 export function peerPingCommand(address: string): ReadCommand {
   return defineCommand('peer-ping', ['ping', '-n', '-q', '-c', '1', '-i', '0.2', '-w', '1', address], {
     timeoutMs: 2_000,
@@ -15,13 +15,16 @@ export function peerPingCommand(address: string): ReadCommand {
   });
 }
 
-/** Which operation holds the lock here (runner/lock/see-locks.ts); exit 1: none. For run events, asked by one controller at a time. */
+/**
+ * Reads which operation holds the cluster lock on this host. Exit code 1 means none. It feeds the run events and runs
+ * on one controller at a time.
+ */
 export const operationLockCommand: ReadCommand = defineCommand('operation-lock', ['cat', '/run/hpcha/op.json'], {
   privileged: true,
   answers: [0, 1],
 });
 
-/** The last operations of the audit journal on this controller; exit 1: there is none yet. */
+/** Reads the latest entries of this controller's audit log. Exit code 1 means that there is no log yet. */
 export const auditTailCommand: ReadCommand = defineCommand(
   'audit-tail',
   ['tail', '-n', '20', '/var/log/hpcha/audit.jsonl'],
@@ -31,10 +34,10 @@ export const auditTailCommand: ReadCommand = defineCommand(
   },
 );
 
-/** The daemons this product manages, as Debian and Ubuntu name their units. */
+/** The units of the managed daemons, as Debian and Ubuntu name them. */
 export const managedUnits = services.flatMap((id) => serviceTable[id].units.map((unit) => `${unit}.service`));
 
-/** Kernel and system facts, `file:line` for each line: one command instead of eight. */
+/** Reads eight kernel and system files in one command, as `file:line` lines. */
 export function hostFilesCommand(): ReadCommand {
   const files = [
     '/proc/loadavg',
@@ -49,13 +52,13 @@ export function hostFilesCommand(): ReadCommand {
   return defineCommand('host-files', ['grep', '-Hs', '', ...files], {answers: [0, 2]});
 }
 
-/** Sizes of the local filesystems that hold what the services need. Missing directories make df exit 1 and are left out. */
+/** Reads the sizes of the local filesystems that the services use. df omits missing directories and exits with 1. */
 export function hostDisksCommand(config: ClusterConfig): ReadCommand {
   const columns = '--output=target,size,used,avail,ipcent';
   return defineCommand('host-disks', ['df', '-B1', columns, ...diskPaths(config)], {answers: [0, 1]});
 }
 
-/** The brick's parent, because the brick directory itself appears only with phase 1. */
+/** Uses the parent of the brick directory, because the directory itself is created only in phase 1. */
 function diskPaths(config: ClusterConfig): readonly string[] {
   const brick = config.storage.gluster.brick_path;
   return ['/', '/var', '/var/lib/mysql', '/var/log', '/tmp', brick.slice(0, brick.lastIndexOf('/')) || '/'];
@@ -65,7 +68,7 @@ export function hostUnitsCommand(): ReadCommand {
   return unitShowCommand('host-units', managedUnits);
 }
 
-/** Only asked where systemd counts failed units. */
+/** Runs only if systemd's count of failed units is not zero. */
 export function hostFailedUnitsCommand(): ReadCommand {
   return defineCommand('host-failed-units', [
     'systemctl',
@@ -77,18 +80,20 @@ export function hostFailedUnitsCommand(): ReadCommand {
   ]);
 }
 
-/** The host's own clock, in seconds. */
+/** Reads the host's clock in seconds. */
 export function hostClockCommand(): ReadCommand {
   return defineCommand('host-clock', ['date', '+%s.%N']);
 }
 
-/** chrony's own opinion as one CSV line; exit 1: chronyd does not run, or does not talk to us. */
+/**
+ * Reads chrony's tracking status as one CSV line. Exit code 1 means that chronyd is not running or refuses the query.
+ */
 export function hostTimeCommand(): ReadCommand {
   return defineCommand('host-time', ['chronyc', '-c', 'tracking'], {answers: [0, 1]});
 }
 
-/** Pending restarts, names of copies, maintenance flags and leftovers of drills: all are files. Missing directories are an answer. */
-export function hostMarksCommand(): ReadCommand {
+/** Lists the marker files of pending restarts, backups, maintenance and drills. A missing directory is not an error. */
+export function hostMarkerFilesCommand(): ReadCommand {
   const argv = [
     'find',
     '/var/lib/hpcha/pending',
@@ -105,10 +110,10 @@ export function hostMarksCommand(): ReadCommand {
 }
 
 /**
- * Queueing disciplines that hold no others: where every link has one of these, nothing can hide a test's netem below it, and `tc`
- * need not be asked.
+ * Queueing disciplines that cannot have children. If every link uses one of these, no netem left by a drill can be
+ * hidden below it, and `tc` need not run.
  */
-export const plainQueues: ReadonlySet<string> = new Set([
+export const classlessQdiscs: ReadonlySet<string> = new Set([
   'noqueue',
   'noop',
   'pfifo',
@@ -125,7 +130,7 @@ export function hostTablesCommand(): ReadCommand {
   return defineCommand('host-tables', ['nft', 'list', 'tables'], {privileged: true});
 }
 
-/** Only asked where our table is not loaded. */
+/** Runs only if the nftables table of hpcha-tui is not loaded. */
 export const hostFirewallCommand: ReadCommand = defineCommand(
   'host-firewall',
   ['systemctl', 'is-active', 'hpcha-firewall.service'],
@@ -136,16 +141,16 @@ export function hostQueuesCommand(): ReadCommand {
   return defineCommand('host-queues', ['tc', 'qdisc', 'show']);
 }
 
-/** What one reading asks; a doubt adds `hostFailedUnitsCommand`. */
+/** The commands of every host reading. Others, such as `hostFailedUnitsCommand`, run only when needed. */
 export function hostCommands(config: ClusterConfig): readonly ReadCommand[] {
   return [
     hostFilesCommand(),
     hostDisksCommand(config),
     hostUnitsCommand(),
-    managerCommand(),
+    systemdManagerCommand(),
     hostClockCommand(),
     hostTimeCommand(),
-    hostMarksCommand(),
+    hostMarkerFilesCommand(),
     hostTablesCommand(),
     addressesCommand,
   ];

@@ -1,4 +1,4 @@
-// Judges the controllers themselves: disks, memory, clock, units, what is pending or left over (docs/services.md#hosts).
+// Judges the controllers themselves: disks, memory, clocks, units and backups (docs/services.md#hosts).
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
@@ -9,32 +9,44 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {verbatim, type WordId, word} from '../../text/cells.ts';
-import {type JudgeInput, type JudgePart, levelOn, lostCell, noneCell, partOf, quietLine} from '../judge-kit.ts';
-
-// Judges units, pending restarts and what drills left behind.
+import {
+  inactiveServiceLine,
+  type JudgeInput,
+  type JudgePart,
+  lostCell,
+  noneCell,
+  serviceJudgement,
+  worstLevelOn,
+} from '../judge-kit.ts';
 
 export function unitFindings(host: HostName, facts: HostFacts): readonly Finding[] {
   const managed = new Set(facts.units.map((unit) => unit.unit));
   return [
     ...facts.failedUnits.map((unit): Finding => {
-      // What this product does not run has no say in its verdict, but whoever looks should know.
+      // A unit that hpcha-tui does not manage is reported, but does not affect the verdict.
       const level = managed.has(unit) || /^hpcha-/.test(unit) || unit.endsWith('.mount') ? 'warning' : 'info';
-      return found('UnitFailed', level, host, {unit}, `systemctl status ${unit}`);
+      return unitFinding('UnitFailed', level, host, {unit}, `systemctl status ${unit}`);
     }),
     ...facts.units
       .filter((unit) => unit.enabled.startsWith('masked'))
       .map((unit) =>
-        found('UnitMasked', 'warning', host, {unit: unit.unit, state: unit.enabled}, `systemctl unmask ${unit.unit}`),
+        unitFinding(
+          'UnitMasked',
+          'warning',
+          host,
+          {unit: unit.unit, state: unit.enabled},
+          `systemctl unmask ${unit.unit}`,
+        ),
       ),
-    ...(facts.firewallFlushed ? [found('FirewallFlushed', 'warning', host, {}, 'start')] : []),
-    ...facts.pendingRestarts.map((name) => found('RestartPending', 'warning', host, {unit: name}, 'start')),
+    ...(facts.firewallFlushed ? [unitFinding('FirewallFlushed', 'warning', host, {}, 'start')] : []),
+    ...facts.pendingRestarts.map((name) => unitFinding('RestartPending', 'warning', host, {unit: name}, 'start')),
     ...facts.leftovers
       .filter((what) => !what.includes('/maintenance'))
-      .map((what) => found('DrillResidue', 'warning', host, {what}, undefined)),
+      .map((what) => unitFinding('DrillResidue', 'warning', host, {what}, undefined)),
   ];
 }
 
-function found<Code extends FindingCode>(
+function unitFinding<Code extends FindingCode>(
   code: Code,
   level: Finding['level'],
   where: HostName,
@@ -44,9 +56,7 @@ function found<Code extends FindingCode>(
   return asFinding({code, level, where, service: 'host', params, ...(remedy === undefined ? {} : {remedy})});
 }
 
-// Judges filesystems: how full, how many inodes, read-only (X8, docs/services.md#cross-service-rules).
-
-/** A full data directory makes a Galera node inconsistent and aborts it (X8). */
+/** A full data directory makes a Galera node inconsistent, and the node aborts (X8). */
 const datadirCriticalPercent = 95;
 
 export function usedPercent(disk: DiskFacts): number {
@@ -61,11 +71,11 @@ export function diskFindings(config: ClusterConfig, host: HostName, facts: HostF
   return facts.disks.flatMap((disk) => [
     ...fillFindings(config, host, disk, disk === datadirDisk(facts)),
     ...inodeFindings(config, host, disk),
-    ...(disk.readOnly ? [finding('FilesystemReadOnly', 'critical', host, {path: disk.path})] : []),
+    ...(disk.readOnly ? [diskFinding('FilesystemReadOnly', 'critical', host, {path: disk.path})] : []),
   ]);
 }
 
-/** The filesystem that /var/lib/mysql lies on: the longest mount point above it. */
+/** Returns the filesystem of /var/lib/mysql, which is the longest mount point above it. */
 function datadirDisk(facts: HostFacts): DiskFacts | undefined {
   return [...facts.disks]
     .filter((disk) => disk.path === '/' || '/var/lib/mysql'.startsWith(disk.path))
@@ -78,9 +88,9 @@ function fillFindings(config: ClusterConfig, host: HostName, disk: DiskFacts, da
   const {disk_warning_percent, disk_critical_percent} = config.thresholds;
   const database = config.nodes.controllers.some((each) => each.hostname === host && each.services.mariadb);
   if (datadir && database && percent > datadirCriticalPercent)
-    return [finding('DiskDatadirFull', 'critical', host, params)];
-  if (percent >= disk_critical_percent) return [finding('DiskFull', 'critical', host, params)];
-  return percent >= disk_warning_percent ? [finding('DiskFilling', 'warning', host, params)] : [];
+    return [diskFinding('DiskDatadirFull', 'critical', host, params)];
+  if (percent >= disk_critical_percent) return [diskFinding('DiskFull', 'critical', host, params)];
+  return percent >= disk_warning_percent ? [diskFinding('DiskFilling', 'warning', host, params)] : [];
 }
 
 function inodeFindings(config: ClusterConfig, host: HostName, disk: DiskFacts): readonly Finding[] {
@@ -88,10 +98,10 @@ function inodeFindings(config: ClusterConfig, host: HostName, disk: DiskFacts): 
   const {disk_warning_percent, disk_critical_percent} = config.thresholds;
   if (percent === null || percent < disk_warning_percent) return [];
   const level = percent >= disk_critical_percent ? 'critical' : 'warning';
-  return [finding('InodesFilling', level, host, {path: disk.path, percent})];
+  return [diskFinding('InodesFilling', level, host, {path: disk.path, percent})];
 }
 
-function finding<Code extends FindingCode>(
+function diskFinding<Code extends FindingCode>(
   code: Code,
   level: Finding['level'],
   where: HostName,
@@ -107,15 +117,13 @@ function finding<Code extends FindingCode>(
   });
 }
 
-// Judges the clocks: slurmctld's protection against two controllers in control compares wall clocks.
-
 type Clock = {readonly host: HostName; readonly offsetMs: number};
 
 export function clockFindings(input: JudgeInput): readonly Finding[] {
   return [...skewFindings(input), ...ownClockFindings(input), ...synchronisationFindings(input)];
 }
 
-function clocksOf({snapshot, config}: JudgeInput): readonly Clock[] {
+function controllerClocks({snapshot, config}: JudgeInput): readonly Clock[] {
   return config.nodes.controllers.flatMap(({hostname}): readonly Clock[] => {
     const reading = readingOf(snapshot, 'host', hostname);
     if (reading.kind !== 'seen' || reading.value.clockOffsetMs === null) return [];
@@ -123,9 +131,9 @@ function clocksOf({snapshot, config}: JudgeInput): readonly Clock[] {
   });
 }
 
-/** Between controllers, so that a wrong clock of our own machine accuses nobody. */
+/** Compares the controllers with each other, so that a wrong clock on the console's host blames no controller. */
 function skewFindings(input: JudgeInput): readonly Finding[] {
-  const sorted = [...clocksOf(input)].sort((a, b) => a.offsetMs - b.offsetMs);
+  const sorted = [...controllerClocks(input)].sort((a, b) => a.offsetMs - b.offsetMs);
   const first = sorted[0];
   const last = sorted.at(-1);
   const middle = sorted[Math.floor(sorted.length / 2)];
@@ -133,12 +141,12 @@ function skewFindings(input: JudgeInput): readonly Finding[] {
   const spread = last.offsetMs - first.offsetMs;
   const {clock_skew_warning_ms, clock_skew_critical_ms} = input.config.thresholds;
   if (spread < clock_skew_warning_ms) return [];
-  const odd = middle.offsetMs - first.offsetMs > last.offsetMs - middle.offsetMs ? first : last;
+  const outlier = middle.offsetMs - first.offsetMs > last.offsetMs - middle.offsetMs ? first : last;
   return [
     {
       code: 'ClockSkew',
       level: spread >= clock_skew_critical_ms ? 'critical' : 'warning',
-      where: odd.host,
+      where: outlier.host,
       service: 'host',
       params: {ms: Math.round(spread)},
       evidence: {command: 'date', raw: sorted.map((clock) => `${clock.host} ${clock.offsetMs} ms`).join('\n')},
@@ -146,9 +154,9 @@ function skewFindings(input: JudgeInput): readonly Finding[] {
   ];
 }
 
-/** All controllers agree and we differ: then it is our clock. It has no say, but ages shown here would puzzle. */
+/** If every controller differs from the local clock, the local clock is wrong. This only distorts displayed ages. */
 function ownClockFindings(input: JudgeInput): readonly Finding[] {
-  const offsets = clocksOf(input).map((clock) => clock.offsetMs);
+  const offsets = controllerClocks(input).map((clock) => clock.offsetMs);
   const nearest = Math.min(...offsets.map((offset) => Math.abs(offset)));
   if (offsets.length < 2 || nearest < input.config.thresholds.clock_skew_warning_ms) return [];
   return [
@@ -156,7 +164,7 @@ function ownClockFindings(input: JudgeInput): readonly Finding[] {
   ];
 }
 
-/** In the lab the clock is the host's and chrony only watches it. */
+/** In a lab, the machines share the host's clock and chrony does not adjust it. */
 function synchronisationFindings({snapshot, config}: JudgeInput): readonly Finding[] {
   if (config.lab) return [];
   return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
@@ -168,26 +176,24 @@ function synchronisationFindings({snapshot, config}: JudgeInput): readonly Findi
   });
 }
 
-// Judges the nightly copies of the databases: that they stopped is mostly found out on the day on which one is needed.
+/** One nightly backup may be missed because of an outage or maintenance. Two missed backups are reported. */
+const maxBackupAgeHours = 50;
 
-/** Hours. One night may be missed for a reason: a controller that was off, a maintenance. Two may not. */
-const oldAfter = 50;
-
-/** Silent where nothing was ever copied: what is wrong there the failed unit says, or a cluster of an hour is no fault. */
+/** Reports nothing if there has never been a backup: either the cluster is new, or the failed unit is reported. */
 export function backupFindings({snapshot, config}: JudgeInput): readonly Finding[] {
   if (config.backup.at === false) return [];
   const times = config.nodes.controllers
     .flatMap(({hostname}) => seenValue(readingOf(snapshot, 'host', hostname))?.backups ?? [])
-    .map(timeOf)
+    .map(backupTime)
     .filter((time) => !Number.isNaN(time));
   if (times.length === 0) return [];
   const hours = Math.floor((snapshot.at - Math.max(...times)) / 3_600_000);
-  if (hours <= oldAfter) return [];
+  if (hours <= maxBackupAgeHours) return [];
   return [{code: 'BackupsOld', level: 'warning', where: 'cluster', service: 'host', params: {hours}, remedy: 'backup'}];
 }
 
-/** Of a copy's name, 20261218T023000Z, in milliseconds; NaN for another name. */
-function timeOf(name: string): number {
+/** Converts a backup name such as 20261218T023000Z to milliseconds. Returns NaN for any other name. */
+function backupTime(name: string): number {
   return Date.parse(name.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z'));
 }
 
@@ -203,10 +209,10 @@ export function judgeHost(input: JudgeInput): JudgePart {
       findings.push(...lost.findings);
     } else {
       findings.push(...hostFindings(input, hostname, reading.value));
-      cells[hostname] = seenCell(reading.value, reading.at, findings, hostname);
+      cells[hostname] = controllerCell(reading.value, reading.at, findings, hostname);
     }
   }
-  return partOf({cells, findings, line: lineOf(cells), tolerance: null, facts: {}});
+  return serviceJudgement({cells, findings, line: summaryLine(cells), tolerance: null, facts: {}});
 }
 
 function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): readonly Finding[] {
@@ -218,24 +224,24 @@ function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): read
   ];
 }
 
-/** That somebody works on the cluster is no fault, but nobody should take what it does for one. */
+/** A running operation is not a fault. It is reported so that operators do not mistake its effects for one. */
 function lockFindings({snapshot, config}: JudgeInput): readonly Finding[] {
-  const held = config.nodes.controllers
+  const lockedHosts = config.nodes.controllers
     .map(({hostname}) => hostname)
     .filter((host) => seenValue(readingOf(snapshot, 'host', host))?.locked === true);
-  if (held.length === 0) return [];
-  const params = {hosts: held.join(', ')};
+  if (lockedHosts.length === 0) return [];
+  const params = {hosts: lockedHosts.join(', ')};
   return [{code: 'OperationLockHeld', level: 'info', where: 'cluster', service: 'host', params, remedy: 'runs list'}];
 }
 
-/** Percent of memory that programs can still get; below these the kernel soon kills something. */
-const memoryWarning = 5;
-const memoryCritical = 2;
+/** Thresholds in percent of available memory. Below them the kernel's OOM killer is likely to act soon. */
+const memoryWarningPercent = 5;
+const memoryCriticalPercent = 2;
 
 function memoryFindings(host: HostName, facts: HostFacts): readonly Finding[] {
   const percent = availablePercent(facts);
-  if (percent >= memoryWarning) return [];
-  const level = percent < memoryCritical ? 'critical' : 'warning';
+  if (percent >= memoryWarningPercent) return [];
+  const level = percent < memoryCriticalPercent ? 'critical' : 'warning';
   return [{code: 'MemoryLow', level, where: host, service: 'host', params: {percent: Math.round(percent * 10) / 10}}];
 }
 
@@ -243,7 +249,7 @@ function availablePercent({memory}: HostFacts): number {
   return memory.totalBytes === 0 ? 0 : (100 * memory.availableBytes) / memory.totalBytes;
 }
 
-/** Slurm and Galera know their members by name: a machine that calls itself something else is not found there. */
+/** Slurm and Galera identify members by name, so they do not find a host whose host name differs. */
 function nameFindings(host: HostName, facts: HostFacts): readonly Finding[] {
   const short = facts.hostname.split('.')[0];
   if (facts.hostname === host || short === host) return [];
@@ -258,12 +264,12 @@ function nameFindings(host: HostName, facts: HostFacts): readonly Finding[] {
   ];
 }
 
-function seenCell(facts: HostFacts, at: number, findings: readonly Finding[], host: HostName): Cell {
+function controllerCell(facts: HostFacts, at: number, findings: readonly Finding[], host: HostName): Cell {
   const fullest = fullestDisk(facts);
   return {
     reading: 'seen',
-    level: levelOn(findings, host),
-    word: wordOf(facts, findings, host),
+    level: worstLevelOn(findings, host),
+    word: cellLabel(facts, findings, host),
     at,
     facts: {
       load1: facts.load1,
@@ -284,20 +290,23 @@ function seenCell(facts: HostFacts, at: number, findings: readonly Finding[], ho
 }
 
 /**
- * The worst thing in two words, or the load where all is well. A load below the number of processors is one word, so that a cluster
- * in which nothing happens is a picture in which nothing moves.
+ * Returns a short label for the worst finding, or the load if there is none. Every load below the CPU count has the
+ * same label, so that the screen of an idle cluster does not change.
  */
-function wordOf(facts: HostFacts, findings: readonly Finding[], host: HostName): Message {
+function cellLabel(facts: HostFacts, findings: readonly Finding[], host: HostName): Message {
   const here = findings.filter((finding) => finding.where === host && finding.level !== 'info');
   const worst = here.find((finding) => finding.level === 'critical') ?? here[0];
   if (worst === undefined)
     return word('host.load', {load: facts.load1 < facts.cpus ? `<${facts.cpus}` : Math.round(facts.load1)});
-  if (worst.code.startsWith('Disk')) return word('host.disk', {percent: worst.params['percent'] ?? ''});
-  const id = textsOfCodes[worst.code];
+  if (diskUsageCodes.has(worst.code)) return word('host.disk', {percent: worst.params['percent'] ?? ''});
+  const id = labelsByCode[worst.code];
   return id === undefined ? verbatim(worst.code) : word(id);
 }
 
-const textsOfCodes: Readonly<Record<string, WordId>> = {
+/** The findings whose label is their `percent` parameter. */
+const diskUsageCodes: ReadonlySet<string> = new Set<FindingCode>(['DiskDatadirFull', 'DiskFull', 'DiskFilling']);
+
+const labelsByCode: Readonly<Record<string, WordId>> = {
   FilesystemReadOnly: 'host.read-only',
   InodesFilling: 'host.inodes',
   MemoryLow: 'host.memory',
@@ -310,10 +319,10 @@ const textsOfCodes: Readonly<Record<string, WordId>> = {
   HostCallsItselfOtherwise: 'host.name',
 };
 
-function lineOf(cells: Readonly<Record<HostName, Cell>>): Message {
+function summaryLine(cells: Readonly<Record<HostName, Cell>>): Message {
   const all = Object.values(cells);
   const seen = all.filter((cell) => cell.reading === 'seen').length;
   return all.every((cell) => cell.reading === 'none')
-    ? quietLine(cells)
+    ? inactiveServiceLine(cells)
     : word('host.answering', {seen, total: all.length});
 }

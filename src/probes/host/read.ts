@@ -1,4 +1,4 @@
-// Asks a controller about itself: load, memory, disks, clock, units, marks that something is pending or left over.
+// Reads a controller's load, memory, disks, clock, units and marker files.
 
 import {HpchaError} from '../../core/error.ts';
 import type {DiskFacts, HostFacts, UnitFacts} from '../../core/facts/host.ts';
@@ -8,15 +8,20 @@ import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesCommand} from '../keepalived/read.ts';
 import {wholeText} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, linesByFile, managerCommand, mayLack, mustHave} from '../read-kit.ts';
+import {
+  linesByFile,
+  outputIfInstalled,
+  type ResultsByName,
+  requiredOutput,
+  resultsByName,
+  systemdManagerCommand,
+} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 
-// Reads what df, systemctl, chronyc, find, nft and tc say about a host.
-
 /**
- * `df -B1 --output=target,size,used,avail,ipcent`. Size is used + available, as df itself reckons its percentage: what root
- * alone may still write is no room for a service. One entry a mount point.
+ * Parses `df -B1 --output=target,size,used,avail,ipcent` into one entry per mount point. The size is used + available,
+ * as in df's own percentage, because services cannot use the blocks reserved for root.
  */
 export function parseDisks(text: string, readOnly: ReadonlySet<string>, where: string): readonly DiskFacts[] {
   const disks = new Map<string, DiskFacts>();
@@ -36,7 +41,7 @@ export function parseDisks(text: string, readOnly: ReadonlySet<string>, where: s
   return [...disks.values()];
 }
 
-/** `systemctl list-units --state=failed --plain --no-legend`: the first word of each line. Nothing failed: no lines. */
+/** Parses `systemctl list-units --state=failed --plain --no-legend`. The unit is the first word of each line. */
 export function parseFailedUnits(text: string): readonly string[] {
   return text
     .split('\n')
@@ -44,19 +49,19 @@ export function parseFailedUnits(text: string): readonly string[] {
     .filter((unit) => unit !== '');
 }
 
-/** The last field of `chronyc -c tracking` is the leap status. null: chronyd did not say. */
+/** The last field of `chronyc -c tracking` is the leap status. Returns null if the output is incomplete. */
 export function parseSynchronised(csv: string): boolean | null {
   const fields = csv.trim().split(',');
   if (fields.length < 14) return null;
   return fields.at(-1) !== 'Not synchronised';
 }
 
-const pendingFolder = '/var/lib/hpcha/pending/';
-const backupFolder = '/var/lib/hpcha/backups/';
-const runFolder = '/run/hpcha/';
+const pendingDirectory = '/var/lib/hpcha/pending/';
+const backupDirectory = '/var/lib/hpcha/backups/';
+const runDirectory = '/run/hpcha/';
 
-/** Files found under the folders of marks: names of pending restarts, and leftovers that an operator must know of. */
-export function parseMarks(text: string): {
+/** Sorts the marker files into pending restarts, flags, the lock, backups and announced changes. */
+export function parseMarkerFiles(text: string): {
   readonly pending: readonly string[];
   readonly flags: readonly string[];
   readonly locked: boolean;
@@ -64,23 +69,23 @@ export function parseMarks(text: string): {
   readonly backups: readonly string[];
 } {
   const paths = text.split('\n').filter((line) => line !== '');
-  const below = (folder: string): readonly string[] =>
-    paths.filter((path) => path.startsWith(folder)).map((path) => path.slice(folder.length));
+  const below = (directory: string): readonly string[] =>
+    paths.filter((path) => path.startsWith(directory)).map((path) => path.slice(directory.length));
   return {
-    pending: below(pendingFolder),
-    flags: paths.filter((path) => path.startsWith(runFolder) && isFlag(path.slice(runFolder.length))),
-    locked: paths.includes(`${runFolder}op.json`),
-    backups: below(backupFolder),
+    pending: below(pendingDirectory),
+    flags: paths.filter((path) => path.startsWith(runDirectory) && isFlag(path.slice(runDirectory.length))),
+    locked: paths.includes(`${runDirectory}op.json`),
+    backups: below(backupDirectory),
     orders: below(`${ordersFolder}/`).flatMap((name) => parseOrder(name) ?? []),
   };
 }
 
-/** Maintenance flags and what drills leave behind; results of checks and the lock are the daily business of their owners. */
+/** Matches maintenance flags and drill leftovers. Check results and the lock file are part of normal operation. */
 function isFlag(name: string): boolean {
   return /^(maintenance|drill)/.test(name);
 }
 
-/** `table inet hpcha_drill` left over from a drill (docs/services.md#hosts). */
+/** Finds `table inet hpcha_drill` left over from a drill (docs/services.md#hosts). */
 export function drillTables(text: string): readonly string[] {
   return text
     .split('\n')
@@ -88,14 +93,14 @@ export function drillTables(text: string): readonly string[] {
     .filter((line) => /^table \S+ hpcha_drill/.test(line));
 }
 
-/** `ip -j addr` names each link's own queueing discipline; one that it does not name counts as unknown. */
-export function hasPlainQueues(addresses: string, plain: ReadonlySet<string>): boolean {
+/** `ip -j addr` lists the root queueing discipline of each link. A link without one counts as unknown. */
+export function hasOnlyClasslessQdiscs(addresses: string, plain: ReadonlySet<string>): boolean {
   const names = [...addresses.matchAll(/"qdisc":"([^"]*)"/g)].map((match) => match[1] ?? '');
   const links = [...addresses.matchAll(/"ifname":/g)].length;
   return links > 0 && names.length === links && names.every((name) => plain.has(name));
 }
 
-/** Queueing disciplines that only tests put in place. */
+/** Finds netem queueing disciplines, which only drills and tests install. */
 export function netemQueues(text: string): readonly string[] {
   return text
     .split('\n')
@@ -103,7 +108,7 @@ export function netemQueues(text: string): readonly string[] {
     .map((line) => `netem on ${/ dev (\S+)/.exec(line)?.[1] ?? '?'}`);
 }
 
-/** All tables that nft lists, as `family name`. */
+/** Returns all tables that nft lists, as `family name`. */
 export function parseTables(text: string): readonly string[] {
   return text.split('\n').flatMap((line) => {
     const match = /^table (\S+ \S+)/.exec(line.trim());
@@ -111,17 +116,15 @@ export function parseTables(text: string): readonly string[] {
   });
 }
 
-// Reads the kernel's and the system's own files: load, memory, uptime, mounts, processors, distribution.
-
 export type HostFileFacts = Pick<
   HostFacts,
   'hostname' | 'kernel' | 'os' | 'cpus' | 'load1' | 'memory' | 'uptimeSeconds'
 > & {
-  /** Mount points that the kernel has read-only. */
+  /** The mount points that are mounted read-only. */
   readonly readOnly: ReadonlySet<string>;
 };
 
-/** Parses the answer of `host-files`. Rejects (`parse`) where a file that every Linux has is missing. */
+/** Parses the output of `host-files`. Throws `parse` if a file that every Linux system has is missing. */
 export function parseHostFiles(text: string, where: string): HostFileFacts {
   const files = linesByFile(text);
   const firstLine = (file: string): string => {
@@ -135,9 +138,9 @@ export function parseHostFiles(text: string, where: string): HostFileFacts {
     kernel: firstLine('/proc/sys/kernel/osrelease'),
     os: parseOsRelease(files.get('/etc/os-release') ?? []),
     cpus: countCpus(firstLine('/sys/devices/system/cpu/online')),
-    load1: numberOf(firstLine('/proc/loadavg').split(' ')[0], '/proc/loadavg', where),
+    load1: parseNumber(firstLine('/proc/loadavg').split(' ')[0], '/proc/loadavg', where),
     memory: parseMemory(files.get('/proc/meminfo') ?? [], where),
-    uptimeSeconds: numberOf(firstLine('/proc/uptime').split(' ')[0], '/proc/uptime', where),
+    uptimeSeconds: parseNumber(firstLine('/proc/uptime').split(' ')[0], '/proc/uptime', where),
     readOnly: readOnlyMounts(files.get('/proc/mounts') ?? []),
   };
 }
@@ -157,7 +160,7 @@ export function parseOsRelease(lines: readonly string[]): HostFacts['os'] {
   };
 }
 
-/** `0-3,6` → 5: the kernel's list of processors that are on. */
+/** Counts the CPUs in the kernel's online list. For example, `0-3,6` gives 5. */
 export function countCpus(list: string): number {
   return list.split(',').reduce((sum, range) => {
     const [from, to] = range.split('-').map(Number);
@@ -166,11 +169,11 @@ export function countCpus(list: string): number {
   }, 0);
 }
 
-/** /proc/meminfo in bytes. */
+/** Parses /proc/meminfo into bytes. */
 export function parseMemory(lines: readonly string[], where: string): HostFacts['memory'] {
   const kilobytes = (name: string): number => {
     const line = lines.find((each) => each.startsWith(`${name}:`));
-    return numberOf(line?.split(/\s+/)[1], `/proc/meminfo ${name}`, where);
+    return parseNumber(line?.split(/\s+/)[1], `/proc/meminfo ${name}`, where);
   };
   return {totalBytes: kilobytes('MemTotal') * 1024, availableBytes: kilobytes('MemAvailable') * 1024};
 }
@@ -180,14 +183,14 @@ function readOnlyMounts(lines: readonly string[]): ReadonlySet<string> {
   for (const line of lines) {
     const [, target, , options] = line.split(' ');
     if (target === undefined) continue;
-    // The last mount on a place is the one that is seen; a later writable one hides an earlier read-only one.
+    // The last mount on a path is the visible one, so a later writable mount hides an earlier read-only one.
     if (options?.split(',').includes('ro')) found.add(target);
     else found.delete(target);
   }
   return found;
 }
 
-function numberOf(text: string | undefined, what: string, where: string): number {
+function parseNumber(text: string | undefined, what: string, where: string): number {
   const value = Number(text);
   if (text === undefined || text === '' || !Number.isFinite(value)) {
     throw new HpchaError({
@@ -207,78 +210,90 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
   watchedMs: 20_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
-    const askedAt = Date.now();
-    const answers = answersOf(await reader.readAll(catalogue.hostCommands(config), signal));
-    const span = {from: askedAt, to: Date.now()};
+    const startedAt = Date.now();
+    const results = resultsByName(await reader.readAll(catalogue.hostCommands(config), signal));
+    const span = {from: startedAt, to: Date.now()};
     const {readOnly, ...files} = parseHostFiles(
-      mustHave(answers, catalogue.hostFilesCommand(), reader.host).stdout,
+      requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout,
       reader.host,
     );
-    const marks = parseMarks(mustHave(answers, catalogue.hostMarksCommand(), reader.host).stdout);
-    const shown = mustHave(answers, catalogue.hostUnitsCommand(), reader.host).stdout;
+    const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
+    const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
     const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
     return {
       ...files,
       disks: parseDisks(
-        mustHave(answers, catalogue.hostDisksCommand(config), reader.host).stdout,
+        requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,
         readOnly,
         reader.host,
       ),
-      clockOffsetMs: surelyOff(mustHave(answers, catalogue.hostClockCommand(), reader.host).stdout, span),
-      timeSynchronised: synchronised(answers, units.get('chrony.service'), reader),
-      failedUnits: await failedUnits(answers, reader, signal),
+      clockOffsetMs: minimumClockOffsetMs(
+        requiredOutput(results, catalogue.hostClockCommand(), reader.host).stdout,
+        span,
+      ),
+      timeSynchronised: synchronised(results, units.get('chrony.service'), reader),
+      failedUnits: await failedUnits(results, reader, signal),
       units: [...units.values()],
-      pendingRestarts: marks.pending,
-      locked: marks.locked,
-      ...(marks.orders.length === 0 ? {} : {orders: marks.orders}),
-      backups: marks.backups,
-      ...((await isFirewallFlushed(answers, reader, signal)) ? {firewallFlushed: true as const} : {}),
-      leftovers: [...marks.flags, ...(await leftovers(answers, reader, signal))],
+      pendingRestarts: markers.pending,
+      locked: markers.locked,
+      ...(markers.orders.length === 0 ? {} : {orders: markers.orders}),
+      backups: markers.backups,
+      ...((await isFirewallFlushed(results, reader, signal)) ? {firewallFlushed: true as const} : {}),
+      leftovers: [...markers.flags, ...(await leftovers(results, reader, signal))],
     };
   },
 };
 
-/** The part of the offset that the time of asking cannot explain: a busy host must not look like one with a wrong clock. */
-function surelyOff(clock: string, asked: {readonly from: number; readonly to: number}): HostFacts['clockOffsetMs'] {
-  const there = Number(clock.trim()) * 1000;
-  if (!Number.isFinite(there) || there <= 0) return null;
-  if (there < asked.from) return Math.round(there - asked.from);
-  return there > asked.to ? Math.round(there - asked.to) : 0;
+/**
+ * Returns only the part of the offset that the query's duration cannot explain, so a busy host does not look skewed.
+ */
+function minimumClockOffsetMs(
+  clock: string,
+  interval: {readonly from: number; readonly to: number},
+): HostFacts['clockOffsetMs'] {
+  const remoteMs = Number(clock.trim()) * 1000;
+  if (!Number.isFinite(remoteMs) || remoteMs <= 0) return null;
+  if (remoteMs < interval.from) return Math.round(remoteMs - interval.from);
+  return remoteMs > interval.to ? Math.round(remoteMs - interval.to) : 0;
 }
 
-/** systemd counts them for nothing; their names are asked only where there are any. */
-async function failedUnits(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
-  const count = /^NFailedUnits=(\d+)$/m.exec(mustHave(answers, managerCommand(), reader.host).stdout)?.[1];
+/** The count is cheap to read. The names are queried only if it is not zero. */
+async function failedUnits(
+  results: ResultsByName,
+  reader: HostReader,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const count = /^NFailedUnits=(\d+)$/m.exec(requiredOutput(results, systemdManagerCommand(), reader.host).stdout)?.[1];
   if (count === '0') return [];
   return parseFailedUnits((await reader.read(catalogue.hostFailedUnitsCommand(), signal)).stdout);
 }
 
-/** A chronyd that is stopped corrects no clock. One that runs and does not talk to us, or none at all, is not accused. */
-function synchronised(answers: Answers, chrony: UnitFacts | undefined, reader: HostReader): boolean | null {
-  const output = mayLack(answers, catalogue.hostTimeCommand(), reader.host);
+/** A stopped chronyd means not synchronised. The result is unknown if chronyd refuses the query or is not installed. */
+function synchronised(results: ResultsByName, chrony: UnitFacts | undefined, reader: HostReader): boolean | null {
+  const output = outputIfInstalled(results, catalogue.hostTimeCommand(), reader.host);
   if (output === null) return null;
   if (output.exitCode === 0) return parseSynchronised(output.stdout);
   return chrony?.active === 'inactive' || chrony?.active === 'failed' ? false : null;
 }
 
-async function leftovers(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
-  const tables = mayLack(answers, catalogue.hostTablesCommand(), reader.host);
-  const links = mustHave(answers, addressesCommand, reader.host).stdout;
-  const queues = hasPlainQueues(links, catalogue.plainQueues) ? null : await askQueues(reader, signal);
+async function leftovers(results: ResultsByName, reader: HostReader, signal: AbortSignal): Promise<readonly string[]> {
+  const tables = outputIfInstalled(results, catalogue.hostTablesCommand(), reader.host);
+  const links = requiredOutput(results, addressesCommand, reader.host).stdout;
+  const queues = hasOnlyClasslessQdiscs(links, catalogue.classlessQdiscs) ? null : await readQdiscs(reader, signal);
   return [
     ...(tables === null ? [] : drillTables(tables.stdout)),
     ...(queues === null ? [] : netemQueues(queues.stdout)),
   ];
 }
 
-/** null where there is no `tc`. */
-async function askQueues(reader: HostReader, signal: AbortSignal): Promise<Output | null> {
-  const answers = answersOf(await reader.readAll([catalogue.hostQueuesCommand()], signal));
-  return mayLack(answers, catalogue.hostQueuesCommand(), reader.host);
+/** Returns null if `tc` is not installed. */
+async function readQdiscs(reader: HostReader, signal: AbortSignal): Promise<Output | null> {
+  const results = resultsByName(await reader.readAll([catalogue.hostQueuesCommand()], signal));
+  return outputIfInstalled(results, catalogue.hostQueuesCommand(), reader.host);
 }
 
-async function isFirewallFlushed(answers: Answers, reader: HostReader, signal: AbortSignal): Promise<boolean> {
-  const tables = mayLack(answers, catalogue.hostTablesCommand(), reader.host);
+async function isFirewallFlushed(results: ResultsByName, reader: HostReader, signal: AbortSignal): Promise<boolean> {
+  const tables = outputIfInstalled(results, catalogue.hostTablesCommand(), reader.host);
   if (tables === null || parseTables(tables.stdout).includes('inet hpcha')) return false;
   return wholeText((await reader.readAll([catalogue.hostFirewallCommand], signal))[0])?.trim() === 'active';
 }

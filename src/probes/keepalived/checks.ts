@@ -1,4 +1,4 @@
-// Checks of the virtual address and of keepalived that plans may name.
+// The VIP and keepalived checks that plans may name.
 
 import type {Check, CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
@@ -17,7 +17,9 @@ import {
 
 type Args = Check['args'];
 
-/** Controllers on whose interfaces the kernel has the address. One that does not answer makes this reject: unknown, not absent. */
+/**
+ * Returns the controllers that have the VIP on an interface. Rejects if one does not respond: unknown is not absent.
+ */
 async function owners(context: CheckContext, args: Args, signal: AbortSignal): Promise<readonly HostName[]> {
   const argv = ['ip', '-o', '-4', 'addr', 'show', 'to', `${textArg(args, 'vip')}/32`] as const;
   const seen = await Promise.all(
@@ -37,7 +39,7 @@ async function ownedOnce(context: CheckContext, args: Args, signal: AbortSignal)
   return holds(found.length === 1, `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} ${vip}`);
 }
 
-/** owner: it alone holds the address. */
+/** Argument: `owner`. Holds if only that controller has the VIP. */
 async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
   return holds(
@@ -50,8 +52,8 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
 
 const betweenSamplesMs = 300;
 
-/** owner, samples: it alone holds the address, seen that often in a row (docs/services.md#vip-move). */
-async function stays(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples (docs/services.md#vip-move). */
+async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = numberArg(args, 'samples');
   for (let sample = 1; sample <= wanted; sample += 1) {
     const seen = await ownedBy(context, args, signal);
@@ -65,42 +67,44 @@ async function stays(context: CheckContext, args: Args, signal: AbortSignal): Pr
   );
 }
 
-/** The address is on no interface here. */
+/** Holds if the VIP is on no interface of this host. */
 async function notHere(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   return holds((await owners(context, {...args, hosts: [context.host]}, signal)).length === 0, `on ${context.host}`);
 }
 
-/** owner: packets to the address go to the MAC of that controller. Asked after a ping, so that there is an entry. */
-async function neighbour(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/**
+ * Argument: `owner`. Holds if the ARP entry of the VIP is the owner's MAC address. A ping must create the entry first.
+ */
+async function arpEntryMatchesOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const vip = textArg(args, 'vip');
   const owner = textArg(args, 'owner');
   const [entry, addresses] = await Promise.all([
     context.inspector(context.host).inspect(vipNeighbourCommand(vip).argv, {timeoutMs: 5000}, signal),
     context.inspector(owner).inspect(addressesCommand.argv, {timeoutMs: 5000}, signal),
   ]);
-  const believed = parseNeighbour(entry.stdout, vip, context.host).neighbourMac;
+  const arpMac = parseNeighbour(entry.stdout, vip, context.host).neighbourMac;
   const {mac} = parseAddresses(addresses.stdout, {vip, own: vip}, owner);
-  if (believed === null) return no(t('{host} has no ARP entry for {vip}', {host: context.host, vip}));
+  if (arpMac === null) return no(t('{host} has no ARP entry for {vip}', {host: context.host, vip}));
   return holds(
-    believed === mac,
+    arpMac === mac,
     t('the ARP entry on {host} is {believed}; the MAC address of {owner} is {mac}', {
       host: context.host,
-      believed,
+      believed: arpMac,
       owner,
       mac: mac ?? 'no MAC',
     }),
   );
 }
 
-/** state: what keepalived's notify script last wrote. */
+/** Argument: `state`. Compares it with the state that keepalived's notify script last wrote. */
 async function vrrpState(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const line = (await context.inspector(context.host).readFile(vrrpStatePath, signal))?.content.trim() ?? '';
   const state = line.split(' ')[2] ?? 'no state';
   return holds(state === textArg(args, 'state'), t('keepalived on {host} is {state}', {host: context.host, state}));
 }
 
-/** Before the address is used for the first time: nobody outside the cluster may answer it already. */
-async function notForeign(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Verifies, before the VIP is first used, that no host outside the cluster responds on it. */
+async function notUsedByForeignHost(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
   const vip = textArg(args, 'vip');
   if (found.length > 0) return holds(true, `${found.join(' and ')} has ${vip}`);
@@ -115,28 +119,31 @@ async function notForeign(context: CheckContext, args: Args, signal: AbortSignal
   );
 }
 
-/** keepalived has taken its place: MASTER or BACKUP, as its notify script wrote it; FAULT only in maintenance, or until phase 6 starts its nginx. */
-async function takesPart(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
+/**
+ * Holds if keepalived is in MASTER or BACKUP state, according to its notify script. FAULT is accepted only during
+ * maintenance, or until phase 6 starts nginx.
+ */
+async function participatesInVrrp(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', 'keepalived.service'] as const;
   const active = (await inspector.inspect(argv, {timeoutMs: 5000}, signal)).stdout.trim();
   const line = (await inspector.readFile(vrrpStatePath, signal))?.content.trim() ?? '';
-  // EPOCH INSTANCE STATE PRIORITY
+  // The line is `EPOCH INSTANCE STATE PRIORITY`.
   const state = line.split(' ')[2] ?? 'no state yet';
   const flag = (await inspector.readFile(vrrpMaintenancePath, signal))?.content.trim() ?? '0';
   const nginx = ['systemctl', 'show', '-p', 'ActiveState,UnitFileState', 'nginx.service'] as const;
   const awaitsNginx = async () =>
     /=(inactive|failed)\n.*=enabled/.test((await inspector.inspect(nginx, {timeoutMs: 5000}, signal)).stdout);
-  const excused = state === 'FAULT' && (flag !== '0' || (await awaitsNginx()));
-  const takes = state === 'MASTER' || state === 'BACKUP' || excused;
+  const isFaultExpected = state === 'FAULT' && (flag !== '0' || (await awaitsNginx()));
+  const participates = state === 'MASTER' || state === 'BACKUP' || isFaultExpected;
   return holds(
-    active === 'active' && takes,
-    `keepalived is ${active}, ${state}${excused ? ` (${flag === '0' ? 'nginx' : 'maintenance'})` : ''}`,
+    active === 'active' && participates,
+    `keepalived is ${active}, ${state}${isFaultExpected ? ` (${flag === '0' ? 'nginx' : 'maintenance'})` : ''}`,
   );
 }
 
-/** The address answers from here, over the network unless this controller holds it itself. */
-async function answers(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if the VIP responds to a ping from this host. The ping crosses the network unless this host holds the VIP. */
+async function vipResponds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const vip = textArg(args, 'vip');
   const argv = ['ping', '-n', '-c', '1', '-W', '1', vip] as const;
   const output = await context.inspector(context.host).inspect(argv, {timeoutMs: 5000}, signal);
@@ -149,11 +156,11 @@ async function answers(context: CheckContext, args: Args, signal: AbortSignal): 
 export const keepalivedChecks: CheckGroup = {
   'vip-owned-once': ownedOnce,
   'vip-owned-by': ownedBy,
-  'vip-stays': stays,
+  'vip-stays': staysWithOwner,
   'vip-not-here': notHere,
-  'vip-neighbour': neighbour,
+  'vip-neighbour': arpEntryMatchesOwner,
   'vrrp-state': vrrpState,
-  'vip-not-foreign': notForeign,
-  'vip-answers': answers,
-  'vrrp-takes-part': takesPart,
+  'vip-not-foreign': notUsedByForeignHost,
+  'vip-answers': vipResponds,
+  'vrrp-takes-part': participatesInVrrp,
 };

@@ -1,4 +1,5 @@
-// Reads keepalived.conf as keepalived does (keepalived.conf(5)): includes, `@host` lines, `$NAME`, comments, quotes, blocks.
+// Parses keepalived.conf as keepalived does (keepalived.conf(5)): includes, `@host` lines, `$NAME`, comments, quotes
+// and blocks.
 
 import {posix} from 'node:path';
 import type {KeepalivedSetup} from '../../core/facts/services.ts';
@@ -10,11 +11,11 @@ import {inReadingOrder} from '../option-files.ts';
 export const keepalivedConfPath = '/etc/keepalived/keepalived.conf';
 export const daemonSettings = ['/etc/default/keepalived', '/etc/sysconfig/keepalived'] as const;
 
-/** A line's words, and the lines of the block that it opens. */
+/** The words of a line, and the statements of the block that it opens. */
 type Statement = {readonly words: readonly string[]; readonly body: Statement[]};
 
 export type VrrpInstance = Omit<Required<KeepalivedSetup>, 'shallow'> & {
-  /** With their prefixes, as written. */
+  /** The addresses as written, including prefix lengths. */
   readonly addresses: readonly string[];
   readonly device: string | undefined;
   readonly routerId: number;
@@ -22,25 +23,25 @@ export type VrrpInstance = Omit<Required<KeepalivedSetup>, 'shallow'> & {
 };
 
 export function keepalivedInclude({file, text}: OptionLine): string | undefined {
-  const [keyword = '', path] = wordsOf(text).filter((word) => !word.startsWith('@'));
+  const [keyword = '', path] = splitWords(text).filter((word) => !word.startsWith('@'));
   return /^include[amrwb]?$/.test(keyword) && path !== undefined ? posix.resolve(posix.dirname(file), path) : undefined;
 }
 
 /** A quote may begin within a word. */
-function wordsOf(line: string): readonly string[] {
+function splitWords(line: string): readonly string[] {
   const words = withoutComment(line, '#!').match(/(?:"[^"]*"|'[^']*'|\$\{\w+\}|[^\s{}])+|[{}]/g) ?? [];
   return words.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'));
 }
 
-/** The lines that hold on that host, with simple `$NAME` filled in. */
+/** Returns the lines that apply to the host, with simple `$NAME` parameters substituted. */
 function linesFor(files: OptionFiles, host: HostName): readonly string[] {
   const args = daemonSettings.flatMap((path) => files.get(path) ?? []).join(' ');
   const id = /[\s"'](?:-i ?|--config-id[= ])([\w.-]+)/.exec(args)?.[1] ?? host.split('.')[0] ?? host;
-  const holding = (line: string): string => {
+  const applyHostCondition = (line: string): string => {
     const [, not, name, rest = ''] = /^@(\^?)(\S+)(.*)/.exec(line.trim()) ?? [];
     return name === undefined ? line.trim() : (name === id) === (not === '') ? rest.trim() : '';
   };
-  const own = new Map([...files].map(([file, lines]) => [file, lines.map(holding)]));
+  const own = new Map([...files].map(([file, lines]) => [file, lines.map(applyHostCondition)]));
   const values = new Map([['_INSTANCE', id]]);
   return inReadingOrder(own, keepalivedConfPath, keepalivedInclude).flatMap(({text}) => {
     const [, name, value] = /^\$(\w+)=(.*)/.exec(text) ?? [];
@@ -54,10 +55,10 @@ function linesFor(files: OptionFiles, host: HostName): readonly string[] {
   });
 }
 
-/** They stand at the top, whatever went before: a brace may have been left out with the line of a password. */
+/** These keywords always start a top-level block. A closing brace may have been filtered out with a password line. */
 const topLevel = /^(vrrp_(instance|script|sync_group)|virtual_server|global_defs)$/;
 
-function statementsOf(lines: readonly string[]): readonly Statement[] {
+function parseStatements(lines: readonly string[]): readonly Statement[] {
   const top: Statement[] = [];
   let open: Statement[] = [];
   const add = (words: readonly string[]): void => {
@@ -69,7 +70,7 @@ function statementsOf(lines: readonly string[]): readonly Statement[] {
   };
   for (const line of lines) {
     const words: string[] = [];
-    for (const word of wordsOf(line)) {
+    for (const word of splitWords(line)) {
       if (word === '{' || word === '}') add(words.splice(0));
       else words.push(word);
       if (word === '{') open.push(...(open.at(-1)?.body ?? top).slice(-1));
@@ -88,36 +89,36 @@ function entries(statements: readonly Statement[], ...blocks: readonly string[])
   return named(statements, ...blocks).flatMap(({body}) => body.map(({words}) => words));
 }
 
-function settingOf(statements: readonly Statement[], keyword: string): string | undefined {
+function lastSetting(statements: readonly Statement[], keyword: string): string | undefined {
   return named(statements, keyword).at(-1)?.words.slice(1).join(' ');
 }
 
 export function vrrpInstances(files: OptionFiles, host: HostName): readonly VrrpInstance[] {
-  const top = statementsOf(linesFor(files, host));
+  const top = parseStatements(linesFor(files, host));
   return named(top, 'vrrp_instance').map(({words: [, instance = ''], body}) => {
-    const state = settingOf(body, 'state')?.toUpperCase() ?? 'BACKUP';
-    const priority = Number(settingOf(body, 'priority')) || 100;
+    const state = lastSetting(body, 'state')?.toUpperCase() ?? 'BACKUP';
+    const priority = Number(lastSetting(body, 'priority')) || 100;
     return {
       instance,
       state,
       priority,
-      // keepalived ignores it for one that is born MASTER or owns the address.
+      // keepalived ignores nopreempt if the initial state is MASTER or the priority is 255 (the address owner).
       nopreempt: named(body, 'nopreempt').length > 0 && state !== 'MASTER' && priority !== 255,
-      ...checksOf(top, instance),
+      ...trackedChecks(top, instance),
       unicastPeers: entries(body, 'unicast_peer')
         .flat()
         .filter((word) => /[.:]/.test(word)),
       virtualMac: named(body, 'use_vmac').length > 0,
       addresses: entries(body, 'virtual_ipaddress', 'virtual_ipaddress_excluded').flatMap(([address]) => address ?? []),
-      device: settingOf(body, 'interface'),
-      routerId: Number(settingOf(body, 'virtual_router_id')) || 0,
-      advertSeconds: Number(settingOf(body, 'advert_int')) || 1,
+      device: lastSetting(body, 'interface'),
+      routerId: Number(lastSetting(body, 'virtual_router_id')) || 0,
+      advertSeconds: Number(lastSetting(body, 'advert_int')) || 1,
     };
   });
 }
 
-/** Members of a sync group change their state together: a check of any of them, or of the group, moves the address. */
-function checksOf(top: readonly Statement[], instance: string): Pick<KeepalivedSetup, 'scripts' | 'weighted'> {
+/** Members of a sync group change state together, so a check of any member or of the group moves the VIP. */
+function trackedChecks(top: readonly Statement[], instance: string): Pick<KeepalivedSetup, 'scripts' | 'weighted'> {
   const group = named(top, 'vrrp_sync_group').find(({body}) => entries(body, 'group').flat().includes(instance));
   const members = [instance, ...entries(group?.body ?? [], 'group').flat()];
   const bodies = [
@@ -127,9 +128,9 @@ function checksOf(top: readonly Statement[], instance: string): Pick<KeepalivedS
   const weightsCount = group === undefined || named(group.body, 'sync_group_tracking_weight').length > 0;
   const tracked = entries(bodies, 'track_script', 'track_process').flatMap(([name = '', keyword, given]) => {
     const body = named(top, 'vrrp_script', 'vrrp_track_process').find(({words}) => words[1] === name)?.body ?? [];
-    const weight = Number.parseInt((keyword === 'weight' ? given : settingOf(body, 'weight')) ?? '0', 10) || 0;
-    const process = settingOf(body, 'process');
-    const script = process === undefined ? settingOf(body, 'script') : `pidof ${process}`;
+    const weight = Number.parseInt((keyword === 'weight' ? given : lastSetting(body, 'weight')) ?? '0', 10) || 0;
+    const process = lastSetting(body, 'process');
+    const script = process === undefined ? lastSetting(body, 'script') : `pidof ${process}`;
     return script === undefined || (weight !== 0 && !weightsCount) ? [] : [{name, script, weight}];
   });
   return {
@@ -139,8 +140,8 @@ function checksOf(top: readonly Statement[], instance: string): Pick<KeepalivedS
 }
 
 /**
- * How the instance that has `vip` lets it move. `scripts`: telling words of the files that checks run. null: not known, because no
- * instance names the address, or lines are generated (`~SEQ`).
+ * Returns the failover settings of the instance that has `vip`. `scripts` contains the relevant keywords found in the
+ * check scripts. Returns null if no instance lists the VIP, or if lines are generated (`~SEQ`).
  */
 export function parseSetup(
   files: OptionFiles,
@@ -154,10 +155,15 @@ export function parseSetup(
   return {...setup, shallow: setup.scripts.filter((command) => isShallow(command, scripts))};
 }
 
-/** The command itself, or the file that it runs, asks for processes and asks no service anything (L08, docs/services.md#posture-lints). */
+/**
+ * Whether the command, or the script that it runs, only tests for a process and never queries a service (L08,
+ * docs/services.md#posture-lints).
+ */
 function isShallow(command: string, files: OptionFiles): boolean {
   const path = command.split(/\s+/).find((word) => files.has(word));
   const words = [command, ...(path === undefined ? [] : (files.get(path) ?? []))];
-  const asks = words.some((word) => /redis-cli|(mysql|mariadb)(-?admin)?\s+-|curl|wget|stat\s+-f|touch/.test(word));
-  return !asks && words.some((word) => /is-active|killall\s+-0|pidof|pgrep/.test(word));
+  const queriesService = words.some((word) =>
+    /redis-cli|(mysql|mariadb)(-?admin)?\s+-|curl|wget|stat\s+-f|touch/.test(word),
+  );
+  return !queriesService && words.some((word) => /is-active|killall\s+-0|pidof|pgrep/.test(word));
 }

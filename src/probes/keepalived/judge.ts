@@ -1,4 +1,4 @@
-// Judges keepalived and the VIP from all controllers' readings: findings, cells, tolerance.
+// Judges keepalived and the VIP from the readings of all controllers: findings, cells and fault tolerance.
 
 import {evidenceOf, isSettled, type VipHost, type VipView, vipView} from '../../cluster/keepalived.ts';
 import type {KeepalivedFacts, KeepalivedSetup} from '../../core/facts/services.ts';
@@ -16,48 +16,50 @@ import type {Cell} from '../../core/verdict.ts';
 import {joined, verbatim, word} from '../../text/cells.ts';
 import {
   type CellFacts,
-  heldMs,
+  conditionDurationMs,
+  inactiveServiceLine,
   type JudgeInput,
   type JudgePart,
   lostCell,
   noneCell,
-  partOf,
-  quietLine,
   seenCell,
+  serviceJudgement,
 } from '../judge-kit.ts';
 import {keepalivedConfPath} from './conf.ts';
 
-// Judges who holds the VIP: exactly one, nobody, several, or one that should not (docs/services.md#vip-ownership).
-
 export function judgeOwnership(input: JudgeInput, view: VipView): readonly Finding[] {
   if (view.hosts.every((host) => host.facts === null)) return [];
-  const odd = [
+  const inconsistencies = [
     ...view.owners.flatMap((host) => judgeOrphan(view, host)),
-    ...view.hosts.flatMap((host) => judgeEmptyMaster(view, host)),
+    ...view.hosts.flatMap((host) => judgeMasterWithoutVip(view, host)),
   ];
-  if (view.owners.length === 0) return [...judgeAbsence(input, view), ...odd];
-  if (view.owners.length > 1) return [judgeDuplicate(input, view), ...odd];
-  return [...odd, ...judgeNeighbours(input, view)];
+  if (view.owners.length === 0) return [...judgeAbsence(input, view), ...inconsistencies];
+  if (view.owners.length > 1) return [judgeDuplicate(input, view), ...inconsistencies];
+  return [...inconsistencies, ...judgeNeighbours(input, view)];
 }
 
 function clusterFinding(view: VipView, given: Statement & Pick<Finding, 'level' | 'remedy'>): Finding {
   return asFinding({...given, where: 'cluster', service: 'keepalived', evidence: evidenceOf(view)});
 }
 
-/** During a takeover nobody holds it for a moment; what stays, or cannot end because nobody is able to take it, is an outage. */
+/**
+ * No controller holds the VIP for a moment during a failover. It is an outage if it lasts, or if none can take over.
+ */
 function judgeAbsence(input: JudgeInput, view: VipView): readonly Finding[] {
   const vip = input.config.network.vip;
   if (view.unseen.length > 0) {
     const params = {vip, hosts: view.unseen.map((host) => host.host).join(', ')};
     return [clusterFinding(view, {code: 'VipOwnerUnseen', level: 'unknown', params})];
   }
-  const held = heldMs(input, (snapshot) => isAbsent(vipView({...input, snapshot})));
-  const able = view.hosts.some(({facts}) => facts !== null && isRunning(facts.unit) && facts.vrrpState !== 'FAULT');
-  const sure = !able || (held !== null && held >= view.takeoverMs);
+  const durationMs = conditionDurationMs(input, (snapshot) => isAbsent(vipView({...input, snapshot})));
+  const canAnyTakeOver = view.hosts.some(
+    ({facts}) => facts !== null && isRunning(facts.unit) && facts.vrrpState !== 'FAULT',
+  );
+  const isOutage = !canAnyTakeOver || (durationMs !== null && durationMs >= view.takeoverMs);
   return [
     clusterFinding(view, {
       code: 'VipAbsent',
-      level: sure ? 'critical' : 'warning',
+      level: isOutage ? 'critical' : 'warning',
       params: {vip},
       remedy: 'repair-vip',
     }),
@@ -68,31 +70,34 @@ function isAbsent(view: VipView): boolean {
   return view.owners.length === 0 && view.hosts.some((host) => host.facts !== null) && view.unseen.length === 0;
 }
 
-/** Controllers are not read at one instant: one sample may show the old and the new owner. Two samples, or two that have long been settled, do not. */
+/**
+ * Controllers are not read at the same instant, so one sample may show both the old and the new owner. A duplicate is
+ * certain if it appears in two samples, or if both owners have been in their state for a long time.
+ */
 function judgeDuplicate(input: JudgeInput, view: VipView): Finding {
   const names = view.owners.map((owner) => owner.host);
-  const stays = heldMs(input, (snapshot) => {
+  const duplicateMs = conditionDurationMs(input, (snapshot) => {
     const before = vipView({...input, snapshot}).owners.map((owner) => owner.host);
     return names.every((name) => before.includes(name));
   });
   const settled = view.owners.every((owner) => isSettled(view, owner));
-  // A daemon that does not run takes nothing away: what its interface holds stays.
-  const left = view.owners.some(({facts}) => facts !== null && !isRunning(facts.unit));
+  // A daemon that is not running will never remove the VIP from its interface.
+  const hasDeadDaemon = view.owners.some(({facts}) => facts !== null && !isRunning(facts.unit));
   return clusterFinding(view, {
     code: 'VipDuplicate',
-    level: stays !== null || settled || left ? 'critical' : 'warning',
+    level: duplicateMs !== null || settled || hasDeadDaemon ? 'critical' : 'warning',
     params: {vip: input.config.network.vip, owners: names.join(', ')},
     remedy: 'repair-vip',
   });
 }
 
-/** The address was left behind: a killed daemon does not take it away, and a peer may add it a second time. */
+/** Finds an orphaned VIP. A killed daemon does not remove it, and a peer may then add it a second time. */
 function judgeOrphan(view: VipView, owner: VipHost): readonly Finding[] {
   const {facts} = owner;
   if (facts === null) return [];
   const dead = !isRunning(facts.unit);
-  const denied = facts.vrrpState !== null && facts.vrrpState !== 'MASTER' && isSettled(view, owner);
-  if (!dead && !denied) return [];
+  const deniesOwnership = facts.vrrpState !== null && facts.vrrpState !== 'MASTER' && isSettled(view, owner);
+  if (!dead && !deniesOwnership) return [];
   const params = {interface: facts.vipOn ?? '', unit: facts.unit.active, state: facts.vrrpState ?? '?'};
   return [
     {
@@ -107,7 +112,7 @@ function judgeOrphan(view: VipView, owner: VipHost): readonly Finding[] {
   ];
 }
 
-function judgeEmptyMaster(view: VipView, host: VipHost): readonly Finding[] {
+function judgeMasterWithoutVip(view: VipView, host: VipHost): readonly Finding[] {
   const {facts} = host;
   if (facts === null || !isRunning(facts.unit) || facts.vrrpState !== 'MASTER' || facts.vipOn !== null) return [];
   if (!isSettled(view, host)) return [];
@@ -123,39 +128,41 @@ function judgeEmptyMaster(view: VipView, host: VipHost): readonly Finding[] {
   ];
 }
 
-/** What the other kernels believe. A wrong belief lets a controller talk to the wrong machine. */
+/** Checks the ARP entries of the other controllers. A wrong entry sends traffic for the VIP to the wrong host. */
 function judgeNeighbours(input: JudgeInput, view: VipView): readonly Finding[] {
   const [owner] = view.owners;
   const mac = owner?.facts?.mac ?? null;
   if (owner === undefined || mac === null || owner.facts?.setup?.virtualMac === true) return [];
-  const ours = view.hosts.flatMap((host) => (host.facts?.mac == null ? [] : [host.facts.mac]));
+  const controllerMacs = view.hosts.flatMap((host) => (host.facts?.mac == null ? [] : [host.facts.mac]));
   return (
     view.hosts
-      // The owner itself has no use for an entry about its own address; one from before the takeover may linger.
+      // The owner does not use its ARP entry for the VIP, and one from before the failover may linger.
       .filter(
         ({host, facts}) =>
           host !== owner.host && facts !== null && facts.neighbourMac !== null && facts.neighbourMac !== mac,
       )
       .map((host): Finding => {
-        const belief = host.facts?.neighbourMac ?? '';
-        // Where some controller was not read, the strange MAC may simply be that one's.
-        const foreign = !ours.includes(belief) && view.hosts.every((each) => each.facts !== null);
-        const held = heldMs(input, (snapshot) => believes(vipView({...input, snapshot}), host.host, belief));
-        const level = foreign || (held !== null && held >= 60_000) ? 'critical' : 'warning';
+        const arpMac = host.facts?.neighbourMac ?? '';
+        // If a controller was not read, the unknown MAC address may be its own.
+        const foreign = !controllerMacs.includes(arpMac) && view.hosts.every((each) => each.facts !== null);
+        const durationMs = conditionDurationMs(input, (snapshot) =>
+          hasArpEntry(vipView({...input, snapshot}), host.host, arpMac),
+        );
+        const level = foreign || (durationMs !== null && durationMs >= 60_000) ? 'critical' : 'warning';
         return {
           code: foreign ? 'VipForeignMac' : 'VipStaleNeighbour',
           level,
           ...(foreign ? {} : {remedy: 'repair-vip'}),
           where: host.host,
           service: 'keepalived',
-          params: {vip: input.config.network.vip, mac: belief, owner: owner.host, ownerMac: mac},
+          params: {vip: input.config.network.vip, mac: arpMac, owner: owner.host, ownerMac: mac},
           evidence: evidenceOf(view),
         };
       })
   );
 }
 
-function believes(view: VipView, host: string, mac: string): boolean {
+function hasArpEntry(view: VipView, host: string, mac: string): boolean {
   return view.hosts.some((each) => each.host === host && each.facts?.neighbourMac === mac);
 }
 
@@ -176,17 +183,17 @@ export function judgeKeepalived(input: JudgeInput): JudgePart {
       cells[host.host] = judged.cell;
       lost.push(...judged.findings, ...(judged.presence === 'lost' ? [daemonLost(view, host)] : []));
     } else {
-      const shown = {word: wordOf(host, reading.value), facts: factsOf(host, reading.value)};
+      const shown = {word: cellLabel(host, reading.value), facts: cellFacts(host, reading.value)};
       cells[host.host] = seenCell(host.host, reading.at, seen, shown);
     }
   }
   const findings = [...seen, ...lost];
   const facts = clusterFacts(input, view);
-  return partOf({
+  return serviceJudgement({
     cells,
     findings,
-    line: view.hosts.every((host) => host.reading.kind === 'none') ? quietLine(cells) : lineOf(view),
-    tolerance: toleranceOf(view),
+    line: view.hosts.every((host) => host.reading.kind === 'none') ? inactiveServiceLine(cells) : summaryLine(view),
+    tolerance: vipTolerance(view),
     facts,
   });
 }
@@ -218,7 +225,7 @@ type Report = <Code extends FindingCode>(
   remedy?: string,
 ) => void;
 
-/** What a running daemon says of itself. A maintenance flag puts it into FAULT on purpose and has a finding of its own. */
+/** Reports the state of a running daemon. Maintenance puts it into FAULT on purpose and has its own finding. */
 function reportState(facts: KeepalivedFacts, report: Report): void {
   const failing = failingChecks(facts);
   if (facts.vrrpState === 'FAULT') {
@@ -226,7 +233,8 @@ function reportState(facts: KeepalivedFacts, report: Report): void {
     return;
   }
   if (failing !== '') report('KeepalivedCheckFailing', 'warning', {checks: failing});
-  // Of a holder the kernel says enough. Whether another one would take over nobody knows, and that is not ok.
+  // For the VIP holder, the kernel's state is enough. For any other controller it is unknown whether it could take
+  // over.
   if (facts.vrrpState === null) report('KeepalivedStateUnknown', facts.vipOn === null ? 'unknown' : 'info', {});
   else if (facts.vrrpState !== 'MASTER' && facts.vrrpState !== 'BACKUP') {
     report('KeepalivedNotReady', 'warning', {state: facts.vrrpState});
@@ -251,15 +259,15 @@ function daemonLost(view: VipView, host: VipHost): Finding {
   };
 }
 
-/** The kernel decides about MASTER; for the rest the daemon's word counts. */
-function wordOf(host: VipHost, facts: KeepalivedFacts): Message {
+/** The label is MASTER if the kernel has the VIP. Otherwise the state reported by the daemon is used. */
+function cellLabel(host: VipHost, facts: KeepalivedFacts): Message {
   if (!isRunning(facts.unit)) return word(facts.vipOn === null ? 'down' : 'vip.orphaned');
   if (facts.vipOn !== null) return verbatim(`MASTER ${host.priority}`);
   if (facts.maintenance !== null) return word('vip.maintenance');
   return facts.vrrpState === null ? word('vip.none') : verbatim(`${facts.vrrpState} ${host.priority}`);
 }
 
-function factsOf(host: VipHost, facts: KeepalivedFacts): CellFacts {
+function cellFacts(host: VipHost, facts: KeepalivedFacts): CellFacts {
   return {
     unit: facts.unit.active,
     vipOn: facts.vipOn,
@@ -275,15 +283,15 @@ function factsOf(host: VipHost, facts: KeepalivedFacts): CellFacts {
   };
 }
 
-function lineOf(view: VipView): Message {
+function summaryLine(view: VipView): Message {
   const hosts = view.owners.map((owner) => owner.host).join(' + ');
-  const nobody = view.unseen.length > 0 ? word('vip.unseen') : word('vip.nobody');
-  const holder = hosts === '' ? nobody : word('vip.on', {hosts});
+  const noHolder = view.unseen.length > 0 ? word('vip.unseen') : word('vip.nobody');
+  const holder = hosts === '' ? noHolder : word('vip.on', {hosts});
   return joined([holder, word('vip.ready', {count: view.backups.length})]);
 }
 
-/** Controllers in BACKUP, not FAULT (docs/services.md#failure-tolerance); null where none was seen. */
-function toleranceOf(view: VipView): number | null {
+/** Counts the controllers in BACKUP, not FAULT (docs/services.md#failure-tolerance). Null if none was read. */
+function vipTolerance(view: VipView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   return view.owners.length === 1 || view.unseen.length > 0 ? view.backups.length : 0;
 }
@@ -296,22 +304,21 @@ function clusterFacts(input: JudgeInput, view: VipView): CellFacts {
   };
 }
 
-// Judges how keepalived is set up: whether a failure moves the address at all (L07–L09, docs/services.md#posture-lints).
-
 export function judgeSetup(view: VipView): readonly Finding[] {
   return [
-    ...view.hosts.flatMap(hostSetup),
-    ...view.hosts.flatMap((host) => [...tooLight(view, host), ...unheard(view, host)]),
-    ...bornMasters(view),
+    ...view.hosts.flatMap(hostSetupFindings),
+    ...view.hosts.flatMap((host) => [...smallWeightFindings(view, host), ...unlistedPeerFindings(view, host)]),
+    ...initialMasterFindings(view),
   ];
 }
 
-function hostSetup({host, facts}: VipHost): readonly Finding[] {
+function hostSetupFindings({host, facts}: VipHost): readonly Finding[] {
   const setup = facts?.setup;
   if (setup === undefined) return [];
   const {nopreempt, weighted, shallow, scripts} = setup;
   return [
-    // A backup that does not preempt ignores every valid advert, also one of a lower priority (keepalived, vrrp_state_backup).
+    // A backup with nopreempt defers to every valid advertisement, even of lower priority (keepalived,
+    // vrrp_state_backup).
     ...(nopreempt && weighted.length > 0
       ? [found('VipNeverMovesOnFailure', 'warning', host, {checks: weighted.join(', ')}, weighted.join('\n'))]
       : []),
@@ -320,8 +327,10 @@ function hostSetup({host, facts}: VipHost): readonly Finding[] {
   ];
 }
 
-/** L09: whoever is born MASTER takes the address when it starts; two of them take it from each other. */
-function bornMasters({hosts}: VipView): readonly Finding[] {
+/**
+ * L09: an instance configured with `state MASTER` takes the VIP when it starts. Two of them take it from each other.
+ */
+function initialMasterFindings({hosts}: VipView): readonly Finding[] {
   const masters = hosts.flatMap(({host, facts}) => (facts?.setup?.state === 'MASTER' ? [host] : []));
   if (masters.length < 2) return [];
   const raw = masters.map((host) => `${host}: state MASTER`).join('\n');
@@ -343,13 +352,13 @@ function weightOf(check: string): number {
   return Number(check.split(' ').at(-1));
 }
 
-/** With all checks passing: a positive weight is added while its check does. */
+/** Returns the priority while all checks pass. A positive weight is added as long as its check succeeds. */
 function healthyPriority({priority = 0, weighted}: KeepalivedSetup): number {
   return weighted.reduce((sum, check) => sum + Math.max(0, weightOf(check)), priority);
 }
 
-/** A failing check moves the address only if the priority falls below that of a healthy peer: 150 - 20 against 100 never does. */
-function tooLight({hosts}: VipView, {host, facts}: VipHost): readonly Finding[] {
+/** A failing check moves the VIP only if the priority drops below a healthy peer's. 150 - 20 never drops below 100. */
+function smallWeightFindings({hosts}: VipView, {host, facts}: VipHost): readonly Finding[] {
   const own = facts?.setup;
   const peers = hosts.flatMap((peer) =>
     peer.host === host || peer.facts?.setup === undefined ? [] : [peer.facts.setup],
@@ -371,8 +380,11 @@ function tooLight({hosts}: VipView, {host, facts}: VipHost): readonly Finding[] 
   ];
 }
 
-/** Whoever gets no adverts takes the address as well. Lists of another network say nothing, unless aliases name it. */
-function unheard({hosts}: VipView, {host, facts}: VipHost): readonly Finding[] {
+/**
+ * A peer that receives no advertisements also takes the VIP. A list that matches no peer may refer to another network,
+ * so it is not reported.
+ */
+function unlistedPeerFindings({hosts}: VipView, {host, facts}: VipHost): readonly Finding[] {
   const listed = facts?.setup?.unicastPeers ?? [];
   const peers = hosts.filter((peer) => peer.host !== host);
   const missing = peers.filter(({addresses}) => !addresses.some((address) => listed.includes(address)));

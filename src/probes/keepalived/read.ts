@@ -1,4 +1,4 @@
-// Asks one controller about the VIP: what its kernel holds and believes, and what keepalived's scripts have written down.
+// Reads a controller's VIP state: the kernel's addresses and ARP entry, and the files that keepalived's scripts write.
 
 import * as z from 'zod';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -15,13 +15,12 @@ import {defineCommand, linesByFile} from '../read-kit.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {daemonSettings, keepalivedConfPath, keepalivedInclude, parseSetup} from './conf.ts';
 
-// What may be asked about the VIP and keepalived; the kernel's word first, the daemon's own files second (docs/services.md#vip-ownership).
-//
-// Files that keepalived's scripts keep (phase 5), because signalling the daemon for its state would not be a look:
-//   vrrp-events.log    one line a transition, `EPOCH INSTANCE STATE [PRIORITY]`
-//   vrrp.state         the last such line
-//   vrrp.maint         0 or 1, watched by keepalived; vrrp.maint.json beside it says who set it, why and since when
-//   check/NAME         the last result of a functional check: `ok`, or `fail` and why
+// The scripts installed by phase 5 keep these files. We read them because signalling the daemon for its state would not
+// be a read-only operation.
+// - vrrp-events.log has one line per transition: `EPOCH INSTANCE STATE [PRIORITY]`.
+// - vrrp.state has the last such line.
+// - vrrp.maint is 0 or 1, and keepalived tracks it. vrrp.maint.json records who set it, why and when.
+// - check/NAME has the last result of a health check: `ok`, or `fail` and the reason.
 
 export const keepalivedUnit = 'keepalived.service';
 
@@ -33,31 +32,34 @@ export const vrrpChecksPath = '/run/hpcha/check';
 
 export const keepalivedUnitCommand: ReadCommand = unitShowCommand('keepalived-unit', [keepalivedUnit]);
 
-/** All addresses with the interfaces' MACs; `-4` would leave the MACs out. */
+/** Lists all addresses with the MAC address of each interface. `-4` would omit the MAC addresses. */
 export const addressesCommand: ReadCommand = defineCommand('ip-addresses', ['ip', '-j', 'addr', 'show']);
 
 export function vipNeighbourCommand(vip: string): ReadCommand {
   return defineCommand('vip-neighbour', ['ip', '-j', 'neigh', 'show', vip]);
 }
 
-/** `path:line` for each line. Exit 1: nothing in them; 2: some are not there, which stderr tells from an unreadable one. */
-export const vrrpMarksCommand: ReadCommand = defineCommand(
+/**
+ * Prints `path:line` lines. Exit code 1 means no lines. With exit code 2, stderr shows whether a file is missing or
+ * unreadable.
+ */
+export const vrrpStateFilesCommand: ReadCommand = defineCommand(
   'vrrp-marks',
   ['grep', '-rH', '', vrrpStatePath, vrrpMaintenancePath, vrrpMaintenanceNotePath, vrrpChecksPath],
   {answers: [0, 1, 2], privileged: true},
 );
 
-/** Exit 1: there is no event log. */
+/** Exit code 1 means that there is no event log. */
 export const vrrpEventsCommand: ReadCommand = defineCommand('vrrp-events', ['tail', '-n', '200', vrrpEventsPath], {
   answers: [0, 1],
   privileged: true,
 });
 
-export const keepalivedFolder = '/etc/keepalived';
+export const keepalivedDirectory = '/etc/keepalived';
 
 /**
- * The words of the configuration that decide when the address moves, and of the check scripts beside it: words that only see a
- * process, words that ask a service something. `-o` leaves everything else on a line, such as the password, where it is.
+ * Extracts the settings that decide when the VIP moves. From the check scripts it extracts the commands that only test
+ * for a process and those that query a service. `-o` keeps the rest of each line, such as a password, on the host.
  */
 export const keepalivedSetupCommand: ReadCommand = defineCommand(
   'keepalived-setup',
@@ -75,12 +77,12 @@ export const keepalivedSetupCommand: ReadCommand = defineCommand(
       '[A-Za-z0-9_.-]+[[:space:]]+weight[[:space:]]+-?[0-9]+)',
       'is-active|killall[[:space:]]+-0|pidof|pgrep|redis-cli|(mysql|mariadb)(-?admin)?[[:space:]]+-|curl|wget|stat[[:space:]]+-f|touch',
     ].join('|'),
-    keepalivedFolder,
+    keepalivedDirectory,
   ],
   {answers: [0, 1, 2], privileged: true},
 );
 
-/** Every line but those with a password; of the daemon's own settings for the name that `@` lines are compared with. */
+/** Reads every line that has no password. The daemon's options provide the name that `@` lines are compared with. */
 export function keepalivedConfCommand(
   targets: readonly string[] = [keepalivedConfPath, ...daemonSettings],
 ): ReadCommand {
@@ -91,7 +93,7 @@ export function keepalivedConfCommand(
   });
 }
 
-/** A keepalived that was not set up by phase 5 tells its transitions only there. */
+/** A keepalived that phase 5 did not set up records its transitions only in the systemd journal. */
 export const vrrpJournalCommand: ReadCommand = defineCommand(
   'vrrp-journal',
   [
@@ -109,8 +111,6 @@ export const vrrpJournalCommand: ReadCommand = defineCommand(
 
 export const keepalivedClockCommand: ReadCommand = defineCommand('keepalived-clock', ['date', '+%s.%N']);
 
-// Reads `ip -j`, and the files that keepalived's scripts keep: state, events, maintenance, check results.
-
 const linksSchema = z.array(
   z.looseObject({
     ifname: z.string(),
@@ -123,13 +123,13 @@ const neighboursSchema = z.array(
   z.looseObject({dst: z.string(), lladdr: z.string().optional(), state: z.array(z.string()).default([])}),
 );
 
-/** The interface that holds the VIP (also as a secondary or labelled address), and the MAC that goes with it. */
+/** Returns the interface that holds the VIP, also as a secondary or labelled address, and its MAC address. */
 export function parseAddresses(
   text: string,
   wanted: {readonly vip: string; readonly own: string},
   where: string,
 ): Pick<KeepalivedFacts, 'vipOn' | 'mac'> {
-  // A load balancer's real servers carry the address on lo or a dummy link, and own it no more than any other machine.
+  // The real servers of a load balancer carry the VIP on lo or a dummy link without owning it.
   const links = parseJson(text, linksSchema, 'ip -j addr', where).filter(({ifname}) => !/^(lo|dummy\d*)$/.test(ifname));
   const holder = (address: string): (typeof links)[number] | undefined =>
     links.find((link) => link.addr_info.some((info) => info.family === 'inet' && info.local === address));
@@ -137,7 +137,7 @@ export function parseAddresses(
   return {vipOn: vip?.ifname ?? null, mac: (vip ?? holder(wanted.own))?.address?.toLowerCase() ?? null};
 }
 
-/** An entry without a MAC (FAILED, INCOMPLETE) is a belief in nobody. No output at all is iproute2's empty list. */
+/** An entry in state FAILED or INCOMPLETE has no MAC address. iproute2 prints nothing for an empty list. */
 export function parseNeighbour(
   text: string,
   vip: string,
@@ -161,15 +161,15 @@ function parseJson<T>(text: string, schema: z.ZodType<T>, command: string, where
   }
 }
 
-type Marks = Pick<KeepalivedFacts, 'maintenance' | 'checks'> & {
-  /** The last transition by the state file. */
+type VrrpStateFiles = Pick<KeepalivedFacts, 'maintenance' | 'checks'> & {
+  /** The last transition according to the state file. */
   readonly last: VrrpEvent | null;
 };
 
-/** `path:line` lines of grep. Anything on stderr but files that are not there says that something could not be read. */
-export function parseMarks(stdout: string, stderr: string, where: string): Marks {
-  const trouble = stderr.split('\n').find((line) => line.trim() !== '' && !/No such file or directory/.test(line));
-  if (trouble !== undefined) throw new HpchaError({code: 'command', where, what: trouble.slice(0, 200)});
+/** Parses grep's `path:line` lines. Any message on stderr other than a missing file is a read error. */
+export function parseVrrpStateFiles(stdout: string, stderr: string, where: string): VrrpStateFiles {
+  const readError = stderr.split('\n').find((line) => line.trim() !== '' && !/No such file or directory/.test(line));
+  if (readError !== undefined) throw new HpchaError({code: 'command', where, what: readError.slice(0, 200)});
   const contents = new Map<string, string>();
   for (const line of stdout.split('\n')) {
     const cut = line.indexOf(':');
@@ -181,11 +181,11 @@ export function parseMarks(stdout: string, stderr: string, where: string): Marks
   return {
     last: parseEvent(contents.get(vrrpStatePath)?.split('\n').at(-1) ?? ''),
     maintenance: parseMaintenance(contents.get(vrrpMaintenancePath), contents.get(vrrpMaintenanceNotePath)),
-    checks: checksOf(contents),
+    checks: checkResults(contents),
   };
 }
 
-/** keepalived takes any other number than 0 for a failure (weight 0 track_file), so do we. */
+/** Like keepalived (track_file with weight 0), this treats any number other than 0 as a failure. */
 function parseMaintenance(flag: string | undefined, note: string | undefined): KeepalivedFacts['maintenance'] {
   if (flag === undefined || flag.trim() === '' || Number(flag.trim()) === 0) return null;
   const parsed = noteSchema.safeParse(jsonOrUndefined(note ?? ''));
@@ -199,7 +199,7 @@ const noteSchema = z.looseObject({
   since: z.number().default(0),
 });
 
-function checksOf(contents: ReadonlyMap<string, string>): Readonly<Record<string, boolean>> {
+function checkResults(contents: ReadonlyMap<string, string>): Readonly<Record<string, boolean>> {
   const results = [...contents].flatMap(([path, text]): readonly (readonly [string, boolean])[] => {
     if (!path.startsWith(`${vrrpChecksPath}/`)) return [];
     return [[path.slice(vrrpChecksPath.length + 1), /^ok\b/i.test(text.trim())]];
@@ -209,7 +209,7 @@ function checksOf(contents: ReadonlyMap<string, string>): Readonly<Record<string
 
 export type VrrpEvent = {readonly at: number; readonly instance: string; readonly state: string};
 
-/** `EPOCH INSTANCE STATE [PRIORITY]`; null for a line that is none. `at` in milliseconds. */
+/** Parses `EPOCH INSTANCE STATE [PRIORITY]`, or returns null. `at` is in milliseconds. */
 export function parseEvent(line: string): VrrpEvent | null {
   const match = /^(\d+(?:\.\d+)?)\s+(\S+)\s+([A-Z]+)(?:\s+\d+)?\s*$/.exec(line.trim());
   if (match === null) return null;
@@ -217,7 +217,7 @@ export function parseEvent(line: string): VrrpEvent | null {
   return {at: Math.round(Number(seconds) * 1000), instance, state};
 }
 
-/** keepalived's own lines about that instance, in the form of the event log. */
+/** Converts keepalived's journal lines about the instance to the format of the event log. */
 export function eventsOfJournal(text: string, instance: string | undefined): string {
   return text
     .split('\n')
@@ -229,17 +229,19 @@ export function eventsOfJournal(text: string, instance: string | undefined): str
     .join('');
 }
 
-const windowMs = 10 * 60 * 1000;
+const flapWindowMs = 10 * 60 * 1000;
 
-/** More than these are for the log itself. */
+/** Older transitions are available only in the log itself. */
 const shownTransitions = 8;
 
-/** The event log's end: the state now, since when, how often MASTER was reached in the last ten minutes, and the last changes. */
+/**
+ * Parses the end of the event log: the latest transitions, and how often MASTER was entered in the last ten minutes.
+ */
 export function parseEvents(
   text: string,
   now: number,
 ): Pick<KeepalivedFacts, 'transitions10min' | 'transitions'> & {readonly last: VrrpEvent | null} {
-  // What follows the last newline is being written, or was cut off: `MAS` is no state.
+  // Text after the last newline is still being written or was truncated, such as `MAS`.
   const events = text
     .split('\n')
     .slice(0, -1)
@@ -249,7 +251,7 @@ export function parseEvents(
     });
   const last = events.at(-1) ?? null;
   if (last === null) return {last: null, transitions10min: null, transitions: []};
-  const recent = events.filter((event) => event.state === 'MASTER' && event.at > now - windowMs);
+  const recent = events.filter((event) => event.state === 'MASTER' && event.at > now - flapWindowMs);
   const transitions = events.slice(-shownTransitions).map(({at, state}) => ({at, state}));
   return {last, transitions10min: recent.length, transitions: transitions.reverse()};
 }
@@ -267,16 +269,16 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
       keepalivedUnitCommand,
       addressesCommand,
       vipNeighbourCommand(vip),
-      vrrpMarksCommand,
+      vrrpStateFilesCommand,
       vrrpEventsCommand,
       keepalivedClockCommand,
       keepalivedSetupCommand,
     ];
     const [conf, ...results] = await reader.readAll([keepalivedConfCommand(), ...commands], signal);
-    // All of it is local and quick: whatever fails here leaves no picture that could be trusted, so it fails as a whole.
-    const [unit, addresses, neighbour, marks, events, clock, scripts] = results.map(outputOf);
+    // All of these commands are local and fast. If one fails, the rest cannot be trusted, so the whole reading fails.
+    const [unit, addresses, neighbour, stateFiles, events, clock, scripts] = results.map(outputOf);
     const where = reader.host;
-    const now = Math.round(Number(must(clock, where).stdout.trim()) * 1000);
+    const now = Math.round(Number(requireOutput(clock, where).stdout.trim()) * 1000);
     if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date did not print a valid time')});
     const files = await withIncludes(
       reader,
@@ -287,22 +289,24 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const setup =
       files === null
         ? null
-        : parseSetup(files, {vip, host: controller.hostname}, linesByFile(must(scripts, where).stdout));
-    const daemon = unitOf(must(unit, where).stdout, reader);
-    const own = notesOf(must(marks, where), must(events, where).stdout, now, where);
+        : parseSetup(files, {vip, host: controller.hostname}, linesByFile(requireOutput(scripts, where).stdout));
+    const daemon = keepalivedUnitFacts(requireOutput(unit, where).stdout, reader);
+    const own = vrrpFacts(requireOutput(stateFiles, where), requireOutput(events, where).stdout, now, where);
     const journal =
       own.vrrpState === null && isRunning(daemon)
         ? wholeText((await reader.readAll([vrrpJournalCommand], signal))[0])
         : null;
     const facts = {
       unit: daemon,
-      ...parseAddresses(must(addresses, where).stdout, {vip, own: controller.ip_address}, where),
-      ...parseNeighbour(must(neighbour, where).stdout, vip, where),
-      ...(journal === null ? own : notesOf(must(marks, where), eventsOfJournal(journal, setup?.instance), now, where)),
+      ...parseAddresses(requireOutput(addresses, where).stdout, {vip, own: controller.ip_address}, where),
+      ...parseNeighbour(requireOutput(neighbour, where).stdout, vip, where),
+      ...(journal === null
+        ? own
+        : vrrpFacts(requireOutput(stateFiles, where), eventsOfJournal(journal, setup?.instance), now, where)),
       ...(setup === null ? {} : {setup}),
       now,
     };
-    // An address without a daemon is the dangerous case, never "not deployed".
+    // A VIP without a daemon is dangerous, so it is never reported as "not deployed".
     return facts.unit.active === 'not-found' && facts.vipOn === null ? 'not-deployed' : facts;
   },
 };
@@ -314,12 +318,12 @@ function outputOf(result: ReadResult): Output {
   return result.output;
 }
 
-function must(output: Output | undefined, where: string): Output {
+function requireOutput(output: Output | undefined, where: string): Output {
   if (output === undefined) throw new HpchaError({code: 'bug', where, what: 'readAll returned too few results'});
   return output;
 }
 
-function unitOf(text: string, reader: HostReader): KeepalivedFacts['unit'] {
+function keepalivedUnitFacts(text: string, reader: HostReader): KeepalivedFacts['unit'] {
   const unit = parseUnitShow(text, [keepalivedUnit], reader.host).get(keepalivedUnit);
   if (unit === undefined)
     throw new HpchaError({
@@ -330,15 +334,15 @@ function unitOf(text: string, reader: HostReader): KeepalivedFacts['unit'] {
   return unit;
 }
 
-type Notes = Pick<
+type VrrpFacts = Pick<
   KeepalivedFacts,
   'vrrpState' | 'lastTransitionAt' | 'transitions10min' | 'transitions' | 'maintenance' | 'checks'
 >;
 
-function notesOf(marks: Output, events: string, now: number, where: string): Notes {
-  const written = parseMarks(marks.stdout, marks.stderr, where);
+function vrrpFacts(stateFiles: Output, events: string, now: number, where: string): VrrpFacts {
+  const written = parseVrrpStateFiles(stateFiles.stdout, stateFiles.stderr, where);
   const log = parseEvents(events, now);
-  // The log outlives a boot, the state file does not: the later of the two is the state.
+  // The log survives a reboot and the state file does not. The later of the two entries is the current state.
   const last = [written.last, log.last].reduce((a, b) => (b !== null && (a === null || b.at > a.at) ? b : a));
   return {
     vrrpState: last?.state ?? null,
@@ -355,7 +359,7 @@ export function keepalivedCommands(config: ClusterConfig): readonly ReadCommand[
     keepalivedUnitCommand,
     addressesCommand,
     vipNeighbourCommand(config.network.vip),
-    vrrpMarksCommand,
+    vrrpStateFilesCommand,
     vrrpEventsCommand,
     keepalivedClockCommand,
     keepalivedSetupCommand,

@@ -1,4 +1,4 @@
-// Checks of Galera that plans may name: membership by SQL, and for stopped servers what their files say.
+// The Galera checks that plans may name. Running servers are queried by SQL, and stopped ones by their files.
 
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/operation.ts';
@@ -40,13 +40,13 @@ export const galeraChecks: CheckGroup = {
     return holds(inPrimary(status), describe(status));
   },
 
-  /** The server answers and is in no Primary component. */
+  /** Holds if the server responds and is not in a Primary component. */
   'galera-not-primary': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
     return holds(!inPrimary(status), describe(status));
   },
 
-  /** Primary, Synced, connected and ready: it can serve and be a donor. */
+  /** Holds if the node is Primary, Synced, connected and ready, so that it can serve clients and be a donor. */
   'galera-synced': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
     const ready = status['wsrep_ready'] === 'ON' && status['wsrep_connected'] === 'ON';
@@ -54,32 +54,35 @@ export const galeraChecks: CheckGroup = {
     return holds(ready && synced, describe(status));
   },
 
-  /** size: exactly so many members, an arbitrator included; arbitrators: so many more may have joined by now. */
+  /**
+   * Arguments: `size`, the exact member count including any arbitrator, and `arbitrators`, how many more may have
+   * joined.
+   */
   'galera-size': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const primary = inPrimary(status);
-    const more = Number(status['wsrep_cluster_size'] ?? '') - numberArg(args, 'size');
-    const most = args['arbitrators'] === undefined ? 0 : numberArg(args, 'arbitrators');
-    return holds(primary && more >= 0 && more <= most, describe(status));
+    const extraMembers = Number(status['wsrep_cluster_size'] ?? '') - numberArg(args, 'size');
+    const maxExtraMembers = args['arbitrators'] === undefined ? 0 : numberArg(args, 'arbitrators');
+    return holds(primary && extraMembers >= 0 && extraMembers <= maxExtraMembers, describe(status));
   },
 
-  /** size: at least so many members. */
+  /** Argument: `size`, the minimum member count. */
   'galera-at-least': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const enough = Number(status['wsrep_cluster_size'] ?? '0') >= numberArg(args, 'size');
     return holds(inPrimary(status) && enough, describe(status));
   },
 
-  /** uuid, seqno: it is of that history and has come at least so far. */
+  /** Arguments: `uuid`, `seqno`. Holds if the node has that state UUID and has committed at least that seqno. */
   'galera-reached': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
     const committed = status['wsrep_last_committed'] ?? '';
-    const far = /^\d+$/.test(committed) && BigInt(committed) >= BigInt(textArg(args, 'seqno'));
-    return holds(uuid === textArg(args, 'uuid') && far, `${uuid.slice(0, 8)} at ${committed || '?'}`);
+    const hasReachedSeqno = /^\d+$/.test(committed) && BigInt(committed) >= BigInt(textArg(args, 'seqno'));
+    return holds(uuid === textArg(args, 'uuid') && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed || '?'}`);
   },
 
-  /** old: a history; it has begun another one. */
+  /** Argument: `old`, a state UUID. Holds if the node now has a different one. */
   'galera-new-history': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
@@ -87,21 +90,21 @@ export const galeraChecks: CheckGroup = {
     return holds(isNew, t('the state UUID is {uuid}', {uuid: uuid.slice(0, 8) || '?'}));
   },
 
-  /** as: a controller; both are in the same component of the same history. */
+  /** Argument: `as`, a controller. Holds if both nodes are in the same component with the same state UUID. */
   'galera-same-cluster': async (context, args, signal) => {
     const other = textArg(args, 'as');
     const [own, theirs] = await Promise.all([statusOf(context, signal), statusOn(context, other, signal)]);
     const keys = ['wsrep_cluster_state_uuid', 'wsrep_cluster_status'];
     const same = keys.every((key) => own[key] !== undefined && own[key] !== '' && own[key] === theirs[key]);
-    // Two that were bootstrapped from one history have the same uuid: they list no member in common.
+    // Two clusters bootstrapped from the same data share a state UUID, but have no member in common.
     const [ours, others] = [incomingHosts(own), incomingHosts(theirs)];
-    const apart = ours.length > 0 && others.length > 0 && !ours.some((member) => others.includes(member));
+    const areDisjoint = ours.length > 0 && others.length > 0 && !ours.some((member) => others.includes(member));
     const shown = (status: Status) =>
       `${(status['wsrep_cluster_state_uuid'] ?? '').slice(0, 8)} with ${incomingHosts(status).join(', ') || '?'}`;
-    return holds(same && !apart, `here ${shown(own)}, ${other} ${shown(theirs)}`);
+    return holds(same && !areDisjoint, `here ${shown(own)}, ${other} ${shown(theirs)}`);
   },
 
-  /** No server process, no state transfer, and systemd does not hold it for running. */
+  /** Holds if there is no server process and no state transfer, and the unit is inactive or failed. */
   'galera-at-rest': async (context, _args, signal) => {
     const processes = await inspect(context, galeraProcessesCommand().argv, signal);
     if (processes.exitCode === 0) return no(`still running: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
@@ -111,56 +114,56 @@ export const galeraChecks: CheckGroup = {
     return holds(['inactive', 'failed'].includes(state), t('mariadb.service is {state}', {state}));
   },
 
-  /** Nothing of a database, or only what a package makes: no history, no databases of its own. */
+  /** Holds if the data directory is missing or freshly installed: no state UUID and no user databases. */
   'galera-fresh': async (context, _args, signal) => {
-    const {grastate, databases} = await files(context, signal);
+    const {grastate, databases} = await readDatadir(context, signal);
     if (grastate === 'malformed') return no(t('grastate.dat is malformed'));
     if (grastate !== null && grastate.uuid !== zeroUuid)
       return no(t('the data belongs to the cluster with state UUID {uuid}', {uuid: grastate.uuid}));
     return databases.length === 0 ? yes(t('no user databases')) : no(`databases: ${databases.join(', ')}`);
   },
 
-  /** A join overwrites the data directory: only what came from a cluster, or nothing, may lie there. */
+  /** Joining overwrites the data directory, so it may contain only data from a Galera cluster, or none. */
   'galera-no-foreign-data': async (context, _args, signal) => {
-    const {grastate, databases} = await files(context, signal);
+    const {grastate, databases} = await readDatadir(context, signal);
     if (grastate !== null) return yes(t('grastate.dat exists, so the data came from a Galera cluster'));
     return databases.length === 0
       ? yes(t('no user databases'))
       : no(t('existing user databases: {names}', {names: databases.join(', ')}));
   },
 
-  /** A recovery has told how far it came, and nothing has touched the data since. */
-  'galera-position-recorded': (context, _args, signal) => recorded(context, signal),
+  /** Holds if a recovery has recorded the node's seqno and the data has not changed since. */
+  'galera-position-recorded': (context, _args, signal) => positionRecorded(context, signal),
 
-  /** grastate.dat lets Galera bootstrap from here: the flag, and a history. */
+  /** Holds if grastate.dat lets Galera bootstrap from this node: safe_to_bootstrap is 1 and there is a state UUID. */
   'galera-safe-flag': async (context, _args, signal) => {
-    const {grastate} = await files(context, signal);
+    const {grastate} = await readDatadir(context, signal);
     if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid;
     return holds(safe, `${grastate.uuid.slice(0, 8)}, safe_to_bootstrap ${grastate.safeToBootstrap === true ? 1 : 0}`);
   },
 
-  /** Its own record says that it left last, at a known position. */
+  /** Holds if grastate.dat shows that this node left the cluster last, with a known seqno. */
   'galera-safe-to-bootstrap': async (context, _args, signal) => {
-    const {grastate} = await files(context, signal);
+    const {grastate} = await readDatadir(context, signal);
     if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid && grastate.seqno >= 0n;
     return holds(safe, `seqno ${grastate.seqno}, safe_to_bootstrap ${grastate.safeToBootstrap === true ? 1 : 0}`);
   },
 };
 
-async function recorded(context: CheckContext, signal: AbortSignal): Promise<CheckResult> {
+async function positionRecorded(context: CheckContext, signal: AbortSignal): Promise<CheckResult> {
   const [records, times] = await Promise.all([
     inspect(context, galeraRecordsCommand().argv, signal),
     inspect(context, galeraRecordTimesCommand().argv, signal),
   ]);
   const {recovered} = parseGaleraRecords(records.stdout, times.stdout);
   if (recovered === null) return no(t('no recovered seqno was recorded'));
-  // A failed recovery is evidence too: the action says what follows from it.
+  // A failed recovery is a result too. The action decides what follows from it.
   return yes(recovered.kind === 'error' ? recovered.why : `${recovered.uuid.slice(0, 8)} at ${recovered.seqno}`);
 }
 
-async function files(context: CheckContext, signal: AbortSignal) {
+async function readDatadir(context: CheckContext, signal: AbortSignal) {
   const [listing, state] = await Promise.all([
     inspect(context, galeraFilesCommand().argv, signal),
     inspect(context, galeraStateCommand().argv, signal),

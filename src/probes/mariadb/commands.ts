@@ -1,11 +1,11 @@
-// What may be asked about MariaDB with Galera: its units, files and status, and the records that a recovery rests on.
+// The read commands for MariaDB with Galera: units, files, status, and the records that a recovery uses.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import {underWayFolder} from '../../core/written-files.ts';
 import {nowFile} from '../glusterfs/commands.ts';
-import {defineCommand, managerCommand} from '../read-kit.ts';
+import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 
 export const datadir = '/var/lib/mysql';
@@ -15,24 +15,24 @@ export const serverUnit = 'mariadb.service';
 export const arbitratorUnit = 'garb.service';
 export const galeraUnits = [serverUnit, arbitratorUnit] as const;
 
-/** The server and, on a controller without one, the arbitrator. */
+/** Queries the server unit and the arbitrator unit. */
 export function galeraUnitsCommand(): ReadCommand {
   return unitShowCommand('galera-units', galeraUnits);
 }
 
-/** By command name, never by arguments: those may hold what nobody should see, and would match the look itself. */
+/** Matches by command name, never by arguments. Arguments may contain secrets, and would match this command itself. */
 export function galeraProcessesCommand(): ReadCommand {
   const names = 'mariadbd|mysqld|wsrep_sst_.*|mariabackup|mariadb-backup|mbstream';
   return defineCommand('galera-processes', ['pgrep', '-l', '-x', names], {answers: [0, 1]});
 }
 
-/** Type, size and name of what lies in the data directory, and the flag that makes a start a bootstrap. */
+/** Lists type, size and name of the data directory's entries, and the flag file that turns a start into a bootstrap. */
 export function galeraFilesCommand(): ReadCommand {
   const argv = ['find', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
   return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** grastate.dat, and of the option files only the lines that are safe to see; they also hold what is secret. */
+/** Reads grastate.dat and selected lines of the option files. Their other lines may contain secrets. */
 export function galeraLinesCommand(): ReadCommand {
   const settings = '[[:space:]]*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster)[[:space:]]*(=|$)';
   const keys = `^(${settings}|[[:space:]]*(uuid|seqno|safe_to_bootstrap)[[:space:]]*:)`;
@@ -40,18 +40,18 @@ export function galeraLinesCommand(): ReadCommand {
   return defineCommand('galera-lines', ['grep', '-rHsE', keys, ...files], {privileged: true, answers: [0, 1, 2]});
 }
 
-/** Where 10.11.18 keeps what `galera_new_cluster` asks for. */
+/** The file in which MariaDB 10.11.18 stores the request made by `galera_new_cluster`. */
 export const bootstrapEnvironment = '/run/mysqld/wsrep-new-cluster';
 export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootstrapEnvironment] as const;
 
-/** Groups, includes and the few options that matter, of those files and folders. */
+/** Reads the groups, includes and relevant options from these files and directories. */
 export function galeraOptionsCommand(paths: readonly string[] = optionRoots): ReadCommand {
   const keys =
     '^[[:space:]]*([[]|!include|datadir|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
   return defineCommand('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
 }
 
-/** The saved state alone: what a check asks before and after a start. */
+/** Reads only grastate.dat. Checks use it before and after a start. */
 export function galeraStateCommand(): ReadCommand {
   return defineCommand('galera-state', ['grep', '-Hs', '', `${datadir}/grastate.dat`], {
     privileged: true,
@@ -59,7 +59,7 @@ export function galeraStateCommand(): ReadCommand {
   });
 }
 
-/** What one reading asks, beside SQL. */
+/** The commands of every reading, in addition to the SQL queries. */
 export function galeraCommands(): readonly ReadCommand[] {
   return [
     galeraUnitsCommand(),
@@ -67,11 +67,11 @@ export function galeraCommands(): readonly ReadCommand[] {
     galeraFilesCommand(),
     galeraLinesCommand(),
     galeraOptionsCommand(),
-    managerCommand(),
+    systemdManagerCommand(),
   ];
 }
 
-/** Both work in a non-Primary component; every other statement is refused there (docs/services.md#galera-facts). */
+/** Both queries work in a non-Primary component, where other statements are refused (docs/services.md#galera-facts). */
 export const galeraStatusQuery =
   "SHOW GLOBAL STATUS WHERE Variable_name LIKE 'wsrep\\_%' OR Variable_name IN ('Threads_connected','Uptime')";
 
@@ -99,19 +99,17 @@ const variableNames = [
 
 export const galeraVariablesQuery = `SHOW GLOBAL VARIABLES WHERE Variable_name IN (${variableNames.map((name) => `'${name}'`).join(',')})`;
 
-// What may be asked for a recovery of Galera: the records that this program left, the saved view, and whose server still answers.
-
-/** In /run: evidence that does not outlive a boot. */
+/** The directory is under /run, so that its records do not survive a reboot. */
 export const evidenceDirectory = '/run/hpcha/galera';
-/** `UUID SEQNO`, or `error WHY`. Counts only while it is newer than the database's own log. */
+/** Contains `UUID SEQNO` or `error REASON`. It is valid only while it is newer than the redo log. */
 export const recoveredFile = `${evidenceDirectory}/recovered`;
-/** The component that stayed non-Primary through a wait. */
+/** Names the component that stayed non-Primary during a wait. */
 export const waitedFile = `${evidenceDirectory}/waited`;
-/** The saved view with which all nodes were started together in vain. */
+/** Names the saved view with which starting all nodes together has already failed. */
 export const viewTriedFile = `${evidenceDirectory}/view-tried`;
 export const savedViewFile = `${datadir}/gvwstate.dat`;
 export const lastOutFile = '/var/lib/hpcha/galera-last-out';
-/** Written by every start of the server; what was recovered before that is no evidence any more. */
+/** Every start of the server writes this file, which invalidates any seqno recovered earlier. */
 export const redoLogFile = `${datadir}/ib_logfile0`;
 
 export function galeraRecordsCommand(): ReadCommand {
@@ -119,7 +117,7 @@ export function galeraRecordsCommand(): ReadCommand {
   return defineCommand('galera-records', argv, {privileged: true, answers: [0, 1, 2]});
 }
 
-/** Times of the records and of what would make them worthless; the last file is made by asking, so its time is now. */
+/** Reads the modification times of the records and of the redo log, and the current time from the same clock. */
 export function galeraRecordTimesCommand(): ReadCommand {
   const argv = ['stat', '-c', '%n %.9Y', recoveredFile, waitedFile, redoLogFile, nowFile] as const;
   return defineCommand('galera-record-times', argv, {privileged: true, answers: [0, 1]});
@@ -129,13 +127,16 @@ export function galeraServerAgeCommand(): ReadCommand {
   return defineCommand('galera-server-age', ['ps', '-C', 'mariadbd,mysqld', '-o', 'etimes='], {answers: [0, 1]});
 }
 
-/** The marks that the automatic recovery respects. A directory that does not exist is an answer. */
-export function galeraMarksCommand(): ReadCommand {
+/** Lists the marker files that the automatic recovery respects. A missing directory is not an error. */
+export function galeraMarkerFilesCommand(): ReadCommand {
   const argv = ['find', heldFile, candidateDirectory, underWayFolder, '-maxdepth', '1', '-type', 'f'] as const;
   return defineCommand('galera-marks', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** Ends well also where the server refuses the login: then it is alive (mariadb-admin(1), ping). Exit code 1: nobody answers. */
+/**
+ * Succeeds even if the server refuses the login, which proves that it is alive (mariadb-admin(1), ping). Exit code 1
+ * means that no server responds.
+ */
 export function galeraPeerCommand(address: string): ReadCommand {
   const argv = [
     'mariadb-admin',
@@ -148,7 +149,7 @@ export function galeraPeerCommand(address: string): ReadCommand {
   return defineCommand(`galera-peer-${address}`, ['timeout', '4', ...argv], {answers: [0, 1, 124], timeoutMs: 5_000});
 }
 
-/** A server that waits for its component or receives a copy opens no SQL port, and is alive all the same. */
+/** Tests the Galera port. A server that waits for its component, or is a joiner, is alive but has no open SQL port. */
 export function galeraGroupCommand(address: string): ReadCommand {
   const argv = ['timeout', '2', 'bash', '-c', ': <"/dev/tcp/$0/4567"', address] as const;
   return defineCommand(`galera-group-${address}`, argv, {answers: [0, 1, 124]});
@@ -160,7 +161,7 @@ export function galeraRecoveryCommands(config: ClusterConfig): readonly ReadComm
     galeraRecordsCommand(),
     galeraRecordTimesCommand(),
     galeraServerAgeCommand(),
-    galeraMarksCommand(),
+    galeraMarkerFilesCommand(),
     ...peers.flatMap(({ip_address}) => [galeraPeerCommand(ip_address), galeraGroupCommand(ip_address)]),
   ];
 }

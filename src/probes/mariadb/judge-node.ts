@@ -1,4 +1,4 @@
-// Judges one server by its own status fields, against the thresholds of docs/services.md#galera-thresholds.
+// Judges one server by its own status variables, against the thresholds in docs/services.md#galera-thresholds.
 
 import {type GaleraView, galeraView, type Speaker, type Status} from '../../cluster/mariadb.ts';
 import {
@@ -11,14 +11,12 @@ import {
 } from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {confirmation, heldMs, type JudgeInput} from '../judge-kit.ts';
-
-// A finding about one member, with the status fields that show it as evidence.
+import {conditionDurationMs, confirmation, type JudgeInput} from '../judge-kit.ts';
 
 export const statusQuery = "SHOW GLOBAL STATUS LIKE 'wsrep_%'";
 
-/** A maker of findings whose evidence is what that command said. */
-export function findingsBy(command: string) {
+/** Returns a function that builds findings whose evidence is the output of `command`. */
+export function findingBuilder(command: string) {
   return <Code extends FindingCode>(
     code: Code,
     level: FindingLevel,
@@ -47,10 +45,7 @@ export function nodeFinding(speaker: Speaker, level: FindingLevel, {code, params
   return asFinding({code, level, where: speaker.host, service: 'mariadb', params, evidence});
 }
 
-// Judges one member's links to the others: group communication that does not settle, peers that it hears late
-// (docs/services.md#galera-thresholds).
-
-/** A change of view passes through these states within seconds. */
+/** A normal view change passes through the non-operational states within seconds. */
 const unsettledCriticalMs = 30_000;
 const delayedCriticalMs = 5 * 60_000;
 
@@ -61,9 +56,12 @@ export function linkFindings(input: JudgeInput, speaker: Speaker): readonly Find
 function unsettledFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
   const state = speaker.status['wsrep_evs_state'];
   if (!isUnsettled(speaker.status)) return [];
-  const held = heldMs(input, (earlier) => isUnsettled(statusIn(earlier, speaker.host)));
+  const durationMs = conditionDurationMs(input, (earlier) => isUnsettled(statusIn(earlier, speaker.host)));
   return [
-    nodeFinding(speaker, levelOf(held, unsettledCriticalMs), {code: 'GaleraLinkFlaps', params: {state: state ?? ''}}),
+    nodeFinding(speaker, levelByDuration(durationMs, unsettledCriticalMs), {
+      code: 'GaleraLinkFlaps',
+      params: {state: state ?? ''},
+    }),
   ];
 }
 
@@ -73,15 +71,17 @@ function isUnsettled(status: Status | null): boolean {
 }
 
 function delayedFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
-  const late = delayedPeers(speaker.status);
-  if (late.length === 0) return [];
-  const any = heldMs(input, (earlier) => delayedPeers(statusIn(earlier, speaker.host)).length > 0);
-  // The list changes with every peer that comes and goes; what counts is how long one of them has stayed in it.
-  const longest = late.reduce<number | null>((most, peer) => {
-    const held = heldMs(input, (earlier) => delayedPeers(statusIn(earlier, speaker.host)).includes(peer));
-    return held === null ? most : Math.max(most ?? 0, held);
+  const delayed = delayedPeers(speaker.status);
+  if (delayed.length === 0) return [];
+  const any = conditionDurationMs(input, (earlier) => delayedPeers(statusIn(earlier, speaker.host)).length > 0);
+  // The list changes whenever a peer enters or leaves it. What counts is how long any one peer has stayed in it.
+  const longest = delayed.reduce<number | null>((most, peer) => {
+    const durationMs = conditionDurationMs(input, (earlier) =>
+      delayedPeers(statusIn(earlier, speaker.host)).includes(peer),
+    );
+    return durationMs === null ? most : Math.max(most ?? 0, durationMs);
   }, null);
-  const level = levelOf(longest ?? (any === null ? null : 0), delayedCriticalMs);
+  const level = levelByDuration(longest ?? (any === null ? null : 0), delayedCriticalMs);
   return [
     nodeFinding(speaker, level, {
       code: 'GaleraPeerDelayed',
@@ -90,16 +90,16 @@ function delayedFindings(input: JudgeInput, speaker: Speaker): readonly Finding[
   ];
 }
 
-/** Ids of the peers in `uuid:address:count,…`. */
+/** Extracts the peer ids from `uuid:address:count,…`. */
 function delayedPeers(status: Status | null): readonly string[] {
   const entries = (status?.['wsrep_evs_delayed'] ?? '').split(',');
   return entries.flatMap((entry) => entry.trim().split(':')[0] || []);
 }
 
-/** Seen once, it is a suspicion; in a row, a warning; for so long, more than that. */
-function levelOf(held: number | null, criticalMs: number): 'info' | 'warning' | 'critical' {
-  if (held === null) return 'info';
-  return held >= criticalMs ? 'critical' : 'warning';
+/** The first sample is info, consecutive samples are a warning, and `criticalMs` or longer is critical. */
+function levelByDuration(durationMs: number | null, criticalMs: number): 'info' | 'warning' | 'critical' {
+  if (durationMs === null) return 'info';
+  return durationMs >= criticalMs ? 'critical' : 'warning';
 }
 
 function statusIn(snapshot: Snapshot, host: HostName): Status | null {
@@ -107,11 +107,10 @@ function statusIn(snapshot: Snapshot, host: HostName): Status | null {
   return reading.kind === 'seen' ? reading.value.status : null;
 }
 
-// Judges a member in the state Donor/Desynced: it gives its data to another one, or somebody has left it so.
-
 /**
- * Galera shows one state for both (gcs_group.cpp: a desynchronised member becomes its own donor), so `wsrep_desync_count` alone
- * cannot tell them apart. Left behind is what was switched on by hand, and a count that stays although nobody receives anything.
+ * Galera shows the same state for a donor and a desynced node (gcs_group.cpp: a desynced member becomes its own donor),
+ * so `wsrep_desync_count` cannot distinguish them. A node counts as left desynced if wsrep_desync was set manually, or
+ * if the count persists although there is no joiner.
  */
 export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Speaker): readonly Finding[] {
   const {status} = speaker;
@@ -126,75 +125,77 @@ export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Spea
         ]
       : [];
   if (!isLeftDesynced(view, speaker)) return donor;
-  const again = confirmation(input, (earlier) => {
+  const desyncedBefore = confirmation(input, (earlier) => {
     const before = galeraView(earlier, input.config);
     const same = before.primaries.find(({host}) => host === speaker.host);
     return same === undefined ? undefined : isLeftDesynced(before, same);
   });
-  if (again === 'confirmed') return [nodeFinding(speaker, 'warning', {code: 'GaleraDesynced', params: {count}})];
+  if (desyncedBefore === 'confirmed')
+    return [nodeFinding(speaker, 'warning', {code: 'GaleraDesynced', params: {count}})];
   return [...donor, nodeFinding(speaker, 'info', {code: 'GaleraDesynced', params: {count}})];
 }
 
 function isLeftDesynced(view: GaleraView, {status, facts}: Speaker): boolean {
   if (!(Number(status['wsrep_desync_count'] ?? 0) > 0) || facts.process === 'sst') return false;
   if (facts.variables?.['wsrep_desync'] === 'ON' || status['wsrep_local_state'] !== '2') return true;
-  // Whoever receives a full copy does not speak SQL meanwhile: only where all members speak is nobody joining.
+  // A joiner does not respond to SQL during an SST. So there is certainly no joiner only if all members respond.
   return (
     view.primaries.length === view.members.length &&
     view.primaries.every((each) => ['2', '4'].includes(each.status['wsrep_local_state'] ?? ''))
   );
 }
 
-// Flow control as a rate between two snapshots: the average since FLUSH that the server offers says nothing about now.
-
-/** Shorter spans are noise: a rate needs two samples that lie apart. */
-const leastSpanMs = 1_500;
+/** A rate over a shorter interval is too noisy. */
+const minSampleIntervalMs = 1_500;
 
 type Sample = {readonly pausedNs: bigint; readonly at: number};
 
-/** 0…1; null: not measured (one look, a restarted server, or too short a span). */
+/**
+ * Returns the share of time paused by flow control, from 0 to 1. Returns null if there is only one sample, the server
+ * was restarted, or the interval is too short.
+ */
 export function flowControlShare(input: JudgeInput, host: HostName): number | null {
-  const now = sampleOf(input.snapshot, host);
+  const now = flowControlSample(input.snapshot, host);
   if (now === null) return null;
   for (const earlier of input.history) {
-    const before = sampleOf(earlier, host);
-    if (before === null || now.at - before.at < leastSpanMs) continue;
+    const before = flowControlSample(earlier, host);
+    if (before === null || now.at - before.at < minSampleIntervalMs) continue;
     const paused = now.pausedNs - before.pausedNs;
     return paused < 0n ? null : Number(paused) / 1e6 / (now.at - before.at);
   }
   return null;
 }
 
-function sampleOf(snapshot: Snapshot, host: HostName): Sample | null {
+function flowControlSample(snapshot: Snapshot, host: HostName): Sample | null {
   const reading = readingOf(snapshot, 'mariadb', host);
   if (reading.kind !== 'seen') return null;
   const text = reading.value.status?.['wsrep_flow_control_paused_ns'];
   return text === undefined || !/^\d+$/.test(text) ? null : {pausedNs: BigInt(text), at: reading.at};
 }
 
-/** One rule: what it says of a status, undefined where all is well. `twice`: only true if the sample before said so too. */
+/** A rule returns undefined for a healthy status. With `needsConfirmation`, it must also match the previous sample. */
 type Rule = {
-  readonly twice: boolean;
+  readonly needsConfirmation: boolean;
   readonly judge: (status: Status) => (Statement & {readonly level: FindingLevel}) | undefined;
 };
 
 const rules: readonly Rule[] = [
-  {twice: false, judge: stateRule},
-  {twice: false, judge: readyRule},
-  {twice: false, judge: historyRule},
-  {twice: false, judge: evictRule},
-  {twice: true, judge: (status) => queueRule(status, 'recv', 16, 100)},
-  {twice: true, judge: (status) => queueRule(status, 'send', 10, 100)},
+  {needsConfirmation: false, judge: stateRule},
+  {needsConfirmation: false, judge: readyRule},
+  {needsConfirmation: false, judge: stateUuidRule},
+  {needsConfirmation: false, judge: evictRule},
+  {needsConfirmation: true, judge: (status) => queueRule(status, 'recv', 16, 100)},
+  {needsConfirmation: true, judge: (status) => queueRule(status, 'send', 10, 100)},
 ];
 
 export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: Speaker): readonly Finding[] {
   const before = input.history[0] === undefined ? undefined : readingOf(input.history[0], 'mariadb', speaker.host);
   const earlier = before?.kind === 'seen' ? before.value.status : null;
-  const judged = rules.flatMap(({twice, judge}): readonly Finding[] => {
+  const judged = rules.flatMap(({needsConfirmation, judge}): readonly Finding[] => {
     const now = judge(speaker.status);
     if (now === undefined) return [];
-    // A queue that is long for one moment is a busy database, not a sick one.
-    const confirmed = !twice || (earlier !== null && judge(earlier) !== undefined);
+    // A queue that is long in a single sample indicates load, not a fault.
+    const confirmed = !needsConfirmation || (earlier !== null && judge(earlier) !== undefined);
     return [nodeFinding(speaker, confirmed ? now.level : 'info', now)];
   });
   return [
@@ -206,12 +207,15 @@ export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: Speak
   ];
 }
 
-/** Local states: 0 Initialized, 1 Joining, 2 Donor/Desynced, 3 Joined, 4 Synced. Comments carry suffixes: prefix match. */
+/**
+ * The local states are 0 Initialized, 1 Joining, 2 Donor/Desynced, 3 Joined and 4 Synced. The state comment may have a
+ * suffix, so it is matched by prefix.
+ */
 function stateRule(status: Status): ReturnType<Rule['judge']> {
   const state = status['wsrep_local_state'];
   const comment = status['wsrep_local_state_comment'] ?? '';
   if (/^Inconsistent/i.test(comment)) return {code: 'GaleraInconsistent', level: 'critical', params: {state: comment}};
-  // A donor has findings of its own.
+  // A donor has its own findings.
   if (state === '4' || state === '2') return undefined;
   if (state === '1' || state === '3') return {code: 'GaleraJoining', level: 'warning', params: {state: comment}};
   return {code: 'GaleraNotSynced', level: 'critical', params: {state: comment || 'unknown'}};
@@ -219,12 +223,12 @@ function stateRule(status: Status): ReturnType<Rule['judge']> {
 
 function readyRule(status: Status): ReturnType<Rule['judge']> {
   const off = ['wsrep_ready', 'wsrep_connected'].filter((name) => status[name] !== 'ON');
-  // A joining node is not ready yet, and its state says so already.
+  // A joiner is not ready yet, and the state rule already reports it.
   if (off.length === 0 || ['1', '3'].includes(status['wsrep_local_state'] ?? '')) return undefined;
   return {code: 'GaleraNotReady', level: 'critical', params: {fields: off.join(', ')}};
 }
 
-function historyRule(status: Status): ReturnType<Rule['judge']> {
+function stateUuidRule(status: Status): ReturnType<Rule['judge']> {
   const own = status['wsrep_local_state_uuid'];
   const cluster = status['wsrep_cluster_state_uuid'];
   if (own === cluster || own === undefined || cluster === undefined) return undefined;
@@ -248,15 +252,15 @@ function queueRule(
   return {code: 'GaleraQueue', level: length > critical ? 'critical' : 'warning', params: {queue, length}};
 }
 
-const flowWarning = 0.05;
-const flowCritical = 0.25;
+const flowControlWarningShare = 0.05;
+const flowControlCriticalShare = 0.25;
 
-/** Share of time in which flow control held writers back, between two snapshots; a donor explains it (X7). */
+/** Judges the share of time in which flow control paused writes. On a donor it is expected and never critical (X7). */
 function flowFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
   const share = flowControlShare(input, speaker.host);
-  if (share === null || share <= flowWarning) return [];
+  if (share === null || share <= flowControlWarningShare) return [];
   const donor = speaker.status['wsrep_local_state'] !== '4';
-  const level = share > flowCritical && !donor ? 'critical' : 'warning';
+  const level = share > flowControlCriticalShare && !donor ? 'critical' : 'warning';
   return [nodeFinding(speaker, level, {code: 'GaleraFlowControl', params: {percent: Math.round(share * 100)}})];
 }
 
@@ -264,7 +268,7 @@ function connectionFindings(speaker: Speaker): readonly Finding[] {
   const used = Number(speaker.status['Threads_connected']);
   const most = Number(speaker.facts.variables?.['max_connections']);
   const share = used / most;
-  // The share itself decides: rounded first, 144 of 151 would be 95 % and no more than that.
+  // Compare the unrounded share. Rounded, 144 of 151 would be exactly 95 % and miss the threshold.
   if (!Number.isFinite(share) || share <= 0.8) return [];
   const params = {percent: Math.round(100 * share), used, most};
   return [nodeFinding(speaker, share > 0.95 ? 'critical' : 'warning', {code: 'GaleraConnections', params})];

@@ -1,4 +1,5 @@
-// Judges how Galera is set up: settings that make a restart or a power cut dangerous (L03, L13, L14, docs/services.md#posture-lints).
+// Judges the Galera settings that make a restart or a power failure dangerous (L03, L13, L14,
+// docs/services.md#posture-lints).
 
 import {option, periodSeconds} from '../../cluster/galera-figures.ts';
 import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
@@ -8,7 +9,7 @@ import {asFinding, type Finding, type FindingCode, type FindingLevel, type Findi
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {confirmation, type JudgeInput} from '../judge-kit.ts';
-import {findingsBy} from './judge-node.ts';
+import {findingBuilder} from './judge-node.ts';
 
 export function postureFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   return [
@@ -27,31 +28,35 @@ function hostFindings(input: JudgeInput, view: GaleraView, host: HostName, facts
   ];
 }
 
-/** What the files say counts at the next start: an empty list makes that start a second cluster (L03). */
+/** The option files apply at the next start. With an empty member list, that start creates a second cluster (L03). */
 function addressFindings(view: GaleraView, host: HostName, facts: GaleraFacts): readonly Finding[] {
   const address = facts.configuredAddress ?? facts.variables?.['wsrep_cluster_address'] ?? '';
   const members = addressMembers(address);
   if (members === null || members.length === 0) {
-    return [found('GaleraAddressEmpty', 'critical', host, {address}, `wsrep_cluster_address=${address}`, 'start')];
+    return [
+      settingFinding('GaleraAddressEmpty', 'critical', host, {address}, `wsrep_cluster_address=${address}`, 'start'),
+    ];
   }
-  const lacking = view.members
+  const unlisted = view.members
     .filter(({controller}) => !members.includes(controller.ip_address) && !members.includes(controller.hostname))
     .map((member) => member.host);
-  if (lacking.length === 0) return [];
-  const params = {names: lacking.join(', ')};
-  return [found('GaleraAddressIncomplete', 'warning', host, params, `wsrep_cluster_address=${address}`, 'start')];
+  if (unlisted.length === 0) return [];
+  const params = {names: unlisted.join(', ')};
+  return [
+    settingFinding('GaleraAddressIncomplete', 'warning', host, params, `wsrep_cluster_address=${address}`, 'start'),
+  ];
 }
 
-/** During a bootstrap the flag is there for a moment, and rightly so: only the second sample makes it a leftover. */
+/** The flag exists briefly during a normal bootstrap, so it counts as a leftover only in the second sample. */
 function leftoverFindings(input: JudgeInput, host: HostName, facts: GaleraFacts): readonly Finding[] {
   if (facts.bootstrapLeftovers.length === 0) return [];
-  const again = confirmation(input, (earlier) => {
+  const leftoverBefore = confirmation(input, (earlier) => {
     const reading = readingOf(earlier, 'mariadb', host);
     return reading.kind === 'seen' ? reading.value.bootstrapLeftovers.length > 0 : undefined;
   });
-  const level = again === 'confirmed' ? 'critical' : 'warning';
+  const level = leftoverBefore === 'confirmed' ? 'critical' : 'warning';
   const what = facts.bootstrapLeftovers.join('; ');
-  return [found('GaleraStaleBootstrap', level, host, {what}, what)];
+  return [settingFinding('GaleraStaleBootstrap', level, host, {what}, what)];
 }
 
 function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts): readonly Finding[] {
@@ -63,7 +68,7 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
     params: FindingParams<Code>,
     remedy?: string,
   ): Finding =>
-    found(
+    settingFinding(
       code,
       level,
       host,
@@ -76,11 +81,11 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
   const options = variables['wsrep_provider_options'] ?? '';
   const dangerous = ['pc.ignore_quorum', 'pc.ignore_sb'].filter((name) => isTrue(option(options, name)));
   const reject = variables['wsrep_reject_queries'] ?? 'NONE';
-  const asked = input.config.database.flush_at_commit === 0;
+  const isConfigured = input.config.database.flush_at_commit === 0;
   return [
     ...dangerous.map((name) => finding('GaleraIgnoresQuorum', 'critical', {option: name})),
     ...(variables['innodb_flush_log_at_trx_commit'] === '0'
-      ? [finding('GaleraFlushOff', asked ? 'info' : 'warning', {}, asked ? undefined : 'start')]
+      ? [finding('GaleraFlushOff', isConfigured ? 'info' : 'warning', {}, isConfigured ? undefined : 'start')]
       : []),
     ...slowDetection(options).map((params) => finding('GaleraSlowDetection', 'info', params, 'start')),
     ...(variables['read_only'] === 'ON' ? [finding('GaleraReadOnly', 'warning', {})] : []),
@@ -88,7 +93,7 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
   ];
 }
 
-/** L14: after an abrupt loss every write waits until the lost member is suspected; phase 2 sets 1.5 s. */
+/** L14: after a node fails abruptly, all writes wait until it is suspected. Phase 2 sets that timeout to 1.5 s. */
 function slowDetection(options: string): readonly FindingParams<'GaleraSlowDetection'>[] {
   const suspect = option(options, 'evs.suspect_timeout') ?? '';
   const seconds = periodSeconds(suspect);
@@ -99,19 +104,19 @@ function isTrue(value: string | undefined): boolean {
   return /^(true|yes|on|1)$/i.test(value ?? '');
 }
 
-/** What must be the same everywhere: the name of the cluster, the protocol; positions that drift apart. */
+/** Checks what must be the same on all nodes: the cluster name and the versions. */
 function groupFindings(view: GaleraView): readonly Finding[] {
   const names = distinct(
     view.members.flatMap(({reading}) => (reading.kind === 'seen' ? (reading.value.configuredName ?? []) : [])),
   );
   const servers = view.speakers.flatMap(({facts}) => facts.variables?.['version'] ?? []);
-  const areNeighbours = servers.every((one) => servers.every((other) => mayReplicate(one, other)));
+  const canReplicate = servers.every((one) => servers.every((other) => mayReplicate(one, other)));
   const versions = [
-    ...apart(
+    ...differingVersions(
       'MariaDB',
       view.speakers.map(({facts}) => facts.variables?.['version']),
     ),
-    ...apart(
+    ...differingVersions(
       'Galera',
       view.speakers.map(({status}) => status['wsrep_provider_version']),
     ),
@@ -119,13 +124,13 @@ function groupFindings(view: GaleraView): readonly Finding[] {
   return [
     ...(names.length > 1 ? [groupFinding('GaleraNamesDiffer', 'critical', {names: names.join(', ')})] : []),
     ...(versions.length > 0
-      ? [groupFinding('GaleraVersionsDiffer', areNeighbours ? 'warning' : 'critical', {versions: versions.join(', ')})]
+      ? [groupFinding('GaleraVersionsDiffer', canReplicate ? 'warning' : 'critical', {versions: versions.join(', ')})]
       : []),
   ];
 }
 
-/** The versions of one program, by name; none where all that told are the same. */
-function apart(program: string, versions: readonly (string | undefined)[]): readonly string[] {
+/** Lists the versions of a program if they differ between nodes. Otherwise returns an empty list. */
+function differingVersions(program: string, versions: readonly (string | undefined)[]): readonly string[] {
   const all = distinct(versions.flatMap((version) => version ?? []));
   return all.length > 1 ? all.map((version) => `${program} ${version}`) : [];
 }
@@ -138,15 +143,15 @@ function groupFinding<Code extends FindingCode>(code: Code, level: FindingLevel,
   return asFinding({code, level, where: 'cluster', service: 'mariadb', params});
 }
 
-const found = findingsBy('grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES');
+const settingFinding = findingBuilder('grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES');
 
-/** Speakers whose last committed position is far behind the first: only comparable within one history. */
+/** Returns the difference between the highest and lowest committed seqno. It is meaningful only for one state UUID. */
 export function commitSpread(speakers: readonly Speaker[]): bigint | null {
   const positions = speakers.flatMap(({status}) => {
     const text = status['wsrep_last_committed'] ?? '';
     return /^\d+$/.test(text) ? [BigInt(text)] : [];
   });
-  // Math.max takes no bigint.
+  // Math.max does not accept bigint.
   const sorted = positions.sort((a, b) => (a === b ? 0 : a < b ? -1 : 1));
   const [least, most] = [sorted[0], sorted.at(-1)];
   return least === undefined || most === undefined || sorted.length < 2 ? null : most - least;

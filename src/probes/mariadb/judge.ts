@@ -1,4 +1,5 @@
-// Judges MariaDB with Galera: the cluster by the set of all views, every member by its own fields (docs/services.md#galera-thresholds).
+// Judges MariaDB with Galera: the cluster by the views of all nodes, and each member by its own status
+// (docs/services.md#galera-thresholds).
 
 import {isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
 import {
@@ -20,13 +21,13 @@ import type {Cell} from '../../core/verdict.ts';
 import {verbatim, word} from '../../text/cells.ts';
 import {
   confirmation,
+  inactiveServiceLine,
   type JudgeInput,
   type JudgePart,
-  levelOn,
   lostCell,
   noneCell,
-  partOf,
-  quietLine,
+  serviceJudgement,
+  worstLevelOn,
 } from '../judge-kit.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
 import {flowControlShare, nodeFindings} from './judge-node.ts';
@@ -43,34 +44,40 @@ export function judgeGalera(input: JudgeInput): JudgePart {
   ];
   const cells: Record<HostName, Cell> = {};
   for (const {hostname} of input.config.nodes.controllers) {
-    const {cell, more} = cellOf(input, view, hostname, findings, anyDeployed);
+    const {cell, extraFindings} = controllerCell(input, view, hostname, findings, anyDeployed);
     cells[hostname] = cell;
-    findings.push(...more);
+    findings.push(...extraFindings);
   }
-  const tolerance = anyDeployed || anyLost ? toleranceOf(view) : null;
-  return partOf({cells, findings, tolerance, line: lineOf(view, cells, findings), facts: factsOf(view)});
+  const tolerance = anyDeployed || anyLost ? galeraTolerance(view) : null;
+  return serviceJudgement({
+    cells,
+    findings,
+    tolerance,
+    line: summaryLine(view, cells, findings),
+    facts: serviceFacts(view),
+  });
 }
 
-type CellPart = {readonly cell: Cell; readonly more: readonly Finding[]};
+type CellResult = {readonly cell: Cell; readonly extraFindings: readonly Finding[]};
 
-function cellOf(
+function controllerCell(
   input: JudgeInput,
   view: GaleraView,
   host: HostName,
   findings: readonly Finding[],
   anyDeployed: boolean,
-): CellPart {
+): CellResult {
   const reading = readingOf(input.snapshot, 'mariadb', host);
   const controller = input.config.nodes.controllers.find((each) => each.hostname === host);
-  if (reading.kind === 'none') return {cell: noneCell(reading.why), more: []};
+  if (reading.kind === 'none') return {cell: noneCell(reading.why), extraFindings: []};
   const arbitrates = controller !== undefined && isArbitrator(controller, input.config);
   if (reading.kind === 'lost') {
     const lost = lostCell(input, 'mariadb', host, reading);
-    return {cell: lost.cell, more: lost.findings};
+    return {cell: lost.cell, extraFindings: lost.findings};
   }
-  if (arbitrates) return {cell: arbitratorCell(reading.value, reading.at, findings, host), more: []};
+  if (arbitrates) return {cell: arbitratorCell(reading.value, reading.at, findings, host), extraFindings: []};
   if (!isGalera(reading.value)) {
-    const more: readonly Finding[] = anyDeployed
+    const extraFindings: readonly Finding[] = anyDeployed
       ? [
           {
             code: 'GaleraNotDeployedHere',
@@ -82,27 +89,27 @@ function cellOf(
           },
         ]
       : [];
-    return {cell: noneCell('not-deployed'), more};
+    return {cell: noneCell('not-deployed'), extraFindings: extraFindings};
   }
   const member = view.members.find((each) => each.host === host);
   const main = mainView(view);
   const listed = member !== undefined && main !== undefined && lists(main, member.controller);
-  return {cell: seenCell(input, reading.value, reading.at, findings, host, listed), more: []};
+  return {cell: serverCell(input, reading.value, reading.at, findings, host, listed), extraFindings: []};
 }
 
 function arbitratorCell(facts: GaleraFacts, at: number, findings: readonly Finding[], host: HostName): Cell {
   const runs = facts.arbitrator !== null && isRunning(facts.arbitrator);
-  if (facts.arbitrator === null) return {...noneCell('not-deployed'), level: levelOn(findings, host)};
+  if (facts.arbitrator === null) return {...noneCell('not-deployed'), level: worstLevelOn(findings, host)};
   return {
     reading: 'seen',
-    level: levelOn(findings, host),
+    level: worstLevelOn(findings, host),
     word: word(runs ? 'galera.arbitrator' : 'galera.arbitrator-down'),
     at,
     facts: {arbitrator: facts.arbitrator.active},
   };
 }
 
-function seenCell(
+function serverCell(
   input: JudgeInput,
   facts: GaleraFacts,
   at: number,
@@ -112,15 +119,17 @@ function seenCell(
 ): Cell {
   const status = facts.status;
   const own = findings.filter((finding) => finding.where === host);
-  // A cluster that is not Primary or split has no healthy member, whatever the member says of itself.
-  const torn = findings.some((finding) => finding.where === 'cluster' && tornCodes.has(finding.code));
-  // A server that answers no SQL is never shown as ok, also where no finding names it.
-  const level = levelOn(own, host);
+  // A cluster that is non-Primary or split has no healthy member, whatever a member reports about itself.
+  const isClusterBroken = findings.some(
+    (finding) => finding.where === 'cluster' && clusterOutageCodes.has(finding.code),
+  );
+  // A server that does not respond to SQL is never shown as ok, even if no finding names it.
+  const level = worstLevelOn(own, host);
   const share = flowControlShare(input, host);
   return {
     reading: 'seen',
-    level: torn ? 'critical' : status === null && level === 'ok' ? 'unknown' : level,
-    word: torn && isStarting(facts) ? word('galera.waiting') : wordOf(facts),
+    level: isClusterBroken ? 'critical' : status === null && level === 'ok' ? 'unknown' : level,
+    word: isClusterBroken && isStarting(facts) ? word('galera.waiting') : cellLabel(facts),
     at,
     facts: {
       unit: facts.unit.active,
@@ -144,7 +153,7 @@ function seenCell(
   };
 }
 
-const tornCodes = new Set([
+const clusterOutageCodes = new Set([
   'GaleraSplitBrain',
   'GaleraNonPrimary',
   'GaleraAllDown',
@@ -152,7 +161,7 @@ const tornCodes = new Set([
   'GaleraMembersMissing',
 ]);
 
-function wordOf(facts: GaleraFacts): Message {
+function cellLabel(facts: GaleraFacts): Message {
   const status = facts.status;
   if (status !== null) {
     const component = status['wsrep_cluster_status'];
@@ -166,29 +175,29 @@ function wordOf(facts: GaleraFacts): Message {
   return facts.unit.active === 'activating' ? word('starting') : word('galera.silent');
 }
 
-function toleranceOf(view: GaleraView): number | null {
+function galeraTolerance(view: GaleraView): number | null {
   const size = primarySize(view);
   if (size === null) return clusterVerdict(view) === 'unobservable' ? null : 0;
   const serving = view.primaries.filter(({status}) => serves(status)).length;
   return Math.max(0, galeraSlack(size, serving));
 }
 
-const spreadWarning = 1_000n;
+const seqnoLagWarning = 1_000n;
 
-/** Only within one history, and a suspicion until the next sample is as wide: members are not asked at the same instant. */
+/** Members are not read at the same instant, so a lag is a warning only if the previous sample shows it too. */
 function spreadFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   const spread = commitSpread(view.primaries);
-  if (spread === null || spread <= spreadWarning || view.histories.length !== 1) return [];
-  const again = confirmation(input, (earlier) => {
+  if (spread === null || spread <= seqnoLagWarning || view.histories.length !== 1) return [];
+  const laggedBefore = confirmation(input, (earlier) => {
     const before = commitSpread(galeraView(earlier, input.config).primaries);
-    return before !== null && before > spreadWarning;
+    return before !== null && before > seqnoLagWarning;
   });
-  const level = again === 'confirmed' ? 'warning' : 'info';
+  const level = laggedBefore === 'confirmed' ? 'warning' : 'info';
   return [{code: 'GaleraLag', level, where: 'cluster', service: 'mariadb', params: {count: Number(spread)}}];
 }
 
-function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, findings: readonly Finding[]): Message {
-  if (Object.values(cells).every((cell) => cell.level === 'none')) return quietLine(cells);
+function summaryLine(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, findings: readonly Finding[]): Message {
+  if (Object.values(cells).every((cell) => cell.level === 'none')) return inactiveServiceLine(cells);
   switch (clusterVerdict(view)) {
     case 'split':
       return word('galera.split');
@@ -197,7 +206,9 @@ function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, findi
     case 'all-down':
       return word('galera.all-down');
     case 'unobservable':
-      return word(findings.some(({code}) => tornCodes.has(code)) ? 'galera.no-primary' : 'galera.unobservable');
+      return word(
+        findings.some(({code}) => clusterOutageCodes.has(code)) ? 'galera.no-primary' : 'galera.unobservable',
+      );
     case 'primary': {
       const synced = view.primaries.filter(({status}) => status['wsrep_local_state'] === '4').length;
       return word('galera.primary', {synced, total: view.members.length});
@@ -205,7 +216,7 @@ function lineOf(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, findi
   }
 }
 
-function factsOf(view: GaleraView): JudgePart['verdict']['facts'] {
+function serviceFacts(view: GaleraView): JudgePart['verdict']['facts'] {
   const main = mainView(view);
   return {
     size: main?.size ?? null,

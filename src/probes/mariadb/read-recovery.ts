@@ -1,4 +1,4 @@
-// Asks one controller what a recovery of Galera rests on: recorded positions, the saved view, whose server answers from here.
+// Reads what a Galera recovery needs from one controller: the recovered seqno, the saved view, and which peers respond.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
@@ -8,12 +8,12 @@ import {underWayFolder} from '../../core/written-files.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {answersOf, linesByFile, mustHave} from '../read-kit.ts';
+import {linesByFile, requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 
-// Reads the records that a recovery of Galera leaves on a controller, and the saved view of the server itself.
-
-/** `records`: `file:line` lines of grep; `times`: `file SECONDS` lines of stat, what is not there is absent. */
+/**
+ * `records` contains grep's `file:line` lines, and `times` stat's `file SECONDS` lines. Missing files do not appear.
+ */
 export function parseGaleraRecords(records: string, times: string): Omit<GaleraRecoveryFacts, 'answers'> {
   const files = linesByFile(records);
   const at = timesByFile(times);
@@ -21,11 +21,11 @@ export function parseGaleraRecords(records: string, times: string): Omit<GaleraR
   const tried = line(catalogue.viewTriedFile);
   const lastOut = line(catalogue.lastOutFile);
   return {
-    recovered: recoveredOf(line(catalogue.recoveredFile), at),
-    savedView: savedViewOf(files.get(catalogue.savedViewFile) ?? []),
+    recovered: parseRecovered(line(catalogue.recoveredFile), at),
+    savedView: parseSavedView(files.get(catalogue.savedViewFile) ?? []),
     viewTried: tried === '' ? null : tried,
     lastOut: lastOut === '' ? null : lastOut,
-    waited: waitedOf(line(catalogue.waitedFile), at),
+    waited: parseWaited(line(catalogue.waitedFile), at),
   };
 }
 
@@ -38,8 +38,8 @@ function timesByFile(text: string): ReadonlyMap<string, number> {
   );
 }
 
-/** A start of the server after it writes to the log: then the record says nothing about what the data are now. */
-function recoveredOf(line: string | null, at: ReadonlyMap<string, number>): GaleraRecoveryFacts['recovered'] {
+/** A later start of the server writes to the redo log. The record then no longer describes the data, and is ignored. */
+function parseRecovered(line: string | null, at: ReadonlyMap<string, number>): GaleraRecoveryFacts['recovered'] {
   const recorded = at.get(catalogue.recoveredFile);
   if (line === null || recorded === undefined || recorded < (at.get(catalogue.redoLogFile) ?? 0)) return null;
   const failed = /^error (.*)$/.exec(line);
@@ -50,20 +50,20 @@ function recoveredOf(line: string | null, at: ReadonlyMap<string, number>): Gale
   return {kind: 'position', uuid: position[1].toLowerCase(), seqno: BigInt(position[2])};
 }
 
-function waitedOf(line: string | null, at: ReadonlyMap<string, number>): GaleraRecoveryFacts['waited'] {
+function parseWaited(line: string | null, at: ReadonlyMap<string, number>): GaleraRecoveryFacts['waited'] {
   const [then, now] = [at.get(catalogue.waitedFile), at.get(nowFile)];
   if (line === null || then === undefined || now === undefined) return null;
   return {component: line, agoSeconds: Math.max(0, Math.round(now - then))};
 }
 
-/** `view_id: 3 UUID SEQ` and one `member: UUID SEGMENT` a line (Galera's gvwstate.dat). */
-function savedViewOf(lines: readonly string[]): GaleraRecoveryFacts['savedView'] {
+/** Parses Galera's gvwstate.dat: `view_id: 3 UUID SEQ`, and one `member: UUID SEGMENT` line per member. */
+function parseSavedView(lines: readonly string[]): GaleraRecoveryFacts['savedView'] {
   const id = lines.map((line) => /^view_id:(.+)/.exec(line)?.[1]?.trim()).find((found) => found !== undefined);
   const members = lines.flatMap((line) => /^member:\s*(\S+)/.exec(line)?.[1] ?? []);
   return id === undefined || members.length === 0 ? null : {id, members: members.sort()};
 }
 
-/** The youngest server counts: a start runs `mariadbd --wsrep-recover` before the server itself. */
+/** Uses the youngest process, because a start runs `mariadbd --wsrep-recover` before the server itself. */
 export function parseServerAge(result: ReadResult | undefined): Pick<GaleraRecoveryFacts, 'serverAgeSeconds'> {
   const ages = result?.kind === 'output' ? (result.output.stdout.match(/\d+/g) ?? []).map(Number) : [];
   return ages.length === 0 ? {} : {serverAgeSeconds: Math.min(...ages)};
@@ -94,12 +94,12 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   timeoutMs: 10_000,
   read: async (reader, {config, controller}, signal) => {
     const commands = [catalogue.galeraRecordsCommand(), catalogue.galeraRecordTimesCommand()];
-    const [age, marks] = [catalogue.galeraServerAgeCommand(), catalogue.galeraMarksCommand()];
+    const [age, marks] = [catalogue.galeraServerAgeCommand(), catalogue.galeraMarkerFilesCommand()];
     const [records, answers] = await Promise.all([
-      reader.readAll([...commands, age, marks], signal).then(answersOf),
-      askPeers(reader, controller.hostname, config, signal),
+      reader.readAll([...commands, age, marks], signal).then(resultsByName),
+      checkPeers(reader, controller.hostname, config, signal),
     ]);
-    const texts = commands.map((command) => mustHave(records, command, reader.host).stdout);
+    const texts = commands.map((command) => requiredOutput(records, command, reader.host).stdout);
     return {
       ...parseGaleraRecords(texts[0] ?? '', texts[1] ?? ''),
       ...parseServerAge(records.get(age.name)),
@@ -109,7 +109,7 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   },
 };
 
-async function askPeers(
+async function checkPeers(
   reader: HostReader,
   own: HostName,
   config: ClusterConfig,
@@ -126,16 +126,16 @@ async function askPeers(
   return Object.fromEntries(
     peers.map(({hostname}, index) => [
       hostname,
-      answerOf(results[2 * index + 1]) === true || answerOf(results[2 * index]),
+      isPeerAlive(results[2 * index + 1]) === true || isPeerAlive(results[2 * index]),
     ]),
   );
 }
 
 /**
- * "Can't connect" (error 2002, 2003) is the only proof that nothing listens there; a server that hangs, or a probe that
- * failed, is not known to be down.
+ * Only "Can't connect" (error 2002 or 2003) proves that nothing is listening. A hung server or a failed probe gives
+ * null.
  */
-function answerOf(result: ReadResult | undefined): boolean | null {
+function isPeerAlive(result: ReadResult | undefined): boolean | null {
   if (result?.kind !== 'output') return null;
   const {exitCode, stdout, stderr} = result.output;
   if (exitCode === 0) return true;

@@ -1,4 +1,4 @@
-// Asks one controller about MariaDB and Galera: by SQL where it answers, by its files and processes always.
+// Reads MariaDB and Galera on one controller: its files and processes, and its status if the server responds to SQL.
 
 import {posix} from 'node:path';
 import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
@@ -10,26 +10,26 @@ import type {Text} from '../../core/message.ts';
 import {unquoted, withoutComment} from '../../core/quoting.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
-import {canonical, withAliases} from '../host-names.ts';
+import {canonicalName, withAliases} from '../host-names.ts';
 import {inReadingOrder, type OptionFiles, type OptionLine, wholeText, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {type Answers, answersOf, linesByFile, managerCommand, mustHave} from '../read-kit.ts';
+import {linesByFile, type ResultsByName, requiredOutput, resultsByName, systemdManagerCommand} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
 import * as catalogue from './commands.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
 
 export type DatadirListing = {
   readonly present: boolean;
-  /** File name → size in bytes. */
+  /** The size in bytes of each file, by name. */
   readonly files: ReadonlyMap<string, number>;
-  /** Directories, which are databases, by their decoded names. */
+  /** The decoded names of the database directories. */
   readonly databases: readonly string[];
   readonly bootstrapFlag: boolean;
 };
 
 const systemDatabases = new Set(['mysql', 'sys', 'performance_schema', 'information_schema', 'lost+found']);
 
-/** `find … -printf '%y %s %p\n'`. What may not be read is an error, not an empty directory. */
+/** Parses `find … -printf '%y %s %p\n'`. A permission error throws; it is never treated as an empty directory. */
 export function parseDatadir(output: Output, where: string): DatadirListing {
   const denied = output.stderr.split('\n').find((line) => line !== '' && !/No such file or directory/.test(line));
   if (denied !== undefined) throw new HpchaError({code: 'command', where, what: denied.trim()});
@@ -55,7 +55,10 @@ function decodeDatabase(name: string): string {
   return name.replace(/@([0-9a-f]{4})/g, (_all, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)));
 }
 
-/** The saved view: it lets a Primary component re-form by itself; an empty one breaks the join (docs/services.md#galera-facts). */
+/**
+ * The saved view lets a Primary component re-form automatically. An empty file breaks the join
+ * (docs/services.md#galera-facts).
+ */
 export function gvwstateOf(files: ReadonlyMap<string, number>): GaleraFacts['gvwstate'] {
   const size = files.get('gvwstate.dat');
   if (size === undefined) return 'none';
@@ -63,18 +66,18 @@ export function gvwstateOf(files: ReadonlyMap<string, number>): GaleraFacts['gvw
 }
 
 /**
- * `systemctl show`'s environment: whether the next start of the server would begin a new cluster. galera_new_cluster of MariaDB 10.5 and 10.6
- * leaves the variable there without a value, which means nothing.
+ * Whether systemd's environment would make the next start bootstrap a new cluster. galera_new_cluster of MariaDB 10.5
+ * and 10.6 leaves the variable set to an empty value, which has no effect.
  */
 export function bootstrapsByEnvironment(environment: string): boolean {
   return /[ ="']_WSREP_NEW_CLUSTER=[^\s"']/.test(environment);
 }
 
-// Reads grastate.dat: what a node remembers of its history when it stopped.
-
 const uuidPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-/** Lines of the file, or null where there is none. A file without a uuid and a seqno is malformed, never "seqno 0". */
+/**
+ * Takes the lines of grastate.dat, or null if it is missing. A file without uuid or seqno is malformed, never seqno 0.
+ */
 export function parseGrastate(lines: readonly string[] | null): GaleraFacts['grastate'] {
   if (lines === null) return null;
   const fields = new Map<string, string>();
@@ -89,14 +92,14 @@ export function parseGrastate(lines: readonly string[] | null): GaleraFacts['gra
   return {uuid: uuid.toLowerCase(), seqno: BigInt(seqno), safeToBootstrap: safeFlag(fields.get('safe_to_bootstrap'))};
 }
 
-/** Old versions have no such line: then it is not known, which is not "no". */
+/** Old versions do not write this line. The flag is then unknown, which is different from false. */
 function safeFlag(text: string | undefined): GrastateFacts['safeToBootstrap'] {
   if (text === '1') return true;
   if (text === '0') return false;
   return null;
 }
 
-/** SQL has less time than the whole probe, so that a hung server still leaves its files and processes to be seen. */
+/** Shorter than the probe's timeout, so that the files and processes of a hung server are still reported. */
 const sqlTimeoutMs = 4_000;
 
 export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
@@ -109,23 +112,27 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   read: async (reader, {config}, signal) => {
     const [results, sql] = await Promise.all([
       reader.readAll(catalogue.galeraCommands(), signal),
-      askSql(reader, signal),
+      queryStatus(reader, signal),
     ]);
-    const answers = answersOf(results);
-    const show = mustHave(answers, catalogue.galeraUnitsCommand(), reader.host).stdout;
+    const answers = resultsByName(results);
+    const show = requiredOutput(answers, catalogue.galeraUnitsCommand(), reader.host).stdout;
     const units = parseUnitShow(show, catalogue.galeraUnits, reader.host);
-    const unit = existing(units, catalogue.serverUnit);
-    const arbitrator = existing(units, catalogue.arbitratorUnit);
-    const listing = parseDatadir(mustHave(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
+    const unit = unitOrNotFound(units, catalogue.serverUnit);
+    const arbitrator = unitOrNotFound(units, catalogue.arbitratorUnit);
+    const listing = parseDatadir(requiredOutput(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
     const first = wholeText(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
-    const fetching = {includeOf: mariadbInclude, read: catalogue.galeraOptionsCommand, covered: catalogue.optionRoots};
-    const options = first === '' ? null : await withIncludes(reader, first, fetching, signal);
+    const includeOptions = {
+      includeOf: mariadbInclude,
+      read: catalogue.galeraOptionsCommand,
+      covered: catalogue.optionRoots,
+    };
+    const options = first === '' ? null : await withIncludes(reader, first, includeOptions, signal);
     const facts = {
       unit,
       arbitrator: arbitrator.active === 'not-found' ? null : arbitrator,
-      process: processOf(
-        mustHave(answers, catalogue.galeraProcessesCommand(), reader.host).stdout,
+      process: processState(
+        requiredOutput(answers, catalogue.galeraProcessesCommand(), reader.host).stdout,
         unit,
         sql.error === null,
       ),
@@ -134,12 +141,12 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       sqlError: sql.error,
       ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
-    return byAddress(facts, reader, config, signal);
+    return withCanonicalAddresses(facts, reader, config, signal);
   },
 };
 
-/** Both lists of members with the controllers in them as the configuration has them. */
-async function byAddress(
+/** Rewrites the controllers in both member lists to their configured addresses. */
+async function withCanonicalAddresses(
   facts: GaleraFacts,
   reader: HostReader,
   config: ClusterConfig,
@@ -153,7 +160,8 @@ async function byAddress(
     names.filter((name) => name !== 'unspecified'),
     signal,
   );
-  const listed = (list: string): string => list.replaceAll(/[\w.-]+/g, (name) => canonical(known, name, 'ip_address'));
+  const listed = (list: string): string =>
+    list.replaceAll(/[\w.-]+/g, (name) => canonicalName(known, name, 'ip_address'));
   const incoming = status?.['wsrep_incoming_addresses'];
   return {
     ...facts,
@@ -162,41 +170,41 @@ async function byAddress(
   };
 }
 
-function existing(units: ReadonlyMap<string, UnitFacts>, name: string): UnitFacts {
+function unitOrNotFound(units: ReadonlyMap<string, UnitFacts>, name: string): UnitFacts {
   return units.get(name) ?? {unit: name, active: 'not-found', sub: '', mainPid: 0, restarts: 0, enabled: ''};
 }
 
-type SqlAnswer = Pick<GaleraFacts, 'status' | 'variables'> & {readonly error: Text | null};
+type SqlStatus = Pick<GaleraFacts, 'status' | 'variables'> & {readonly error: Text | null};
 
-/** A server that does not answer is a fact, not a lost reading: its files say more. A lost connection is a lost reading. */
-async function askSql(reader: HostReader, signal: AbortSignal): Promise<SqlAnswer> {
+/** A server that does not respond is recorded in `error`, and the reading continues with its files and processes. */
+async function queryStatus(reader: HostReader, signal: AbortSignal): Promise<SqlStatus> {
   try {
     const [status, variables] = await Promise.all([
       reader.query(catalogue.galeraStatusQuery, signal, {timeoutMs: sqlTimeoutMs}),
       reader.query(catalogue.galeraVariablesQuery, signal, {timeoutMs: sqlTimeoutMs}),
     ]);
-    return {status: pairs(status), variables: pairs(variables), error: null};
+    return {status: variablesByName(status), variables: variablesByName(variables), error: null};
   } catch (thrown) {
     if (!isHpchaError(thrown) || thrown.code === 'cancelled' || thrown.code === 'bug') throw thrown;
     return {status: null, variables: null, error: thrown.what};
   }
 }
 
-function pairs(rows: readonly Readonly<Record<string, string | null>>[]): Readonly<Record<string, string>> {
+function variablesByName(rows: readonly Readonly<Record<string, string | null>>[]): Readonly<Record<string, string>> {
   return Object.fromEntries(rows.map((row) => [row['Variable_name'] ?? '', row['Value'] ?? '']));
 }
 
-/** `pgrep -l`: pid and command name. Exit 1 with no lines means that none runs. */
-function processOf(text: string, unit: UnitFacts, answers: boolean): GaleraFacts['process'] {
+/** Parses `pgrep -l`, which prints pid and command name. No lines mean that no process is running. */
+function processState(text: string, unit: UnitFacts, answers: boolean): GaleraFacts['process'] {
   const names = text.split('\n').flatMap((line) => /^\d+ (\S+)/.exec(line)?.[1] ?? []);
   if (names.some((name) => /^wsrep_sst|^mariabackup$|^mariadb-backup$|^mbstream$/.test(name))) return 'sst';
   if (names.some((name) => name === 'mariadbd' || name === 'mysqld')) return 'running';
-  // systemd or SQL say that it runs and pgrep does not see it: then we do not know, and that is not "none".
+  // If systemd or SQL shows a running server that pgrep does not find, the state is unknown rather than "none".
   return isRunning(unit) || answers ? 'unknown' : 'none';
 }
 
 function fileFacts(
-  answers: Answers,
+  answers: ResultsByName,
   listing: DatadirListing,
   reader: HostReader,
   options: OptionFiles | null,
@@ -212,13 +220,14 @@ function fileFacts(
   | 'datadir'
   | 'databases'
 > {
-  const text = mustHave(answers, catalogue.galeraLinesCommand(), reader.host).stdout;
+  const text = requiredOutput(answers, catalogue.galeraLinesCommand(), reader.host).stdout;
   const lines =
     linesByFile(text).get(`${catalogue.datadir}/grastate.dat`) ?? (listing.files.has('grastate.dat') ? [] : null);
   const grastate = parseGrastate(lines);
   const settings = options === null ? parseGaleraConfig(text) : galeraSettings(options, version);
-  const asked = options?.get(catalogue.bootstrapEnvironment)?.some((line) => line.includes('new-cluster')) === true;
-  const environment = mustHave(answers, managerCommand(), reader.host).stdout;
+  const isBootstrapRequested =
+    options?.get(catalogue.bootstrapEnvironment)?.some((line) => line.includes('new-cluster')) === true;
+  const environment = requiredOutput(answers, systemdManagerCommand(), reader.host).stdout;
   const joined = grastate === 'malformed' || (grastate !== null && grastate.uuid !== zeroUuid);
   return {
     grastate,
@@ -229,44 +238,42 @@ function fileFacts(
     ...(settings.addressFile === undefined ? {} : {addressFile: settings.addressFile}),
     bootstrapLeftovers: [
       ...(listing.bootstrapFlag ? [catalogue.bootstrapFlag] : []),
-      ...(asked ? [catalogue.bootstrapEnvironment] : []),
+      ...(isBootstrapRequested ? [catalogue.bootstrapEnvironment] : []),
       ...settings.newCluster,
       ...(bootstrapsByEnvironment(environment) ? ['systemd environment: _WSREP_NEW_CLUSTER'] : []),
     ],
-    datadir: datadirOf(listing, joined),
+    datadir: datadirState(listing, joined),
     databases: listing.present ? listing.databases : null,
   };
 }
 
-function datadirOf(listing: DatadirListing, joined: boolean): GaleraFacts['datadir'] {
+function datadirState(listing: DatadirListing, joined: boolean): GaleraFacts['datadir'] {
   if (!listing.present || listing.files.size === 0) return 'absent';
   return joined || listing.databases.length > 0 ? 'data' : 'fresh';
 }
-
-// Reads MariaDB's option files as the server does (mysys/my_default.c): includes, groups, comments, quotes; the last line wins.
 
 export type GaleraFileSettings = {
   readonly on: boolean | null;
   readonly address: string | null;
   readonly name: string | null;
-  /** `file: line` of every wsrep_new_cluster that would make a start a bootstrap. */
+  /** `file: line` for every wsrep_new_cluster option that would turn a start into a bootstrap. */
   readonly newCluster: readonly string[];
   readonly addressFile?: string;
   readonly datadir?: string;
 };
 
-const entries = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
+const entryFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
 
 export function mariadbInclude({text}: OptionLine): string | undefined {
-  const [, folder, path] = /^!include(dir)?\s(.*)/.exec(text.trim()) ?? [];
-  return path === undefined ? undefined : posix.resolve('/', path.trim(), folder === undefined ? '' : '*.cnf');
+  const [, isDirectory, path] = /^!include(dir)?\s(.*)/.exec(text.trim()) ?? [];
+  return path === undefined ? undefined : posix.resolve('/', path.trim(), isDirectory === undefined ? '' : '*.cnf');
 }
 
-/** `version`: of the server, for groups such as `[mariadb-10.11]`; where it is not known, every such group counts. */
+/** `version` selects groups such as `[mariadb-10.11]`. If it is unknown, every such group applies. */
 export function galeraSettings(files: OptionFiles, version?: string): GaleraFileSettings {
   let settings: GaleraFileSettings = {on: null, address: null, name: null, newCluster: []};
   const groups = new Map<string, string>();
-  for (const {file, text} of entries.flatMap((entry) => inReadingOrder(files, entry, mariadbInclude))) {
+  for (const {file, text} of entryFiles.flatMap((entry) => inReadingOrder(files, entry, mariadbInclude))) {
     const line = withoutComment(text, '#').trim();
     if (line.startsWith('[')) groups.set(file, line.slice(1, line.indexOf(']')).trim().toLowerCase());
     else if (isServerGroup(groups.get(file) ?? '', version)) settings = withOption(settings, file, line);
@@ -299,7 +306,10 @@ function withOption(settings: GaleraFileSettings, file: string, line: string): G
     : settings;
 }
 
-/** For an account whose sudoers file allows `galera-lines` only, which has no groups and includes: Debian's layout is assumed. */
+/**
+ * The fallback for an account that may run only `galera-lines`, which has no groups or includes. Assumes Debian's
+ * layout.
+ */
 export function parseGaleraConfig(text: string): GaleraFileSettings {
   const files = new Map([...linesByFile(text)].map(([file, lines]) => [file, ['[mysqld]', ...lines]]));
   const includes = ['!includedir /etc/mysql/conf.d', '!includedir /etc/mysql/mariadb.conf.d'];

@@ -1,4 +1,4 @@
-// Checks of Redis and its sentinels that plans may name.
+// The Redis and Sentinel checks that plans may name.
 
 import type {Text} from '../../core/message.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
@@ -37,8 +37,8 @@ async function nodes(context: CheckContext, port: number, signal: AbortSignal) {
   return all.filter(({flags}) => !flags.some((flag) => flag === 'fail' || flag === 'noaddr' || flag === 'handshake'));
 }
 
-/** It answers and has finished loading its data. */
-async function answers(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if the instance responds and has finished loading its data. */
+async function responds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');
   const facts = await info(context, port, signal);
   return holds(
@@ -48,17 +48,18 @@ async function answers(context: CheckContext, args: Args, signal: AbortSignal): 
 }
 
 /**
- * A master with all its replicas online, or a replica whose link is up. `patience` (seconds of uptime) ends the waiting where
- * the files of a stopped cluster contradict each other: then the sentinels, started next, decide.
+ * Holds for a master with all replicas online, or a replica whose link is up. The argument `patience` (seconds of
+ * uptime) ends the wait if the files of a stopped cluster contradict each other. The sentinels, started next, then
+ * decide.
  */
 async function settled(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');
   const facts = await info(context, port, signal);
   if (facts['loading'] !== '0') return no(t('redis:{port} is loading its data', {port}));
   const state = replicationState(facts, numberArg(args, 'replicas'));
-  const patience = args['patience'];
+  const maxWaitSeconds = args['patience'];
   const uptime = Number(facts['uptime_in_seconds'] ?? '0');
-  if (!state.settled && typeof patience === 'number' && uptime >= patience) {
+  if (!state.settled && typeof maxWaitSeconds === 'number' && uptime >= maxWaitSeconds) {
     return yes(
       t('{saw}; still unsettled after {seconds} s, so the sentinels will choose the master', {
         saw: state.saw,
@@ -86,31 +87,31 @@ function replicationState(facts: Readonly<Record<string, string>>, replicas: num
   };
 }
 
-/** This sentinel watches a healthy master, knows all the others, and with them reaches the quorum. */
+/** Holds if this sentinel monitors a healthy master, knows all other sentinels and replicas, and has a quorum. */
 async function sentinelAgrees(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const name = textArg(args, 'name');
   const others = numberArg(args, 'others');
-  const ask = (word: 'MASTER' | 'CKQUORUM') =>
+  const query = (word: 'MASTER' | 'CKQUORUM') =>
     context.reader(context.host).redis(26379, sentinelQuery(word, name), signal);
-  const master = parsePairs(await ask('MASTER'), context.host);
+  const master = parsePairs(await query('MASTER'), context.host);
   const saw =
     `master ${master['ip'] ?? '?'} ${master['flags'] ?? '?'}, ${master['num-other-sentinels'] ?? '?'} other sentinels, ` +
     `${master['num-slaves'] ?? '?'} replicas`;
   const complete = Number(master['num-other-sentinels']) >= others && Number(master['num-slaves']) >= others;
   if (master['flags'] !== 'master' || !complete) return no(saw);
-  const quorum = String(await ask('CKQUORUM'));
+  const quorum = String(await query('CKQUORUM'));
   return holds(quorum.startsWith('OK'), `${saw}; ${quorum}`);
 }
 
-/** role, port (6379 if not said): it calls itself that. */
+/** Arguments: `role`, and `port` (default 6379). Holds if the instance reports that role. */
 async function role(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = typeof args['port'] === 'number' ? args['port'] : 6379;
   const facts = await info(context, port, signal);
   return holds(facts['role'] === textArg(args, 'role'), `redis:${port} is ${facts['role'] ?? '?'}`);
 }
 
-/** replica: that replica of this master has acknowledged everything that the master wrote. */
-async function replicaLevel(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Argument: `replica`. Holds if that replica has acknowledged everything that this master has written. */
+async function replicaCaughtUp(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const facts = await info(context, 6379, signal);
   const address = textArg(args, 'replica');
   const line = Object.entries(facts).find(
@@ -124,8 +125,8 @@ async function replicaLevel(context: CheckContext, args: Args, signal: AbortSign
   );
 }
 
-/** name, address: this sentinel names that master. */
-async function sentinelNames(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Arguments: `name`, `address`. Holds if this sentinel reports that address as the master. */
+async function sentinelReportsMaster(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const reply = await context.reader(context.host).redis(26379, sentinelQuery('MASTER', textArg(args, 'name')), signal);
   const {ip} = parsePairs(reply, context.host);
   return holds(
@@ -134,7 +135,7 @@ async function sentinelNames(context: CheckContext, args: Args, signal: AbortSig
   );
 }
 
-/** name, address, priority: this sentinel has read that replica's priority. */
+/** Arguments: `name`, `address`, `priority`. Holds if this sentinel reports that priority for the replica. */
 async function sentinelSeesPriority(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const reply = await context
     .reader(context.host)
@@ -147,7 +148,9 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
   );
 }
 
-/** Either our own configuration is there already, or the data directory is empty: another installation's data stays untouched. */
+/**
+ * Holds if our configuration file exists or the data directory has no data. This protects another installation's data.
+ */
 async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const file = textArg(args, 'file');
@@ -183,7 +186,9 @@ async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal
   );
 }
 
-/** May be met: alone, without slots and keys; or it knows the one who meets it already. */
+/**
+ * Holds if CLUSTER MEET is safe: the node is alone with no slots or keys, or it already knows the node given in `by`.
+ */
 async function joinable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');
   const known = await nodes(context, port, signal);
@@ -199,8 +204,8 @@ async function joinable(context: CheckContext, args: Args, signal: AbortSignal):
 async function knows(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = textArg(args, 'node');
   const known = await nodes(context, numberArg(args, 'port'), signal);
-  const there = known.some((node) => `${node.ip}:${node.port}` === wanted);
-  return holds(there, `${there ? 'knows' : 'does not know'} ${wanted} (${known.length} nodes)`);
+  const isKnown = known.some((node) => `${node.ip}:${node.port}` === wanted);
+  return holds(isKnown, `${isKnown ? 'knows' : 'does not know'} ${wanted} (${known.length} nodes)`);
 }
 
 async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
@@ -209,29 +214,37 @@ async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal):
   return holds(known.length >= wanted, t('knows {known} of {count} nodes', {known: known.length, count: wanted}));
 }
 
-/** State ok, all slots served, every node alive, and no replica on its master's machine (anti-affinity, docs/services.md#redis-cluster). */
+/**
+ * Holds if the state is ok, all slots are served, all nodes are alive, and every master has a replica but none on its
+ * own host (docs/services.md#redis-cluster).
+ */
 async function clusterHealthy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');
   const wanted = numberArg(args, 'nodes');
   const facts = await clusterInfo(context, port, signal);
   const known = await nodes(context, port, signal);
-  const beside = known.filter(
+  const colocatedReplicas = known.filter(
     ({ip, masterId}) => masterId !== null && known.some((node) => node.id === masterId && node.ip === ip),
   );
-  const bare = known.filter(({slots, id}) => slots > 0 && !known.some(({masterId}) => masterId === id));
+  const mastersWithoutReplica = known.filter(
+    ({slots, id}) => slots > 0 && !known.some(({masterId}) => masterId === id),
+  );
   const saw =
     `state ${facts['cluster_state'] ?? '?'}, slots ${facts['cluster_slots_ok'] ?? '?'}, ${known.length} of ${wanted} nodes, ` +
-    `${bare.length} masters without a replica, ${beside.length} replicas on the same host as their master`;
+    `${mastersWithoutReplica.length} masters without a replica, ${colocatedReplicas.length} replicas on the same host as their master`;
   const healthy = facts['cluster_state'] === 'ok' && facts['cluster_slots_ok'] === '16384';
-  return holds(healthy && known.length === wanted && bare.length === 0 && beside.length === 0, saw);
+  return holds(
+    healthy && known.length === wanted && mastersWithoutReplica.length === 0 && colocatedReplicas.length === 0,
+    saw,
+  );
 }
 
 export const redisChecks: CheckGroup = {
-  'redis-answers': answers,
+  'redis-answers': responds,
   'redis-settled': settled,
   'redis-role': role,
-  'redis-replica-level': replicaLevel,
-  'sentinel-names': sentinelNames,
+  'redis-replica-level': replicaCaughtUp,
+  'sentinel-names': sentinelReportsMaster,
   'sentinel-sees-priority': sentinelSeesPriority,
   'sentinel-agrees': sentinelAgrees,
   'redis-data-is-ours': dataIsOurs,

@@ -1,4 +1,5 @@
-// Judges a Redis cluster as a whole: state, slots, who is failing, who disagrees, and where the masters sit (docs/services.md#redis-thresholds).
+// Judges a Redis Cluster as a whole: state, slots, failing nodes, disagreements and the placement of masters
+// (docs/services.md#redis-thresholds).
 
 import {witnessOf} from '../../cluster/presence.ts';
 import {linesOf, numberIn, redisHosts} from '../../cluster/redis.ts';
@@ -13,12 +14,12 @@ import {
 } from '../../cluster/redis-cluster.ts';
 import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {isRunning, majorityOf} from '../../core/service.ts';
-import {heldMs, type JudgeInput} from '../judge-kit.ts';
+import {conditionDurationMs, type JudgeInput} from '../judge-kit.ts';
 
 const allSlots = 16384;
 
 export function judgeCluster(input: JudgeInput, view: ClusterView): readonly Finding[] {
-  if (view.reference === null) return judgeNobody(input, view);
+  if (view.reference === null) return judgeNoResponse(input, view);
   return [
     ...judgeState(view),
     ...judgeSlots(view, view.reference),
@@ -28,8 +29,8 @@ export function judgeCluster(input: JudgeInput, view: ClusterView): readonly Fin
   ];
 }
 
-/** No node answers anywhere. Down only where every controller was seen, or is confirmed to be gone. */
-function judgeNobody(input: JudgeInput, view: ClusterView): readonly Finding[] {
+/** No node responds. The cluster counts as down only if every controller was read or is confirmed to be down. */
+function judgeNoResponse(input: JudgeInput, view: ClusterView): readonly Finding[] {
   const seen = view.hosts.some((host) => host.reading.kind === 'seen');
   const unresponsive = view.hosts.some(
     (host) =>
@@ -70,29 +71,31 @@ function judgeSlots(view: ClusterView, reference: ClusterOpinion): readonly Find
     'cluster_size',
   ];
   const evidence = {command: 'CLUSTER INFO', raw: linesOf(reference.info, keys)};
-  const most = (key: string): number => Math.max(0, ...view.opinions.map((each) => numberIn(each.info, key) ?? 0));
+  const highest = (key: string): number => Math.max(0, ...view.opinions.map((each) => numberIn(each.info, key) ?? 0));
   const assigned = numberIn(reference.info, 'cluster_slots_assigned');
   const found: Finding[] = [];
   const report = <Code extends FindingCode>(code: Code, level: Finding['level'], params: FindingParams<Code>): void => {
     found.push(asFinding({code, level, where: 'cluster', service: 'redis', params, evidence}));
   };
   if (assigned !== allSlots) report('RedisClusterSlotsMissing', 'critical', {assigned: assigned ?? '?'});
-  if (most('cluster_slots_fail') > 0)
-    report('RedisClusterSlotsFailing', 'critical', {slots: most('cluster_slots_fail')});
-  else if (most('cluster_slots_pfail') > 0) {
-    report('RedisClusterSlotsSuspected', 'warning', {slots: most('cluster_slots_pfail')});
+  if (highest('cluster_slots_fail') > 0)
+    report('RedisClusterSlotsFailing', 'critical', {slots: highest('cluster_slots_fail')});
+  else if (highest('cluster_slots_pfail') > 0) {
+    report('RedisClusterSlotsSuspected', 'warning', {slots: highest('cluster_slots_pfail')});
   }
   const size = numberIn(reference.info, 'cluster_size');
   if (size !== null && size < 3) report('RedisClusterTooSmall', 'warning', {masters: size});
   return found;
 }
 
-/** Nodes learn of a new owner by gossip, so one sample of disagreement is a hypothesis, two are a fault. */
+/** Nodes learn of a new slot owner by gossip, so a disagreement is critical only if it lasts for two samples. */
 function judgeAgreement(input: JudgeInput, view: ClusterView): readonly Finding[] {
   if (!disagrees(view)) return [];
-  const stays = heldMs(input, (earlier) => disagrees(clusterView(redisHosts({...input, snapshot: earlier}))));
+  const disagreementMs = conditionDurationMs(input, (earlier) =>
+    disagrees(clusterView(redisHosts({...input, snapshot: earlier}))),
+  );
   const raw = view.opinions.map((each) => `${each.from.host}:${each.port}\n${slotTable(each)}`).join('\n');
-  const level = stays === null ? 'warning' : 'critical';
+  const level = disagreementMs === null ? 'warning' : 'critical';
   return [
     {
       code: 'RedisClusterDisagreement',
@@ -110,17 +113,17 @@ function disagrees(view: ClusterView): boolean {
 }
 
 /**
- * Suspicion is each node's own, and so is what it has not forgotten: any of them counts, the reference's word first. One cut off
- * (whose state is fail while others work) suspects everybody; that it is cut off is said elsewhere.
+ * Failure flags and stale entries are local to each node, so every node's view counts, starting with the reference. A
+ * partitioned node suspects all others and has its own finding, so views with a different cluster state are skipped.
  */
 function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Finding[] {
   const worst = new Map<string, Finding>();
-  const alike = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
-  for (const opinion of [reference, ...alike]) {
+  const comparableViews = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
+  for (const opinion of [reference, ...comparableViews]) {
     for (const node of opinion.nodes) {
       const code = codeOfNode(node);
       if (code === null || isExplained(view, node)) continue;
-      // Each node gives whom it shakes hands with an id of its own making.
+      // During a handshake each node assigns its own temporary id to the peer, so leftovers are keyed by address.
       const key = code === 'RedisClusterLeftover' ? `${code} ${node.ip}:${node.port}` : node.id;
       const known = worst.get(key);
       if (known === undefined || (known.code !== code && code === 'RedisClusterNodeFailed')) {
@@ -144,7 +147,7 @@ function nodeFinding(opinion: ClusterOpinion, node: ClusterNode, code: NodeCode)
   });
 }
 
-/** The instance itself was seen silent, or its whole controller is lost: there is a finding that says more. */
+/** Whether a more specific finding exists, because the instance did not respond or its controller is unreachable. */
 function isExplained(view: ClusterView, node: ClusterNode): boolean {
   const host = view.hosts.find((each) => each.host === node.host);
   if (host === undefined) return false;
@@ -182,7 +185,10 @@ function judgePlacement(view: ClusterView): readonly Finding[] {
   return [...alone, ...colocated];
 }
 
-/** Controllers whose loss would take the majority of masters with it: then nothing can fail over (docs/services.md#redis-cluster). */
+/**
+ * Finds controllers whose failure would remove the majority of masters, which prevents any failover
+ * (docs/services.md#redis-cluster).
+ */
 function colocatedHosts(view: ClusterView): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>();
   for (const master of view.masters) {

@@ -1,4 +1,4 @@
-// Judges one Redis instance (does it run, answer, persist, and have room) and the replication between them.
+// Judges one Redis instance: whether it runs, responds, persists its data and has enough memory.
 
 import {witnessOf} from '../../cluster/presence.ts';
 import {
@@ -18,19 +18,21 @@ import {asFinding, type Finding, type FindingCode, type FindingParams, type Stat
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-kit.ts';
 
-/** Findings about one instance; `before` is the same instance in the snapshot before, for rates. */
+/** Returns the findings about one instance. `before` is its reading in the previous snapshot, used for rates. */
 export function judgeInstance(
   host: RedisHost,
   instance: RedisInstanceFacts,
   before: RedisInstanceFacts | null,
 ): readonly Finding[] {
-  const unresponsive = judgeSilence(host, instance);
+  const unresponsive = judgeUnresponsive(host, instance);
   if (unresponsive !== null) return [unresponsive];
   return [...judgePersistence(host, instance), ...judgeMemory(host, instance, before), ...judgeLoading(host, instance)];
 }
 
-/** A unit that does not run is an answer; a running one that says nothing is not: peers may still confirm it (judge-sentinels). */
-function judgeSilence(host: RedisHost, instance: RedisInstanceFacts): Finding | null {
+/**
+ * A stopped unit is a known state. A running instance that does not respond is unknown until peers confirm its failure.
+ */
+function judgeUnresponsive(host: RedisHost, instance: RedisInstanceFacts): Finding | null {
   const {unit, info, port} = instance;
   if (info !== null) return null;
   const running = unit === null || isRunning(unit);
@@ -49,7 +51,7 @@ function judgeSilence(host: RedisHost, instance: RedisInstanceFacts): Finding | 
   };
 }
 
-function finding(
+function instanceFinding(
   host: RedisHost,
   instance: RedisInstanceFacts,
   given: Statement<'port'> & Pick<Finding, 'level'> & {readonly keys: readonly string[]},
@@ -73,7 +75,7 @@ function judgePersistence(host: RedisHost, instance: RedisInstanceFacts): readon
   const found: Finding[] = [];
   if (info?.['aof_enabled'] === '1' && (info['aof_last_write_status'] ?? 'ok') !== 'ok') {
     found.push(
-      finding(host, instance, {
+      instanceFinding(host, instance, {
         code: 'RedisAofFailing',
         level: 'critical',
         params: {},
@@ -82,16 +84,17 @@ function judgePersistence(host: RedisHost, instance: RedisInstanceFacts): readon
     );
   }
   if ((info?.['rdb_last_bgsave_status'] ?? 'ok') !== 'ok') {
-    // Redis refuses writes after a failed save unless told otherwise; what could not be read counts as the default.
-    const stops = (config?.['stop-writes-on-bgsave-error'] ?? 'yes') === 'yes' && (config?.['save'] ?? '3600 1') !== '';
-    const level = stops ? 'critical' : 'warning';
+    // By default Redis refuses writes after a failed save. A setting that could not be read counts as the default.
+    const refusesWrites =
+      (config?.['stop-writes-on-bgsave-error'] ?? 'yes') === 'yes' && (config?.['save'] ?? '3600 1') !== '';
+    const level = refusesWrites ? 'critical' : 'warning';
     found.push(
-      finding(host, instance, {code: 'RedisSaveFailing', level, params: {}, keys: ['rdb_last_bgsave_status']}),
+      instanceFinding(host, instance, {code: 'RedisSaveFailing', level, params: {}, keys: ['rdb_last_bgsave_status']}),
     );
   }
   if ((info?.['aof_last_bgrewrite_status'] ?? 'ok') !== 'ok') {
     found.push(
-      finding(host, instance, {
+      instanceFinding(host, instance, {
         code: 'RedisAofRewriteFailing',
         level: 'warning',
         params: {},
@@ -99,10 +102,15 @@ function judgePersistence(host: RedisHost, instance: RedisInstanceFacts): readon
       }),
     );
   }
-  // A master that comes back empty makes its replicas empty too (docs/services.md#loss-windows).
+  // A master that restarts without data also empties its replicas (docs/services.md#loss-windows).
   if (config !== null && config['appendonly'] === 'no' && config['save'] === '') {
     found.push(
-      finding(host, instance, {code: 'RedisNoPersistence', level: 'warning', params: {}, keys: ['aof_enabled']}),
+      instanceFinding(host, instance, {
+        code: 'RedisNoPersistence',
+        level: 'warning',
+        params: {},
+        keys: ['aof_enabled'],
+      }),
     );
   }
   return found;
@@ -118,7 +126,7 @@ function judgeMemory(
   const limit = numberIn(instance.info, 'maxmemory');
   if (used !== null && limit !== null && limit > 0 && used / limit > 0.8) {
     found.push(
-      finding(host, instance, {
+      instanceFinding(host, instance, {
         code: 'RedisMemoryHigh',
         level: used / limit > 0.95 ? 'critical' : 'warning',
         params: {percent: Math.round((used / limit) * 100)},
@@ -126,18 +134,20 @@ function judgeMemory(
       }),
     );
   }
-  // L12: sessions and locks vanish silently when memory runs out; noeviction refuses the write instead.
+  // L12: sessions and locks are silently evicted when memory runs out. noeviction refuses the write instead.
   const policy = instance.config?.['maxmemory-policy'] ?? instance.info?.['maxmemory_policy'] ?? '';
   if (/^(allkeys|volatile)-/.test(policy)) {
     const params = {policy};
     const given = {code: 'RedisMayEvict', level: 'warning', params, keys: ['maxmemory_policy']} as const;
-    found.push({...finding(host, instance, given), remedy: 'start'});
+    found.push({...instanceFinding(host, instance, given), remedy: 'start'});
   }
   const evicted = numberIn(instance.info, 'evicted_keys');
   const evictedBefore = numberIn(before?.info, 'evicted_keys');
   if (evicted !== null && evictedBefore !== null && evicted > evictedBefore) {
     const params = {count: evicted - evictedBefore};
-    found.push(finding(host, instance, {code: 'RedisEvicting', level: 'warning', params, keys: ['evicted_keys']}));
+    found.push(
+      instanceFinding(host, instance, {code: 'RedisEvicting', level: 'warning', params, keys: ['evicted_keys']}),
+    );
   }
   return found;
 }
@@ -146,11 +156,14 @@ function judgeLoading(host: RedisHost, instance: RedisInstanceFacts): readonly F
   const {info} = instance;
   if (info?.['loading'] !== '1' && info?.['async_loading'] !== '1') return [];
   return [
-    finding(host, instance, {code: 'RedisLoading', level: 'warning', params: {}, keys: ['loading', 'async_loading']}),
+    instanceFinding(host, instance, {
+      code: 'RedisLoading',
+      level: 'warning',
+      params: {},
+      keys: ['loading', 'async_loading'],
+    }),
   ];
 }
-
-// Judges replication in sentinel mode: every replica's link and lag, and whether the master has anyone to fall back on.
 
 const keysOfReplica = [
   'role',
@@ -179,8 +192,9 @@ function judgeReplica(input: JudgeInput, view: SentinelView, host: RedisHost): r
     if (info?.['master_sync_in_progress'] === '1') report('RedisReplicaSyncing', 'warning', {});
     else report('RedisReplicaLinkDown', down !== null && down > 60 ? 'critical' : 'warning', {seconds: down ?? '?'});
   } else {
-    const silence = numberIn(info, 'master_last_io_seconds_ago');
-    if (silence === null || silence > 10) report('RedisReplicaSilent', 'warning', {seconds: silence ?? '?'});
+    const secondsSinceLastIo = numberIn(info, 'master_last_io_seconds_ago');
+    if (secondsSinceLastIo === null || secondsSinceLastIo > 10)
+      report('RedisReplicaSilent', 'warning', {seconds: secondsSinceLastIo ?? '?'});
     const lag = lagBytes(view, host);
     if (lag !== null && lag > input.config.thresholds.redis_lag_bytes)
       report('RedisReplicaLag', 'warning', {bytes: lag});
@@ -192,7 +206,7 @@ function judgeReplica(input: JudgeInput, view: SentinelView, host: RedisHost): r
   return found;
 }
 
-/** Redis says -1 while there has been no link since its start: then it has been down for as long as it has run. */
+/** Redis reports -1 if there has been no link since it started. The link has then been down for its whole uptime. */
 export function secondsDown(info: Info | null | undefined): number | null {
   const down = numberIn(info, 'master_link_down_since_seconds');
   return down !== null && down >= 0 ? down : numberIn(info, 'uptime_in_seconds');
@@ -212,8 +226,8 @@ function replicaFinding(host: RedisHost, given: Statement & Pick<Finding, 'level
 }
 
 /**
- * Bytes by which the replica is behind. Two instances are never read at the same instant, so the smaller of two honest
- * estimates counts: the master's own table, and the two offsets.
+ * Returns how many bytes the replica is behind. The instances are not read at the same instant, so this takes the
+ * smaller of two estimates: the master's own replica table, and the difference between the two offsets.
  */
 export function lagBytes(view: SentinelView, host: RedisHost): number | null {
   const masterInfo = view.master === null ? null : dataInstance(view.master)?.info;
@@ -233,11 +247,15 @@ function judgeMaster(input: JudgeInput, view: SentinelView): readonly Finding[] 
   const instance = dataInstance(master);
   const wanted = numberIn(instance?.config, 'min-replicas-to-write');
   const found: Finding[] = [];
-  // INFO has this line only where both min-replicas-to-write and min-replicas-max-lag are above 0: either 0 switches both off.
+  // INFO has this line only if both min-replicas-to-write and min-replicas-max-lag are above 0. Setting either to 0
+  // disables the limit.
   const good = numberIn(instance?.info, 'min_slaves_good_slaves');
   if (wanted !== null && good !== null && good < wanted) {
     found.push(masterFinding(master, {code: 'RedisWritesRefused', level: 'critical', params: {good, wanted}}));
-  } else if (view.goodReplicas.length === 0 && !view.hosts.some((host) => isFedUnseen(input, view, master, host))) {
+  } else if (
+    view.goodReplicas.length === 0 &&
+    !view.hosts.some((host) => isUnreadButReplicating(input, view, master, host))
+  ) {
     found.push(masterFinding(master, {code: 'RedisNoReplica', level: 'critical', params: {}}));
   }
   if (wanted === 0 || (wanted !== null && good === null)) {
@@ -246,11 +264,11 @@ function judgeMaster(input: JudgeInput, view: SentinelView): readonly Finding[] 
   return found;
 }
 
-/** The lag in seconds up to which Redis itself calls a replica good (its default of min-replicas-max-lag). */
+/** The lag up to which Redis counts a replica as good (the default of min-replicas-max-lag). */
 const goodLagSeconds = 10;
 
-/** A replica that we cannot see, and that its master feeds all the same: unreachable for us is not gone. */
-function isFedUnseen(input: JudgeInput, view: SentinelView, master: RedisHost, host: RedisHost): boolean {
+/** Whether a replica that we cannot read is still online according to its master. Unreachable is not down. */
+function isUnreadButReplicating(input: JudgeInput, view: SentinelView, master: RedisHost, host: RedisHost): boolean {
   if (roleOf(host) !== null || isStopped(host) || peerWord(view.opinions, host, 'data') === 'down') return false;
   if (witnessOf(input, host.host).presence === 'lost') return false;
   return Object.entries(dataInstance(master)?.info ?? {}).some(([key, value]) => {

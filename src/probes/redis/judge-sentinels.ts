@@ -1,4 +1,5 @@
-// Judges sentinel mode: who is master, by sentinels and instances together, and the sentinels themselves.
+// Judges the sentinels: whether they run, respond, know each other and have a quorum, and what they report as down
+// (docs/services.md#redis-thresholds).
 
 import {witnessOf} from '../../cluster/presence.ts';
 import {
@@ -22,7 +23,7 @@ import {
 import type {SentinelFacts} from '../../core/facts/services.ts';
 import {asFinding, type Evidence, type Finding, type Statement} from '../../core/finding.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
-import {heldMs, type JudgeInput} from '../judge-kit.ts';
+import {conditionDurationMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeMasters(input: JudgeInput, view: SentinelView): readonly Finding[] {
   if (view.hosts.every((host) => host.facts === null)) return [];
@@ -33,12 +34,15 @@ export function judgeMasters(input: JudgeInput, view: SentinelView): readonly Fi
 
 function judgeSplit(input: JudgeInput, view: SentinelView): readonly Finding[] {
   if (view.claimants.length > 1) return [twoMasters(view)];
-  // While a failover spreads, sentinels differ for a moment; a disagreement that stays is a fault.
-  const stays = heldMs(input, (earlier) => sentinelView(redisHosts({...input, snapshot: earlier})).named.length > 1);
+  // Sentinels disagree briefly while a failover propagates. A lasting disagreement is a fault.
+  const disagreementMs = conditionDurationMs(
+    input,
+    (earlier) => sentinelView(redisHosts({...input, snapshot: earlier})).named.length > 1,
+  );
   return [
     clusterFinding(view, {
       code: 'RedisSentinelsDisagree',
-      level: stays === null ? 'warning' : 'critical',
+      level: disagreementMs === null ? 'warning' : 'critical',
       params: {masters: view.named.map((address) => nameOf(view.hosts, address)).join(', ')},
     }),
   ];
@@ -52,37 +56,39 @@ function twoMasters(view: SentinelView): Finding {
   });
 }
 
-/** Sentinels turn a stray master after four of their publish periods, seen by an INFO every ten seconds (Redis sentinel.c). */
+/** Sentinels demote a stale master after four publish periods, and notice it by an INFO every 10 s (sentinel.c). */
 const demotionMs = 10_000;
 
-/** Sentinels agree on a master that serves, and another instance still calls itself one: it will be demoted, its writes discarded. */
+/** Finds instances that claim to be master while the sentinels agree on another. Their writes will be discarded. */
 function judgeStaleMasters(input: JudgeInput, view: SentinelView): readonly Finding[] {
   const [named] = view.named;
-  if (named === undefined || isNamedDown(input, view)) return [];
+  if (named === undefined || isElectedMasterDown(input, view)) return [];
   return view.claimants
     .filter((host) => !isAddressOf(host, named))
     .map((host): Finding => {
-      const held = heldMs(input, (earlier) => isStaleMaster(input, earlier, host.host));
-      const overdue = held !== null && held >= Math.max(demotionMs, input.config.redis.sentinel.failover_timeout);
+      const staleMs = conditionDurationMs(input, (earlier) => isStaleMaster(input, earlier, host.host));
+      const overdue = staleMs !== null && staleMs >= Math.max(demotionMs, input.config.redis.sentinel.failover_timeout);
       return {
         code: 'RedisStaleMaster',
         level: overdue || acceptsWrites(host) ? 'critical' : 'warning',
         where: host.host,
         service: 'redis',
         params: {master: nameOf(view.hosts, named)},
-        evidence: evidenceOf(view),
+        evidence: masterEvidence(view),
       };
     });
 }
 
-/** The master that the sentinels name does not serve: seen to be none, or gone by the word of sentinels and peers. */
-function isNamedDown(input: JudgeInput, view: SentinelView): boolean {
+/**
+ * Whether the sentinels' master is not serving: it has another role, is stopped, or sentinels or peers report it down.
+ */
+function isElectedMasterDown(input: JudgeInput, view: SentinelView): boolean {
   const named = namedHost(view);
   if (named === undefined) return false;
   const role = roleOf(named);
   if (role !== null) return role !== 'master';
   if (isStopped(named)) return true;
-  // `s_down` of one sentinel is its own trouble while another one hears the master; `o_down` is the word of a quorum.
+  // `s_down` is one sentinel's opinion and may be its own network problem. `o_down` is the decision of a quorum.
   const agreed = view.opinions.some((opinion) => opinion.flags.includes('o_down'));
   return (
     agreed || peerWord(view.opinions, named, 'data') === 'down' || witnessOf(input, named.host).presence === 'lost'
@@ -95,10 +101,12 @@ function isStaleMaster(input: JudgeInput, earlier: JudgeInput['snapshot'], host:
   return view.named.length === 1 && view.claimants.some((each) => each.host === host && !isAddressOf(each, named));
 }
 
-/** Without `min-replicas-to-write` a master that has lost its replicas goes on accepting writes that will be thrown away. */
+/**
+ * Without `min-replicas-to-write`, a master that has lost its replicas keeps accepting writes that will be discarded.
+ */
 function acceptsWrites(host: RedisHost): boolean {
   const wanted = numberIn(dataInstance(host)?.config, 'min-replicas-to-write');
-  // Only counted where both settings are in force (judge-replication).
+  // INFO has this line only if both min-replicas settings are enabled (see judge-replication.ts).
   const good = numberIn(dataInstance(host)?.info, 'min_slaves_good_slaves');
   return wanted === null || good === null || good >= wanted;
 }
@@ -106,14 +114,14 @@ function acceptsWrites(host: RedisHost): boolean {
 function judgeMasterless(input: JudgeInput, view: SentinelView): readonly Finding[] {
   if (view.master !== null) return [];
   const named = namedHost(view);
-  if (named !== undefined) return isNamedDown(input, view) ? [judgeNamedDown(view, named)] : [];
+  if (named !== undefined) return isElectedMasterDown(input, view) ? [judgeElectedMasterDown(view, named)] : [];
   if (view.claimants.length > 0 || view.hosts.some((host) => mayBeAlive(input, view, host))) return [];
   const params = {named: view.named.join(', ') || '–'};
   return [clusterFinding(view, {code: 'RedisNoMaster', level: 'critical', params})];
 }
 
-/** Between the death of a master and the word of all sentinels for the next one nobody knows where to write. */
-function judgeNamedDown(view: SentinelView, named: RedisHost): Finding {
+/** Clients have no master between the failure of one and the sentinels' agreement on the next. */
+function judgeElectedMasterDown(view: SentinelView, named: RedisHost): Finding {
   const promoted = view.claimants.map((host) => host.host).join(', ');
   if (promoted !== '') {
     return clusterFinding(view, {
@@ -126,7 +134,9 @@ function judgeNamedDown(view: SentinelView, named: RedisHost): Finding {
   return clusterFinding(view, {code, level: 'critical', params: {named: named.host, master: named.host}});
 }
 
-/** Not seen or not answering us, and nobody confirms that it is gone: it may be serving. */
+/**
+ * Whether the instance may still be serving: it was not read or did not respond, and no peer confirms that it is down.
+ */
 function mayBeAlive(input: JudgeInput, view: SentinelView, host: RedisHost): boolean {
   if (host.reading.kind === 'lost') return witnessOf(input, host.host).presence !== 'lost';
   const unresponsive = dataInstance(host)?.info === null && !isStopped(host);
@@ -134,10 +144,10 @@ function mayBeAlive(input: JudgeInput, view: SentinelView, host: RedisHost): boo
 }
 
 function clusterFinding(view: SentinelView, given: Statement & Pick<Finding, 'level'>): Finding {
-  return asFinding({...given, where: 'cluster', service: 'redis', evidence: evidenceOf(view)});
+  return asFinding({...given, where: 'cluster', service: 'redis', evidence: masterEvidence(view)});
 }
 
-function evidenceOf(view: SentinelView): NonNullable<Finding['evidence']> {
+function masterEvidence(view: SentinelView): NonNullable<Finding['evidence']> {
   const sentinels = view.opinions.map(
     (opinion) => `${opinion.from.host}: sentinel reports ${opinion.address} ${opinion.flags.join(',')}`,
   );
@@ -155,8 +165,6 @@ function evidenceOf(view: SentinelView): NonNullable<Finding['evidence']> {
   return {command: 'SENTINEL MASTER; INFO replication', raw: [...sentinels, ...roles].join('\n')};
 }
 
-// Judges the sentinels: do they run, answer, know each other, have a quorum, and what do they see down (docs/services.md#redis-thresholds).
-
 export function judgeSentinels(input: JudgeInput, view: SentinelView): readonly Finding[] {
   const each = view.hosts.flatMap((host) => {
     const sentinel = sentinelOf(host);
@@ -165,7 +173,7 @@ export function judgeSentinels(input: JudgeInput, view: SentinelView): readonly 
   return [...each, ...judgeTooFew(input, view), ...judgeMasterFlags(view)];
 }
 
-/** A sentinel that answers says itself that it has no quorum; where none does, the units of all of them tell the same. */
+/** A responding sentinel reports a missing quorum itself. If none responds, the states of their units show it. */
 function judgeTooFew(input: JudgeInput, view: SentinelView): readonly Finding[] {
   const sentinels = view.hosts.flatMap((host) => sentinelOf(host) ?? []);
   const wasChecked = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
@@ -198,7 +206,7 @@ function judgeSentinel(view: SentinelView, host: RedisHost, sentinel: SentinelFa
   }
   return [
     ...judgeQuorum(host, sentinel.quorumCheck),
-    ...judgeKnown(view, host, sentinel),
+    ...judgeKnownSentinels(view, host, sentinel),
     ...judgeLayout(host, sentinel),
     ...judgeTilt(host, sentinel),
   ];
@@ -210,8 +218,11 @@ function judgeQuorum(host: RedisHost, answer: string): readonly Finding[] {
   return [sentinelFinding(host, {code: 'RedisNoQuorum', level: 'critical', params: {answer}, evidence})];
 }
 
-/** A sentinel that is gone for good still counts in every majority until SENTINEL RESET (docs/services.md#redis-sentinels). */
-function judgeKnown(view: SentinelView, host: RedisHost, sentinel: SentinelFacts): readonly Finding[] {
+/**
+ * A permanently removed sentinel still counts in every majority until SENTINEL RESET
+ * (docs/services.md#redis-sentinels).
+ */
+function judgeKnownSentinels(view: SentinelView, host: RedisHost, sentinel: SentinelFacts): readonly Finding[] {
   const others = numberIn(sentinel.master, 'num-other-sentinels');
   const expected = view.hosts.length - 1;
   if (others === null || others === expected) return [];
@@ -226,7 +237,10 @@ function judgeKnown(view: SentinelView, host: RedisHost, sentinel: SentinelFacts
   ];
 }
 
-/** L11: with two sentinels, or a quorum of one, the master's own machine takes the majority along when it dies (Redis, sentinel, example 1). */
+/**
+ * L11: with two sentinels or a quorum of one, a failure of the master's host can remove the majority (Redis Sentinel
+ * documentation, example 1).
+ */
 function judgeLayout(host: RedisHost, sentinel: SentinelFacts): readonly Finding[] {
   const others = numberIn(sentinel.master, 'num-other-sentinels');
   const quorum = numberIn(sentinel.master, 'quorum');
@@ -245,7 +259,7 @@ function judgeTilt(host: RedisHost, sentinel: SentinelFacts): readonly Finding[]
   return [sentinelFinding(host, {code: 'RedisSentinelTilt', level: 'warning', params: {}, evidence})];
 }
 
-/** `o_down`: a quorum agrees that the master is down; `s_down`: this sentinel alone thinks so. */
+/** `o_down` means that a quorum considers the master down, and `s_down` that only this sentinel does. */
 function judgeMasterFlags(view: SentinelView): readonly Finding[] {
   const flagged = view.opinions.filter((opinion) => isDownFlagged(opinion.flags));
   const [first] = flagged;

@@ -1,4 +1,4 @@
-// Judges Redis from all controllers' readings, by the mode that the configuration says.
+// Judges Redis from the readings of all controllers, in the configured mode.
 
 import {
   dataInstance,
@@ -23,12 +23,17 @@ import type {Message} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {joined, verbatim, word} from '../../text/cells.ts';
-import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
+import {
+  type CellFacts,
+  inactiveServiceLine,
+  type JudgeInput,
+  type JudgePart,
+  serviceCells,
+  serviceJudgement,
+} from '../judge-kit.ts';
 import {judgeCluster} from './judge-cluster.ts';
 import {judgeInstance, judgeReplication, lagBytes, secondsDown} from './judge-instance.ts';
 import {judgeMasters, judgeSentinels} from './judge-sentinels.ts';
-
-// What both modes show of an instance and say of a controller that is gone.
 
 export function instanceFacts(instance: RedisInstanceFacts | null): CellFacts {
   const info = instance?.info ?? null;
@@ -48,7 +53,7 @@ export function instanceFacts(instance: RedisInstanceFacts | null): CellFacts {
   };
 }
 
-/** The controller is confirmed to be gone; its Redis counts as lost, not as unknown. */
+/** The finding for Redis on a controller that is confirmed to be down. */
 export function nodeLost(host: RedisHost): Finding {
   const raw = host.reading.kind === 'lost' ? String(host.reading.error.what) : '';
   return {
@@ -61,12 +66,10 @@ export function nodeLost(host: RedisHost): Finding {
   };
 }
 
-// Puts the sentinel mode's verdict together: findings of masters, replication, sentinels and instances; cells; tolerance.
-
 export function judgeSentinelMode(input: JudgeInput): JudgePart {
   const view = sentinelView(redisHosts(input));
   const seen = [
-    ...view.hosts.flatMap((host) => judgeData(input, view, host)),
+    ...view.hosts.flatMap((host) => judgeDataInstance(input, view, host)),
     ...judgeMasters(input, view),
     ...judgeReplication(input, view),
     ...judgeSentinels(input, view),
@@ -75,21 +78,23 @@ export function judgeSentinelMode(input: JudgeInput): JudgePart {
     service: 'redis',
     hosts: view.hosts,
     seen,
-    shown: (host, value) => shownOf(view, host, value),
-    gone: nodeLost,
+    cellContent: (host, value) => sentinelModeCell(view, host, value),
+    hostDownFinding: nodeLost,
   });
   const facts = sentinelModeFacts(view);
-  return partOf({
+  return serviceJudgement({
     cells,
     findings: [...seen, ...lost],
-    line: view.hosts.every((host) => host.reading.kind === 'none') ? quietLine(cells) : sentinelModeLine(view),
+    line: view.hosts.every((host) => host.reading.kind === 'none')
+      ? inactiveServiceLine(cells)
+      : sentinelModeLine(view),
     tolerance: sentinelModeTolerance(view),
     facts,
   });
 }
 
-/** A silent instance is unknown until its peers confirm that it is down; a master's silence is judged with the masters. */
-function judgeData(input: JudgeInput, view: SentinelView, host: RedisHost): readonly Finding[] {
+/** An unresponsive instance is unknown until its peers confirm that it is down. judgeMasters covers the master. */
+function judgeDataInstance(input: JudgeInput, view: SentinelView, host: RedisHost): readonly Finding[] {
   const instance = dataInstance(host);
   if (instance === null) return [];
   const [newest] = input.history;
@@ -102,11 +107,11 @@ function judgeData(input: JudgeInput, view: SentinelView, host: RedisHost): read
   );
 }
 
-function shownOf(view: SentinelView, host: RedisHost, facts: RedisFacts): {word: Message; facts: CellFacts} {
+function sentinelModeCell(view: SentinelView, host: RedisHost, facts: RedisFacts): {word: Message; facts: CellFacts} {
   const instance = facts.instances[0] ?? null;
   const sentinel = facts.sentinel;
   return {
-    word: sentinelModeWord(view, host),
+    word: sentinelModeLabel(view, host),
     facts: {
       ...instanceFacts(instance),
       lagBytes: roleOf(host) === 'slave' ? lagBytes(view, host) : null,
@@ -118,7 +123,7 @@ function shownOf(view: SentinelView, host: RedisHost, facts: RedisFacts): {word:
   };
 }
 
-function sentinelModeWord(view: SentinelView, host: RedisHost): Message {
+function sentinelModeLabel(view: SentinelView, host: RedisHost): Message {
   const instance = dataInstance(host);
   const info = instance?.info;
   if (instance === null || info === null || info === undefined) {
@@ -142,8 +147,9 @@ function sentinelModeLine(view: SentinelView): Message {
 }
 
 /**
- * min(usable sentinels − those that a failover takes, good replicas) (docs/services.md#failure-tolerance), with what
- * `min-replicas-to-write` keeps back: a master that refuses writes has stopped too. 0 without a master; null where nothing was seen.
+ * Returns the smaller of the spare sentinels and the spare good replicas (docs/services.md#failure-tolerance). Replicas
+ * required by `min-replicas-to-write` are not spare, because a master that refuses writes is an outage too. Returns 0
+ * without a master, and null if nothing was read.
  */
 function sentinelModeTolerance(view: SentinelView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
@@ -165,8 +171,6 @@ function sentinelModeFacts(view: SentinelView): CellFacts {
   };
 }
 
-// Puts the cluster mode's verdict together: findings of instances and of the cluster, cells, tolerance.
-
 export function judgeClusterMode(input: JudgeInput): JudgePart {
   const view = clusterView(redisHosts(input));
   const seen = [...view.hosts.flatMap((host) => judgeHost(input, view, host)), ...judgeCluster(input, view)];
@@ -174,15 +178,15 @@ export function judgeClusterMode(input: JudgeInput): JudgePart {
     service: 'redis',
     hosts: view.hosts,
     seen,
-    shown: (_host, value) => ({word: clusterModeWord(value), facts: factsOf(value)}),
-    gone: nodeLost,
+    cellContent: (_host, value) => ({word: clusterModeLabel(value), facts: clusterModeCellFacts(value)}),
+    hostDownFinding: nodeLost,
   });
   const facts = clusterModeFacts(view);
   const tolerance = redisClusterTolerance(view);
-  return partOf({
+  return serviceJudgement({
     cells,
     findings: [...seen, ...lost],
-    line: view.hosts.every((host) => host.reading.kind === 'none') ? quietLine(cells) : clusterModeLine(view),
+    line: view.hosts.every((host) => host.reading.kind === 'none') ? inactiveServiceLine(cells) : clusterModeLine(view),
     tolerance,
     facts,
   });
@@ -195,14 +199,14 @@ function judgeHost(input: JudgeInput, view: ClusterView, host: RedisHost): reado
     const before =
       earlier?.kind === 'seen' ? earlier.value.instances.find((each) => each.port === instance.port) : null;
     const found = judgeInstance(host, instance, before ?? null).map((finding) =>
-      confirm(view, host, finding, instance.port),
+      escalateIfFailed(view, host, finding, instance.port),
     );
     return [...found, ...judgeMembership(host, instance)];
   });
 }
 
-/** A running instance that says nothing is unknown until a majority of masters has marked it as failed. */
-function confirm(view: ClusterView, host: RedisHost, finding: Finding, port: number): Finding {
+/** A running instance that does not respond is unknown until a majority of masters has marked it as failed. */
+function escalateIfFailed(view: ClusterView, host: RedisHost, finding: Finding, port: number): Finding {
   if (finding.code !== 'RedisNotAnswering') return finding;
   const marked = view.reference?.nodes.some(
     (node) => node.host === host.host && node.port === port && node.flags.includes('fail'),
@@ -231,7 +235,7 @@ function judgeMembership(host: RedisHost, instance: RedisFacts['instances'][numb
   return [];
 }
 
-function clusterModeWord(facts: RedisFacts): Message {
+function clusterModeLabel(facts: RedisFacts): Message {
   const roles = facts.instances.map((instance) => {
     if (instance.info === null) return word('down');
     const role = instance.info['role'];
@@ -241,7 +245,7 @@ function clusterModeWord(facts: RedisFacts): Message {
   return joined(roles, '+');
 }
 
-function factsOf(facts: RedisFacts): CellFacts {
+function clusterModeCellFacts(facts: RedisFacts): CellFacts {
   const [first, second] = facts.instances;
   const prefixed = Object.entries(instanceFacts(second ?? null)).map(
     ([key, value]) => [`second.${key}`, value] as const,

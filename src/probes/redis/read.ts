@@ -1,4 +1,4 @@
-// Asks one controller about Redis: its units, every instance, and its sentinel, side by side.
+// Reads Redis on one controller: its units, then every instance and the sentinel concurrently.
 
 import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -16,15 +16,13 @@ import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
-import {canonical, withAliases} from '../host-names.ts';
+import {canonicalName, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 
-// What may be asked of Redis and its sentinels: one look and a closed list of commands that only read.
-
 export type RedisQuery = readonly [string, ...string[]];
 
-/** Settings that decide what a failure costs (docs/services.md#loss-windows). Never a password: masterauth is not asked for. */
+/** The settings that decide how much data a failure loses (docs/services.md#loss-windows). Passwords are never read. */
 export const redisSettings = [
   'maxmemory-policy',
   'min-replicas-to-write',
@@ -34,7 +32,7 @@ export const redisSettings = [
   'cluster-require-full-coverage',
 ] as const;
 
-/** Each setting has a query of its own: CONFIG GET takes several patterns only since Redis 7. */
+/** Each setting has its own query, because CONFIG GET accepts several patterns only since Redis 7. */
 export function redisSettingQuery(setting: (typeof redisSettings)[number]): RedisQuery {
   return ['CONFIG', 'GET', setting];
 }
@@ -49,7 +47,9 @@ export function sentinelQuery(word: 'MASTER' | 'SENTINELS' | 'REPLICAS' | 'CKQUO
   return ['SENTINEL', word, master];
 }
 
-/** Units are those of Debian's and Ubuntu's packages; cluster mode's second instance is one of the package's template. */
+/**
+ * The unit names of the Debian and Ubuntu packages. Cluster mode's second instance uses the package's template unit.
+ */
 export const redisServerUnit = 'redis-server.service';
 export const redisSentinelUnit = 'redis-sentinel.service';
 export const redisSecondUnit = 'redis-server@6380.service';
@@ -66,11 +66,9 @@ export function redisUnitsCommand(config: ClusterConfig): ReadCommand {
   return unitShowCommand('redis-units', redisUnits(config));
 }
 
-// Reads what Redis and its sentinels answer: INFO text, maps as flat arrays, CLUSTER NODES lines.
-
-/** `key:value` lines of INFO and CLUSTER INFO, with their CRLF and section comments. No such line at all is no answer. */
+/** Parses the `key:value` lines of INFO and CLUSTER INFO. Throws `parse` if there are none. */
 export function parseInfo(reply: RedisReply, where: string): Readonly<Record<string, string>> {
-  const lines = textOf(reply, where)
+  const lines = replyText(reply, where)
     .split(/\r?\n/)
     .filter((line) => line !== '' && !line.startsWith('#'));
   const info = Object.fromEntries(
@@ -79,52 +77,57 @@ export function parseInfo(reply: RedisReply, where: string): Readonly<Record<str
       return at <= 0 ? [] : [[line.slice(0, at), line.slice(at + 1)]];
     }),
   );
-  if (Object.keys(info).length === 0) throw notAnAnswer(where, 'INFO is empty');
-  // Up to 6.0 a replica that never had a link counts from 1970.
+  if (Object.keys(info).length === 0) throw unexpectedReply(where, 'INFO is empty');
+  // Up to Redis 6.0, a replica that never had a link counts its downtime from 1970.
   const uptime = info['uptime_in_seconds'] ?? '';
   return uptime !== '' && Number(info['master_link_down_since_seconds']) > Number(uptime) + 1e9
     ? {...info, master_link_down_since_seconds: uptime}
     : info;
 }
 
-/** `[key, value, key, value …]`, as CONFIG GET and SENTINEL MASTER answer. RESP3's maps arrive in the same shape. */
+/** Parses `[key, value, key, value …]`, as returned by CONFIG GET and SENTINEL MASTER, and for RESP3 maps. */
 export function parsePairs(reply: RedisReply, where: string): Readonly<Record<string, string>> {
-  if (!Array.isArray(reply) || reply.length % 2 !== 0) throw notAnAnswer(where, 'expected a list of key-value pairs');
+  if (!Array.isArray(reply) || reply.length % 2 !== 0)
+    throw unexpectedReply(where, 'expected a list of key-value pairs');
   const words: readonly RedisReply[] = reply;
   const pairs: [string, string][] = [];
   for (let index = 0; index < words.length; index += 2) {
-    pairs.push([textOf(words[index] ?? null, where), textOf(words[index + 1] ?? null, where)]);
+    pairs.push([replyText(words[index] ?? null, where), replyText(words[index + 1] ?? null, where)]);
   }
   return Object.fromEntries(pairs);
 }
 
-/** SENTINEL SENTINELS and SENTINEL REPLICAS: a list of maps; an empty list is an answer. */
+/** Parses SENTINEL SENTINELS and SENTINEL REPLICAS, which return a list of maps. An empty list is valid. */
 export function parseSentinelPeers(reply: RedisReply, where: string): readonly SentinelPeerFacts[] {
-  if (!Array.isArray(reply)) throw notAnAnswer(where, 'expected a list of peers');
+  if (!Array.isArray(reply)) throw unexpectedReply(where, 'expected a list of peers');
   const entries: readonly RedisReply[] = reply;
   return entries.map((entry) => {
     const pairs = parsePairs(entry, where);
     const {ip, port, flags} = pairs;
     if (ip === undefined || port === undefined || flags === undefined) {
-      throw notAnAnswer(where, 'a peer has no address or no flags');
+      throw unexpectedReply(where, 'a peer has no address or no flags');
     }
-    // Without a run id it never answered since it was written down, as after a failover; its ping then counts from that moment.
+    // A peer without a run id has not responded since it was registered, as after a failover. Its ping time counts from
+    // the registration, so it is ignored.
     const ping = pairs['runid'] === '' ? undefined : pairs['last-ok-ping-reply'];
     return {
       ip,
-      port: integer(port, where),
+      port: parseInteger(port, where),
       flags: flags.split(',').filter((flag) => flag !== ''),
-      lastOkPingMs: ping === undefined ? null : integer(ping, where),
+      lastOkPingMs: ping === undefined ? null : parseInteger(ping, where),
     };
   });
 }
 
-/** CLUSTER NODES: `id ip:port@bus[,host] flags master ping pong epoch link slot…`. An empty text is no answer: a node lists itself. */
+/**
+ * Parses CLUSTER NODES: `id ip:port@bus[,host] flags master ping pong epoch link slot…`. Empty output is invalid,
+ * because a node always lists itself.
+ */
 export function parseClusterNodes(reply: RedisReply, where: string): readonly RedisClusterNodeFacts[] {
-  const lines = textOf(reply, where)
+  const lines = replyText(reply, where)
     .split(/\r?\n/)
     .filter((line) => line.trim() !== '');
-  if (lines.length === 0) throw notAnAnswer(where, 'CLUSTER NODES is empty');
+  if (lines.length === 0) throw unexpectedReply(where, 'CLUSTER NODES is empty');
   return lines.map((line) => parseClusterNode(line, where));
 }
 
@@ -132,18 +135,18 @@ function parseClusterNode(line: string, where: string): RedisClusterNodeFacts {
   const [id, address, flags, master, , , epoch, linkState, ...slotWords] = line.trim().split(' ');
   const endpoint = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
   if (id === undefined || endpoint === null || flags === undefined || linkState === undefined) {
-    throw notAnAnswer(where, `malformed CLUSTER NODES line: ${line.slice(0, 80)}`);
+    throw unexpectedReply(where, `malformed CLUSTER NODES line: ${line.slice(0, 80)}`);
   }
-  // `[93-<-id]` and `[77->-id]` are slots on the move; they are not owned on account of that word.
+  // `[93-<-id]` and `[77->-id]` mark migrating slots and do not imply ownership.
   const owned = slotWords.filter((word) => /^\d+(-\d+)?$/.test(word));
   return {
     id,
     ip: endpoint[1] ?? '',
-    port: integer(endpoint[2] ?? '', where),
+    port: parseInteger(endpoint[2] ?? '', where),
     flags: flags.split(',').filter((flag) => flag !== '' && flag !== 'noflags'),
     masterId: master === undefined || master === '-' ? null : master,
     linkState,
-    epoch: integer(epoch ?? '', where),
+    epoch: parseInteger(epoch ?? '', where),
     slots: owned.reduce((sum, word) => sum + slotCount(word), 0),
     slotRanges: owned.join(','),
   };
@@ -154,22 +157,24 @@ function slotCount(range: string): number {
   return first === undefined ? 0 : (last ?? first) - first + 1;
 }
 
-function textOf(reply: RedisReply, where: string): string {
+function replyText(reply: RedisReply, where: string): string {
   if (typeof reply === 'string') return reply;
   if (typeof reply === 'number') return String(reply);
-  throw notAnAnswer(where, 'expected a string');
+  throw unexpectedReply(where, 'expected a string');
 }
 
-function integer(text: string, where: string): number {
-  if (!/^-?\d+$/.test(text)) throw notAnAnswer(where, `expected a number, got ${text.slice(0, 40)}`);
+function parseInteger(text: string, where: string): number {
+  if (!/^-?\d+$/.test(text)) throw unexpectedReply(where, `expected a number, got ${text.slice(0, 40)}`);
   return Number(text);
 }
 
-function notAnAnswer(where: string, what: Text): HpchaError {
+function unexpectedReply(where: string, what: Text): HpchaError {
   return new HpchaError({code: 'parse', where, what: t('unexpected response from Redis: {what}', {what})});
 }
 
-/** A healthy instance answers in a millisecond; one that is stopped, swapping or forking must not hold up the rest, login included. */
+/**
+ * Includes the login. A healthy instance responds in a millisecond; a stopped or swapping one must not delay the rest.
+ */
 const queryTimeoutMs = 2500;
 
 export const redisProbe: PerHostProbeDefinition<'redis'> = {
@@ -187,17 +192,17 @@ export const redisProbe: PerHostProbeDefinition<'redis'> = {
         ? await readSentinelMode(reader, config, units, signal)
         : await readClusterMode(reader, units, signal);
     const names: string[] = [];
-    withPeers(facts, (name) => {
+    renameHosts(facts, (name) => {
       names.push(name);
       return name;
     });
     const known = await withAliases(reader, config, names, signal);
-    return withPeers(facts, (name) => canonical(known, name, 'ip_address'));
+    return renameHosts(facts, (name) => canonicalName(known, name, 'ip_address'));
   },
 };
 
-/** The facts with every mention of a machine passed through `rename`. */
-function withPeers({instances, sentinel}: RedisFacts, rename: (name: string) => string): RedisFacts {
+/** Returns the facts with every host name or address passed through `rename`. */
+function renameHosts({instances, sentinel}: RedisFacts, rename: (name: string) => string): RedisFacts {
   const peers = <T extends {readonly ip: string}>(list: readonly T[] | null) =>
     list?.map((peer) => ({...peer, ip: rename(peer.ip)})) ?? null;
   const field = ([key, value]: readonly [string, string]) =>
@@ -247,7 +252,7 @@ async function readClusterMode(
     readClusterInstance(reader, redisSecondPort, unitOf(units, redisSecondUnit, reader), signal),
   ]);
   const [first, second] = instances;
-  // A cluster that others built may have one instance a machine: then nobody knows a second one, and none is meant to run.
+  // A cluster that hpcha-tui did not deploy may have one instance per host. The second one is then not expected.
   const isSingle =
     first.clusterNodes?.every(({port}) => port !== redisSecondPort) === true &&
     second.info === null &&
@@ -269,12 +274,12 @@ async function readInstance(
   signal: AbortSignal,
 ): Promise<RedisInstanceFacts> {
   const unresponsive = {port, unit, info: null, config: null, clusterInfo: null, clusterNodes: null};
-  // Nothing listens where nothing runs; asking would only cost a connection that is refused.
+  // Without a unit nothing is listening, so the connection attempt is skipped.
   if (unit.active === 'not-found') return {...unresponsive, error: t('{path} does not exist', {path: unit.unit})};
-  const ask = asker(reader, port, signal);
+  const send = querySender(reader, port, signal);
   const [info, config] = await Promise.all([
-    ask(redisInfoQuery, (reply) => parseInfo(reply, reader.host)),
-    readSettings(ask, reader.host),
+    send(redisInfoQuery, (reply) => parseInfo(reply, reader.host)),
+    readSettings(send, reader.host),
   ]);
   return 'error' in info
     ? {...unresponsive, error: info.error}
@@ -287,17 +292,17 @@ async function readClusterInstance(
   unit: UnitFacts,
   signal: AbortSignal,
 ): Promise<RedisInstanceFacts> {
-  const ask = asker(reader, port, signal);
+  const send = querySender(reader, port, signal);
   const [instance, clusterInfo, clusterNodes] = await Promise.all([
     readInstance(reader, port, unit, signal),
-    ask(redisClusterInfoQuery, (reply) => parseInfo(reply, reader.host)),
-    ask(redisClusterNodesQuery, (reply) => parseClusterNodes(reply, reader.host)),
+    send(redisClusterInfoQuery, (reply) => parseInfo(reply, reader.host)),
+    send(redisClusterNodesQuery, (reply) => parseClusterNodes(reply, reader.host)),
   ]);
   return {
     ...instance,
-    error: instance.error ?? errorOf(clusterInfo) ?? errorOf(clusterNodes),
-    clusterInfo: answerOf(clusterInfo),
-    clusterNodes: answerOf(clusterNodes),
+    error: instance.error ?? resultError(clusterInfo) ?? resultError(clusterNodes),
+    clusterInfo: resultValue(clusterInfo),
+    clusterNodes: resultValue(clusterNodes),
   };
 }
 
@@ -309,23 +314,23 @@ async function readSentinel(
 ): Promise<SentinelFacts> {
   const unresponsive = {unit, master: null, sentinels: null, replicas: null, quorumCheck: null, tilt: null};
   if (!isRunning(unit)) return {...unresponsive, error: `${unit.unit} is ${unit.active}`};
-  const ask = asker(reader, sentinelPort, signal);
+  const send = querySender(reader, sentinelPort, signal);
   const {host} = reader;
   const [master, sentinels, replicas, quorum, info] = await Promise.all([
-    ask(sentinelQuery('MASTER', masterName), (reply) => parsePairs(reply, host)),
-    ask(sentinelQuery('SENTINELS', masterName), (reply) => parseSentinelPeers(reply, host)),
-    ask(sentinelQuery('REPLICAS', masterName), (reply) => parseSentinelPeers(reply, host)),
-    ask(sentinelQuery('CKQUORUM', masterName), (reply) => String(reply)),
-    ask(sentinelInfoQuery, (reply) => parseInfo(reply, host)),
+    send(sentinelQuery('MASTER', masterName), (reply) => parsePairs(reply, host)),
+    send(sentinelQuery('SENTINELS', masterName), (reply) => parseSentinelPeers(reply, host)),
+    send(sentinelQuery('REPLICAS', masterName), (reply) => parseSentinelPeers(reply, host)),
+    send(sentinelQuery('CKQUORUM', masterName), (reply) => String(reply)),
+    send(sentinelInfoQuery, (reply) => parseInfo(reply, host)),
   ]);
   return {
     unit,
-    master: answerOf(master),
-    sentinels: answerOf(sentinels),
-    replicas: answerOf(replicas),
-    quorumCheck: answerOf(quorum) ?? noQuorumAnswer(errorOf(quorum)),
-    tilt: tiltOf(answerOf(info)),
-    error: errorOf(master) ?? errorOf(sentinels) ?? errorOf(replicas) ?? errorOf(info),
+    master: resultValue(master),
+    sentinels: resultValue(sentinels),
+    replicas: resultValue(replicas),
+    quorumCheck: resultValue(quorum) ?? noQuorumReply(resultError(quorum)),
+    tilt: tiltOf(resultValue(info)),
+    error: resultError(master) ?? resultError(sentinels) ?? resultError(replicas) ?? resultError(info),
   };
 }
 
@@ -334,26 +339,26 @@ function tiltOf(info: Readonly<Record<string, string>> | null): boolean | null {
   return tilt === undefined ? null : tilt !== '0';
 }
 
-/** A sentinel says that there is no quorum by an error reply: that is its answer, not a failure to ask. */
-function noQuorumAnswer(failure: Text | null): string | null {
+/** A sentinel reports a missing quorum as an error reply. That is a result, not a failed query. */
+function noQuorumReply(failure: Text | null): string | null {
   const error = failure === null ? null : String(failure);
   const at = error?.indexOf('NOQUORUM') ?? -1;
   return error === null || at < 0 ? null : error.slice(at);
 }
 
-type Answer<T> = {readonly value: T} | {readonly error: Text};
-type Ask = <T>(query: RedisQuery, parse: (reply: RedisReply) => T) => Promise<Answer<T>>;
+type QueryResult<T> = {readonly value: T} | {readonly error: Text};
+type SendQuery = <T>(query: RedisQuery, parse: (reply: RedisReply) => T) => Promise<QueryResult<T>>;
 
-function answerOf<T>(answer: Answer<T>): T | null {
-  return 'value' in answer ? answer.value : null;
+function resultValue<T>(result: QueryResult<T>): T | null {
+  return 'value' in result ? result.value : null;
 }
 
-function errorOf(answer: Answer<unknown>): Text | null {
-  return 'error' in answer ? answer.error : null;
+function resultError(result: QueryResult<unknown>): Text | null {
+  return 'error' in result ? result.error : null;
 }
 
-/** Each question fails for itself: what one part could not say is null with the reason, and the judge sees it. */
-function asker(reader: HostReader, port: number, signal: AbortSignal): Ask {
+/** Each query fails independently. A failed one yields its reason, which the judge can then report. */
+function querySender(reader: HostReader, port: number, signal: AbortSignal): SendQuery {
   return async (query, parse) => {
     const limit = new AbortController();
     const what = t('Redis on port {port} did not respond within {seconds} s', {port, seconds: queryTimeoutMs / 1000});
@@ -374,10 +379,10 @@ function asker(reader: HostReader, port: number, signal: AbortSignal): Ask {
   };
 }
 
-async function readSettings(ask: Ask, host: string): Promise<Readonly<Record<string, string>> | null> {
-  const answers = await Promise.all(
-    redisSettings.map((setting) => ask(redisSettingQuery(setting), (reply) => parsePairs(reply, host))),
+async function readSettings(send: SendQuery, host: string): Promise<Readonly<Record<string, string>> | null> {
+  const results = await Promise.all(
+    redisSettings.map((setting) => send(redisSettingQuery(setting), (reply) => parsePairs(reply, host))),
   );
-  const settings = answers.map(answerOf);
+  const settings = results.map(resultValue);
   return settings.some((setting) => setting === null) ? null : Object.assign({}, ...settings);
 }

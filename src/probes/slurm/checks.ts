@@ -1,4 +1,4 @@
-// Checks of Slurm and munge that plans may name.
+// The Slurm and munge checks that plans may name.
 
 import {type Argv, script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/operation.ts';
@@ -17,27 +17,32 @@ function inspect(context: CheckContext, argv: Argv, signal: AbortSignal): Promis
   return context.inspector(context.host).inspect(argv, {timeoutMs: 10_000}, signal);
 }
 
-/** The first line of what a command complained about, or of what it said. */
-function textOf(output: Output): string {
+/** Returns the first line of stderr, or of stdout if stderr is empty. */
+function firstOutputLine(output: Output): string {
   const text = output.stderr.trim() === '' ? output.stdout : output.stderr;
   return text.trim().split('\n')[0]?.slice(0, 200) ?? '';
 }
 
-/** A credential made here is accepted here; the same key on other machines is the digests' business. */
+/**
+ * Holds if munge accepts a credential created on this host. Keys on different hosts are compared by digest elsewhere.
+ */
 async function mungeWorks(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['sh', '-c', 'munge -n | unmunge'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('munge accepts its own credential') : textOf(output));
+  return holds(
+    output.exitCode === 0,
+    output.exitCode === 0 ? t('munge accepts its own credential') : firstOutputLine(output),
+  );
 }
 
-/** The key in use is the one that this program keeps: only then may it be written on another machine. */
+/** Holds if the key in use is the one that hpcha-tui stores. Only then may that key be written to another host. */
 async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
-  const [used, retained] = await Promise.all([
+  const [used, stored] = await Promise.all([
     inspector.readFile(textArg(args, 'file'), signal),
     inspector.readFile('/etc/hpcha/secrets/munge', signal),
   ]);
   if (used === null) return unknown(t('{path} does not exist', {path: textArg(args, 'file')}));
-  const same = retained !== null && retained.content.trim() === used.content.trim();
+  const same = stored !== null && stored.content.trim() === used.content.trim();
   const installCommand = 'install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
   return holds(
     same,
@@ -49,7 +54,7 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
   );
 }
 
-/** The unit runs, and accounting answers from here (through the active slurmdbd, wherever that is). */
+/** Holds if the unit runs and accounting responds from this host, through whichever slurmdbd is active. */
 async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const units = ['slurmdbd.service'] as const;
   const shown = await context.reader(context.host).read(unitShowCommand('slurmdbd-unit', units), signal);
@@ -61,17 +66,17 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
     [sacctmgr, '--noheader', '--parsable2', 'show', 'cluster', 'format=cluster'],
     signal,
   );
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting responds') : textOf(output));
+  return holds(output.exitCode === 0, output.exitCode === 0 ? t('accounting responds') : firstOutputLine(output));
 }
 
-/** This controller answers a ping, whether it is in control or stands by. */
-async function slurmctldAnswers(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if this controller responds to a ping, whether it is active or standby. */
+async function slurmctldResponds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const host = textArg(args, 'host');
-  // Alone where that is possible: another one that is mute would use up the time.
-  const alone = '[ ! -f "$2" ] || export SLURM_CONF="$2"; exec "$1" ping';
+  // Ping only this controller if possible. An unresponsive one elsewhere would use up the timeout.
+  const pingOneController = '[ ! -f "$2" ] || export SLURM_CONF="$2"; exec "$1" ping';
   const argv = script(
     'hpcha-ping',
-    alone,
+    pingOneController,
     `${textArg(args, 'bin')}scontrol`,
     pingConfPath(context.reader(host).address),
   );
@@ -81,26 +86,32 @@ async function slurmctldAnswers(context: CheckContext, args: Args, signal: Abort
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);
 }
 
-/** Some controller is in control: it answers what a standby refuses to answer. */
-async function inControl(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if some slurmctld is active. A standby refuses this query. */
+async function hasActiveController(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%D'], signal);
-  return holds(output.exitCode === 0, output.exitCode === 0 ? t('an active slurmctld responds') : textOf(output));
+  return holds(
+    output.exitCode === 0,
+    output.exitCode === 0 ? t('an active slurmctld responds') : firstOutputLine(output),
+  );
 }
 
-/** path, index: the newest heartbeat was written by that controller (0 is the first SlurmctldHost). */
+/** Arguments: `path`, `index`. Holds if that controller wrote the latest heartbeat (0 is the first SlurmctldHost). */
 async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', textArg(args, 'path')], signal);
   const index = output.stdout.trim();
-  if (output.exitCode !== 0 || index === '') return unknown(textOf(output) || t('the heartbeat file cannot be read'));
+  if (output.exitCode !== 0 || index === '')
+    return unknown(firstOutputLine(output) || t('the heartbeat file cannot be read'));
   return holds(index === textArg(args, 'index'), t('the heartbeat is written by controller {index}', {index}));
 }
 
-/** None of the nodes is silent (`*`), down, unknown or invalid. Drained ones are somebody's intention. One question for all. */
+/**
+ * Holds if no node is unresponsive (`*`), down, unknown or invalid. Drained nodes pass, because draining is intended.
+ */
 async function nodesUsable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = listArg(args, 'nodes');
   const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%E'] as const;
   const output = await inspect(context, argv, signal);
-  if (output.exitCode !== 0) return no(textOf(output));
+  if (output.exitCode !== 0) return no(firstOutputLine(output));
   const states = new Map(
     output.stdout.split('\n').flatMap((line) => {
       const [nodes = '', state = '', reason = ''] = line.split('|');
@@ -118,7 +129,7 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
   );
 }
 
-/** bin, job (a name), hosts, present: every host's client sees (or none sees) a job of that name in the queue. */
+/** Arguments: `bin`, `job` (a name), `hosts`, `present`. Holds if squeue lists the job on all hosts, or on none. */
 async function queueHas(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const job = textArg(args, 'job');
   const wanted = flagArg(args, 'present');
@@ -131,7 +142,7 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
   );
   const unresponsive = seen.filter(({output}) => output.exitCode !== 0);
   if (unresponsive.length > 0)
-    return unknown(unresponsive.map(({host, output}) => `${host}: ${textOf(output)}`).join(', '));
+    return unknown(unresponsive.map(({host, output}) => `${host}: ${firstOutputLine(output)}`).join(', '));
   const wrong = seen.filter(({present}) => present !== wanted).map(({host}) => host);
   const word = wanted ? 'does not see' : 'still sees';
   return holds(
@@ -145,8 +156,8 @@ export const slurmChecks: CheckGroup = {
   'munge-works': mungeWorks,
   'munge-key-is-ours': mungeKeyIsOurs,
   'slurmdbd-runs': slurmdbdRuns,
-  'slurmctld-answers': slurmctldAnswers,
-  'slurm-in-control': inControl,
+  'slurmctld-answers': slurmctldResponds,
+  'slurm-in-control': hasActiveController,
   'slurm-heartbeat-by': heartbeatBy,
   'slurm-nodes-usable': nodesUsable,
   'slurm-queue-has': queueHas,

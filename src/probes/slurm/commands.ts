@@ -1,4 +1,4 @@
-// What may be asked about Slurm: each controller's own view, and summaries of the cluster, never one question a node.
+// The read commands for Slurm: each controller's own view, and cluster summaries. No command runs once per node.
 
 import {slurmClusterName} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -15,12 +15,12 @@ type SlurmLocation = Pick<ClusterConfig['slurm'], 'prefix'>;
 
 export const slurmUnits = ['slurmctld.service', 'slurmdbd.service', 'munge.service'] as const;
 
-/** A program of Slurm: the distribution's, or the one under `slurm.prefix`. */
+/** Returns the path of a Slurm program: the distribution's, or the one under `slurm.prefix`. */
 export function slurmProgram(slurm: SlurmLocation, name: string): string {
   return slurm.prefix === undefined ? name : `${slurm.prefix}/bin/${name}`;
 }
 
-/** slurm.conf: where the distribution's packages have it, or under `slurm.prefix`. */
+/** Returns the path of slurm.conf: the distribution's, or the one under `slurm.prefix`. */
 export function slurmConfPath(slurm: SlurmLocation): string {
   return `${slurmFolder(slurm.prefix)}/slurm.conf`;
 }
@@ -30,8 +30,8 @@ export const mungeKeyPath = '/etc/munge/munge.key';
 export const slurmUnitsCommand: ReadCommand = unitShowCommand('slurm-units', slurmUnits);
 
 /**
- * What slurmctld's unit waits for, from its files. ExecStart is asked for too: without it nothing was read, which is not the same
- * as waiting for nothing.
+ * Reads the dependencies of the slurmctld unit from its files. ExecStart is included to distinguish a unit without
+ * dependencies from files that were not read.
  */
 export const slurmctldFilesCommand: ReadCommand = defineCommand(
   'slurmctld-files',
@@ -47,7 +47,10 @@ export const slurmctldFilesCommand: ReadCommand = defineCommand(
   {answers: [0, 1, 2]},
 );
 
-/** All but comments, passwords and the lines of nodes, of which there may be thousands. Exit 1, 2: nothing, no file. */
+/**
+ * Reads all lines except comments, passwords and node definitions, of which there may be thousands. Exit code 1 means
+ * no lines, and 2 means no file.
+ */
 export function slurmConfCommand(
   slurm: SlurmLocation,
   targets: readonly string[] = [slurmConfPath(slurm)],
@@ -60,23 +63,24 @@ export function slurmConfDigestCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
 }
 
-/** Only ever the digest: the key itself never leaves the machine. */
+/** Reads only the digest. The key itself never leaves the host. */
 export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-digest', ['sha256sum', mungeKeyPath], {
   privileged: true,
   answers: [0, 1],
 });
 
 /**
- * Exit code 1: no controller answers; the list is printed all the same (docs/services.md#slurm-control). It asks one after another and
- * waits ten seconds for a controller that accepts but cannot answer (munge stopped there), so it is ended before that (124),
- * and writes line by line, so that what it has learned by then is not lost.
+ * Exit code 1 means that no controller responds; the list is still printed (docs/services.md#slurm-control).
+ * scontrol pings the controllers in sequence, and waits 10 s for one that accepts the connection but cannot respond
+ * (for example because munge is stopped there). So it is killed earlier (exit code 124), and its output is
+ * line-buffered to keep the results so far.
  */
 export function slurmPingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
-  return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 4000});
+  return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 4000});
 }
 
-/** One controller alone. Where phase 4 wrote no such file, it says nothing. */
+/** Pings a single controller. It prints nothing if phase 4 has not written the configuration file for this. */
 export function slurmOwnPingCommand(slurm: SlurmLocation, address: string): ReadCommand {
   const argv = [
     'timeout',
@@ -86,38 +90,38 @@ export function slurmOwnPingCommand(slurm: SlurmLocation, address: string): Read
     slurmProgram(slurm, 'scontrol'),
     'ping',
   ] as const;
-  return defineCommand(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingCutOff], timeoutMs: 2700});
+  return defineCommand(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 2700});
 }
 
-/** Only asked of a slurmctld that has failed: its last words. */
+/** Reads the last log lines of slurmctld. It runs only if the unit has failed. */
 export const slurmctldLogCommand: ReadCommand = defineCommand(
   'slurmctld-log',
   ['journalctl', '-q', '-b', '-u', 'slurmctld.service', '-o', 'cat', '-n', '30'],
   {privileged: true},
 );
 
-/** Debian's packages up to 19.05. */
+/** The path used by Debian's packages up to Slurm 19.05. */
 export const olderSlurmConfPath = '/etc/slurm-llnl/slurm.conf';
 
-/** Of `auth/slurm`, which needs no munge: slurm.jwks where there is one, else slurm.key. */
+/** Reads the key digest for `auth/slurm`, which needs no munge: slurm.jwks if it exists, otherwise slurm.key. */
 export function slurmKeyDigestCommand(slurm: SlurmLocation): ReadCommand {
   const files = ['jwks', 'key'].map((ending) => slurmConfPath(slurm).replace(/conf$/, ending));
   return defineCommand('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
 }
 
-/** Exit code of timeout(1). */
-export const slurmPingCutOff = 124;
+/** The exit code of timeout(1). */
+export const slurmPingTimeoutExitCode = 124;
 
 export function slurmVersionCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-version', [slurmProgram(slurm, 'scontrol'), '--version']);
 }
 
-/** Which file system holds a path is read off the mount table: asking the path itself could hang with the mount. */
+/** The filesystem of a path is looked up in the mount table, because accessing the path could hang with the mount. */
 export const slurmMountsCommand: ReadCommand = defineCommand('slurm-mounts', ['cat', '/proc/self/mounts']);
 
 /**
- * 16 bytes, big-endian: time and index (Slurm's heartbeat.c). Alone in its look, because the mount below it may hang: after a
- * power failure for network.ping-timeout (3 s by default) even where all is well again afterwards.
+ * Reads the 16 big-endian bytes of time and controller index (Slurm's heartbeat.c). It runs separately because the
+ * mount may hang. After a power failure it hangs for network.ping-timeout (3 s by default), even if it then recovers.
  */
 export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
   const argv = ['od', '-An', '-v', '-tx1', '-N16', `${stateSaveLocation}/heartbeat`] as const;
@@ -132,7 +136,7 @@ export function slurmStateMarkCommand(stateSaveLocation: string): ReadCommand {
   });
 }
 
-/** Exit code 2: a service has published no status. Anybody may read the files. */
+/** Exit code 2 means that a service has published no status. The files are world-readable. */
 export const slurmLeaseCommand: ReadCommand = defineCommand(
   'slurm-lease',
   ['grep', '-Hs', '', '/proc/uptime', leasePaths.supervisorStatus, leasePaths.storeStatus],
@@ -141,7 +145,7 @@ export const slurmLeaseCommand: ReadCommand = defineCommand(
 
 export const slurmClockCommand: ReadCommand = defineCommand('slurm-clock', ['date', '+%s.%N']);
 
-/** Nodes grouped by state and reason: as many lines as there are groups, whatever the number of nodes. */
+/** Lists nodes grouped by state and reason. The output has one line per group, regardless of the number of nodes. */
 export function slurmNodesCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-o', '%T|%D|%N|%E'] as const;
   return defineCommand('slurm-nodes', argv, {timeoutMs: 3500});
@@ -152,48 +156,48 @@ export function slurmPartitionsCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-partitions', argv, {timeoutMs: 3500});
 }
 
-/** Job counts (slurmctld counts them anew every half minute) and queues; squeue would ship every job to count them. */
+/** Reads job counts, which slurmctld updates every 30 s, and queue sizes. squeue would have to transfer every job. */
 export function slurmLoadCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-load', [slurmProgram(slurm, 'sdiag')], {timeoutMs: 3500});
 }
 
-/** Exit code 1: slurmdbd does not answer. */
+/** Exit code 1 means that slurmdbd does not respond. */
 export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'sacctmgr'), '-n', '-P', 'show', 'cluster', 'format=Cluster,ControlHost'] as const;
   return defineCommand('slurm-accounting', argv, {answers: [0, 1], timeoutMs: 3500});
 }
 
 /**
- * A name may hold newlines, and these words are fixed, so no mark can tell its lines from those of jobs: lengths do. squeue fills a state up
- * to its width and cuts a name off after so many bytes (print.c, _print_str); what stands before a name (`1|`, the state, `|u|`) is longer
- * than any line within one.
+ * A job name may contain newlines, and the command line is fixed, so no delimiter can separate jobs safely. Lengths do
+ * that instead. squeue pads the state to its width and truncates the name to its width (print.c, _print_str). The text
+ * before a name (`1|`, the state, `|u|`) is therefore longer than any line inside a name.
  */
 export const slurmJobsWidths = {state: 14, name: 19} as const;
 
 /**
- * Every job that slurmctld still knows, the ended ones too (it forgets them after MinJobAge, 300 s): number, state and account, so
- * that the answer fits for some twenty thousand jobs; beyond that it is cut, and `slurm-begun-jobs` is asked instead. Asked by one controller
- * at a time, for job events; nothing is judged by it.
+ * Lists every job that slurmctld still knows, including finished ones (kept for MinJobAge, 300 s by default). The
+ * output limit allows about 20,000 jobs; if it is exceeded, `slurm-begun-jobs` is used instead. It feeds the job
+ * events, runs on one controller at a time, and affects no verdict.
  */
 export function slurmJobsCommand(slurm: SlurmLocation): ReadCommand {
   return jobsCommand(slurm, 'slurm-jobs', 'all');
 }
 
-/** The same without the jobs that wait: of a long queue nearly all do. squeue takes these names in every version since 20.11. */
+/** The same without pending jobs, which make up most of a long queue. These state names work since Slurm 20.11. */
 export function slurmBegunJobsCommand(slurm: SlurmLocation): ReadCommand {
   const begun = 'RUNNING,COMPLETING,CONFIGURING,SUSPENDED,STOPPED';
   const ended = 'COMPLETED,FAILED,CANCELLED,TIMEOUT,NODE_FAIL,PREEMPTED,BOOT_FAIL,DEADLINE,OUT_OF_MEMORY';
   return jobsCommand(slurm, 'slurm-begun-jobs', `${begun},${ended}`);
 }
 
-function jobsCommand(slurm: SlurmLocation, inspection: string, states: string): ReadCommand {
+function jobsCommand(slurm: SlurmLocation, commandName: string, states: string): ReadCommand {
   const {state, name} = slurmJobsWidths;
   const format = `%i|%.${state}T|%u|%.${name}j`;
   const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', states, '-o', format] as const;
-  return defineCommand(inspection, argv, {timeoutMs: 10_000});
+  return defineCommand(commandName, argv, {timeoutMs: 10_000});
 }
 
-/** Nodes that have and use the same are one line. */
+/** Nodes with the same GPUs and the same usage share one line. */
 export function slurmGpusCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand(
     'slurm-gpus',
@@ -204,7 +208,7 @@ export function slurmGpusCommand(slurm: SlurmLocation): ReadCommand {
   );
 }
 
-/** In the order of the scheduler; without names, which users choose. */
+/** Lists jobs in scheduling order. Job names are omitted, because users control them. */
 export function slurmQueueCommand(slurm: SlurmLocation): ReadCommand {
   const columns = 'JobArrayID:|,UserName:|,State:|,StartTime:|,tres-alloc:|,Reason:|';
   return defineCommand('slurm-queue', [slurmProgram(slurm, 'squeue'), '-h', '-a', '--sort=-p,i', '-O', columns], {
@@ -212,7 +216,7 @@ export function slurmQueueCommand(slurm: SlurmLocation): ReadCommand {
   });
 }
 
-/** Slurm's state lies where the phases put it; a foreign StateSaveLocation needs a line of its own in sudoers. */
+/** Assumes the state directory that the phases create. Any other StateSaveLocation needs its own sudoers line. */
 export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
   const slurm = config.slurm;
   return [

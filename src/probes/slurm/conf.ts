@@ -1,4 +1,5 @@
-// Reads slurm.conf as Slurm does (src/common/parse_config.c): includes, continued lines, several settings a line, quotes, old names.
+// Parses slurm.conf as Slurm does (src/common/parse_config.c): includes, continued lines, several settings per line,
+// quotes and obsolete key names.
 
 import {posix} from 'node:path';
 import type {ReadCommand} from '../../core/argv.ts';
@@ -10,7 +11,7 @@ import type {IncludeOf} from '../option-files.ts';
 import {inReadingOrder, withIncludes} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';
 
-/** slurmctld's own default of SlurmctldTimeout (slurm.conf manual). */
+/** Slurm's default for SlurmctldTimeout, in seconds (slurm.conf(5)). */
 const defaultControllerTimeout = 120;
 
 /** `%c` in a path stands for the cluster's name. */
@@ -23,8 +24,11 @@ export function slurmInclude(clusterName: string): IncludeOf {
   };
 }
 
-/** The text of slurm.conf with its includes in their places; null where one of them could not be read. `first`: what `look` said of `path`. */
-export async function wholeSlurmConf(
+/**
+ * Returns slurm.conf with its includes expanded, or null if one could not be read. `first` is what `read` printed for
+ * `path`.
+ */
+export async function expandedSlurmConf(
   reader: HostReader,
   path: string,
   first: string,

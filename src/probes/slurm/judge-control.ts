@@ -1,4 +1,4 @@
-// Judges who is in control of Slurm (one, nobody, a takeover under way, two at once) and the shared state directory under it.
+// Judges which slurmctld is active: exactly one, none, a failover in progress, or two at the same time.
 
 import {
   hasStandbys,
@@ -14,7 +14,7 @@ import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../..
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {heldMs, type JudgeInput} from '../judge-kit.ts';
+import {conditionDurationMs, type JudgeInput} from '../judge-kit.ts';
 import {judgeLeaseControl} from './judge-lease.ts';
 
 export function judgeControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
@@ -25,7 +25,7 @@ export function judgeControl(input: JudgeInput, view: SlurmView): readonly Findi
   return [...judgeDualControl(input, view), ...judgeDispute(input, view), ...judgeHeartbeat(input, view)];
 }
 
-/** No slurmctld runs anywhere. Only where every controller was seen, or is confirmed to be gone: unreachable is not down. */
+/** No slurmctld is running. This is reported only if every controller was read or is confirmed to be down. */
 function judgeAbsence(input: JudgeInput, view: SlurmView): readonly Finding[] {
   const seen = view.hosts.filter((host) => host.facts !== null);
   if (seen.length === 0 || view.running.length > 0) return [];
@@ -68,14 +68,14 @@ function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] 
   if (writer === undefined) return report('SlurmHeartbeatForeign', 'critical', {index: heartbeat.index});
   if (heartbeat.ageSeconds > view.timeout) return report('SlurmNobodyInControl', 'critical');
   if (isGone(input, writer)) return report('SlurmTakeoverUnderWay', 'critical');
-  // One second more than two beats: the file counts whole seconds, and Gluster may take a moment.
+  // Allow two heartbeat intervals plus one second: the file has a resolution of seconds, and Gluster adds some delay.
   if (heartbeat.ageSeconds > 2 * view.beat + 1) return report('SlurmHeartbeatLate', 'warning');
   return writer.host === view.order[0] || hostNamed([writer], view.order[0]) !== undefined
     ? []
     : report('SlurmBackupInControl', 'info', {primary: view.order[0] ?? '?'});
 }
 
-/** Nobody could read one, or nobody has written one: who is in control is not known. */
+/** No heartbeat could be read, or none was written, so the active controller is unknown. */
 function judgeNoHeartbeat(view: SlurmView): readonly Finding[] {
   if (view.running.length === 0) return [];
   const raw = view.hosts.map((host) => `${host.host}: ${host.facts?.heartbeatError ?? t('no such file')}`).join('\n');
@@ -93,11 +93,11 @@ function judgeNoHeartbeat(view: SlurmView): readonly Finding[] {
 
 function judgeDualControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!isDualControl(input)) return [];
-  const beats = recentBeats(input);
-  const names = [...new Set(beats.map((heartbeat) => heartbeat.index))]
+  const heartbeats = recentHeartbeats(input);
+  const names = [...new Set(heartbeats.map((heartbeat) => heartbeat.index))]
     .map((index) => view.order[index] ?? `#${index}`)
     .join(', ');
-  const raw = beats
+  const raw = heartbeats
     .map((heartbeat) => `${heartbeat.from}: index ${heartbeat.index} written ${heartbeat.writtenAt}`)
     .join('\n');
   return [
@@ -106,23 +106,23 @@ function judgeDualControl(input: JudgeInput, view: SlurmView): readonly Finding[
       level: 'critical',
       where: 'cluster',
       service: 'slurm',
-      params: {controllers: names, seconds: spanOf(beats)},
+      params: {controllers: names, seconds: heartbeatSpanSeconds(heartbeats)},
       evidence: {command: 'od StateSaveLocation/heartbeat', raw},
       remedy: 'takeover-slurm',
     },
   ];
 }
 
-/** How many seconds lie between the first and the last of them. */
-function spanOf(beats: readonly Heartbeat[]): number {
-  return (beats.at(-1)?.writtenAt ?? 0) - (beats[0]?.writtenAt ?? 0);
+/** Returns the seconds between the first and the last heartbeat. */
+function heartbeatSpanSeconds(heartbeats: readonly Heartbeat[]): number {
+  return (heartbeats.at(-1)?.writtenAt ?? 0) - (heartbeats[0]?.writtenAt ?? 0);
 }
 
 type Heartbeat = {readonly from: HostName; readonly index: number; readonly writtenAt: number};
 
-/** What all controllers read in this snapshot and the ones before, oldest first, no older than a takeover takes. */
-function recentBeats(input: JudgeInput): readonly Heartbeat[] {
-  const beats = [input.snapshot, ...input.history].flatMap((snapshot) =>
+/** Returns the heartbeats in this and earlier snapshots, oldest first, going back at most one SlurmctldTimeout. */
+function recentHeartbeats(input: JudgeInput): readonly Heartbeat[] {
+  const heartbeats = [input.snapshot, ...input.history].flatMap((snapshot) =>
     slurmView({...input, snapshot}).hosts.flatMap((host): readonly Heartbeat[] => {
       const heartbeat = host.facts?.heartbeat;
       return heartbeat === null || heartbeat === undefined
@@ -130,31 +130,37 @@ function recentBeats(input: JudgeInput): readonly Heartbeat[] {
         : [{from: host.host, index: heartbeat.index, writtenAt: heartbeat.writtenAt}];
     }),
   );
-  const newest = Math.max(...beats.map((heartbeat) => heartbeat.writtenAt));
+  const newest = Math.max(...heartbeats.map((heartbeat) => heartbeat.writtenAt));
   const {timeout} = slurmView(input);
-  return beats.filter((heartbeat) => newest - heartbeat.writtenAt <= timeout).sort((a, b) => a.writtenAt - b.writtenAt);
+  return heartbeats
+    .filter((heartbeat) => newest - heartbeat.writtenAt <= timeout)
+    .sort((a, b) => a.writtenAt - b.writtenAt);
 }
 
 /**
- * The index went away and came back sooner than any takeover could: two write in turn (docs/services.md#slurm-control). At least one controller
- * must have read both in one file; where each reads only its own, it is the state directories that differ.
+ * Whether the index changed and changed back faster than any failover could, which means that two controllers write
+ * alternately (docs/services.md#slurm-control). At least one host must have read both indexes. If each host reads only
+ * its own, the state directories differ instead.
  */
 export function isDualControl(input: JudgeInput): boolean {
-  const beats = recentBeats(input);
-  const turns = beats.filter((heartbeat, at) => at > 0 && heartbeat.index !== beats[at - 1]?.index).length;
-  const hosts = [...new Set(beats.map((heartbeat) => heartbeat.from))];
+  const heartbeats = recentHeartbeats(input);
+  const indexChanges = heartbeats.filter(
+    (heartbeat, at) => at > 0 && heartbeat.index !== heartbeats[at - 1]?.index,
+  ).length;
+  const hosts = [...new Set(heartbeats.map((heartbeat) => heartbeat.from))];
   const sawBoth = hosts.some(
     (host) =>
-      new Set(beats.filter((heartbeat) => heartbeat.from === host).map((heartbeat) => heartbeat.index)).size > 1,
+      new Set(heartbeats.filter((heartbeat) => heartbeat.from === host).map((heartbeat) => heartbeat.index)).size > 1,
   );
-  return turns >= 2 && sawBoth;
+  return indexChanges >= 2 && sawBoth;
 }
 
 /**
- * slurmdbd has another controller registered as the one in control than the heartbeat names.
- * After a takeover that takes a moment; one that does not even answer has certainly no business writing heartbeats. It stays so where
- * the database took no write while slurmctld started: it registers once, and neither a new slurmdbd nor `scontrol reconfigure` has it
- * done again (seen with 22.05). Two that really write are found by what they write, above.
+ * slurmdbd has registered a different controller than the heartbeat names. That is normal for a moment after a
+ * failover, but critical if the heartbeat's writer does not respond to pings.
+ * The mismatch persists if the database refused writes while slurmctld started. slurmctld registers only once, and
+ * neither restarting slurmdbd nor `scontrol reconfigure` repeats it (observed with 22.05). Two active controllers are
+ * detected by `isDualControl`.
  */
 function judgeDispute(input: JudgeInput, view: SlurmView): readonly Finding[] {
   const registered = registeredElsewhere(input);
@@ -185,14 +191,12 @@ export function heartbeatEvidence(view: SlurmView): NonNullable<Finding['evidenc
   return {command: 'od -An -v -tx1 -N16 StateSaveLocation/heartbeat', raw};
 }
 
-// Judges the shared state directory: on Gluster, the same for everybody, readable (L06, docs/services.md#posture-lints).
-
 export function judgeStateDir(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (view.lease !== null) return judgeSameLocation(view);
   if (!hasStandbys(view)) return [];
   return [
     ...view.hosts.flatMap((host) => judgeLocation(view, host)),
-    ...view.hosts.flatMap(judgeWaits),
+    ...view.hosts.flatMap(judgeMountDependency),
     ...judgeSameLocation(view),
     ...judgeSameContent(input, view),
   ];
@@ -217,7 +221,7 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
     found.push({...base, code: 'SlurmStateDirLocal', level, params: stateLocation, evidence});
   }
   if (heartbeatError !== null) {
-    // Where no controller can read the heartbeat, the active one is among those that run, and it cannot save either.
+    // If no controller can read the heartbeat, the active one is among those running, and it cannot save state either.
     const mayBeActive = view.inControl === null && isRunning(facts.slurmctld);
     const isRefused = /Input\/output error|not connected/.test(String(heartbeatError));
     const level = view.inControl?.host === host.host || (mayBeActive && isRefused) ? 'critical' : 'warning';
@@ -228,8 +232,11 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
   return found;
 }
 
-/** L17: started before its mount, slurmctld finds an empty state directory, and begins without a single job (docs/services.md#gluster-mount). */
-function judgeWaits({host, facts}: SlurmHost): readonly Finding[] {
+/**
+ * L17: if slurmctld starts before its mount, it finds an empty state directory and starts with no jobs
+ * (docs/services.md#gluster-mount).
+ */
+function judgeMountDependency({host, facts}: SlurmHost): readonly Finding[] {
   const waits = facts?.waitsForMounts;
   const location = facts?.stateLocation;
   if (waits === undefined || location == null || location.fstype !== 'fuse.glusterfs') return [];
@@ -242,36 +249,36 @@ function judgeWaits({host, facts}: SlurmHost): readonly Finding[] {
   ];
 }
 
-/** Two paths are two states: the standby would start without the jobs. */
+/** Different paths mean different states, so the standby would start without the jobs. */
 function judgeSameLocation(view: SlurmView): readonly Finding[] {
   const locations = view.hosts.flatMap((host) =>
     host.facts?.conf?.stateSaveLocation == null ? [] : [`${host.host}: ${host.facts.conf.stateSaveLocation}`],
   );
   const paths = new Set(locations.map((location) => location.slice(location.indexOf(': ') + 2)));
   return paths.size > 1
-    ? [diverged('critical', {command: 'grep StateSaveLocation slurm.conf', raw: locations.join('\n')})]
+    ? [divergedFinding('critical', {command: 'grep StateSaveLocation slurm.conf', raw: locations.join('\n')})]
     : [];
 }
 
 /**
- * Everyone reads the same file, so what they read may differ by a beat, not by more. A takeover between two readings looks the
- * same for a moment: the first sample is a hypothesis.
+ * All controllers read the same file, so their readings may differ by one heartbeat at most. A failover between two
+ * readings looks like a difference too, so the first sample is only a warning.
  */
 function judgeSameContent(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!contentDiffers(input) || isDualControl(input)) return [];
-  const stays = heldMs(input, (snapshot) => contentDiffers({...input, snapshot}));
-  return [diverged(stays === null ? 'warning' : 'critical', heartbeatEvidence(view))];
+  const differenceMs = conditionDurationMs(input, (snapshot) => contentDiffers({...input, snapshot}));
+  return [divergedFinding(differenceMs === null ? 'warning' : 'critical', heartbeatEvidence(view))];
 }
 
 function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean {
   const view = slurmView(given);
   const alive = view.hosts.some((host) => host.facts !== null && isRunning(host.facts.slurmctld));
-  // After everything was stopped the file is simply old, whoever reads what.
+  // If no slurmctld runs, the file is simply old and differences mean nothing.
   if (!alive) return false;
   const all = view.hosts.flatMap((host) => (host.facts?.heartbeat == null ? [] : [host.facts.heartbeat]));
-  // Some read a heartbeat, and others have no state at all: they are not looking at the same directory.
-  // One whose slurmctld is stopped (maintenance: its mount is taken away too) looks at nothing.
-  const without = view.hosts.some(
+  // If some controllers read a heartbeat and others find no state, they do not share the directory. Hosts whose
+  // slurmctld is stopped are ignored, because maintenance also removes their mount.
+  const isAnyWithoutState = view.hosts.some(
     ({facts}) =>
       facts !== null &&
       isRunning(facts.slurmctld) &&
@@ -279,22 +286,23 @@ function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean
       facts.heartbeatError === null &&
       facts.hasState !== true,
   );
-  if (all.length > 0 && without) return true;
-  // The last beat of one that is gone beside the first of its successor is a takeover, not a difference.
-  const beats = all.filter((heartbeat) => !isGoneIndex(given, view, heartbeat.index));
-  // By age, not by what the file says: readings are not made at the same moment, and each one's beat may be new.
-  const ages = beats.map((heartbeat) => heartbeat.ageSeconds);
+  if (all.length > 0 && isAnyWithoutState) return true;
+  // The last heartbeat of a failed controller next to the first of its successor is a failover, not a difference.
+  const heartbeats = all.filter((heartbeat) => !isControllerDown(given, view, heartbeat.index));
+  // Compare ages rather than timestamps, because the readings are not taken at the same moment.
+  const ages = heartbeats.map((heartbeat) => heartbeat.ageSeconds);
   const spread = Math.max(...ages) - Math.min(...ages);
   return (
-    beats.length > 1 && (spread > 2 * view.beat + 2 || new Set(beats.map((heartbeat) => heartbeat.index)).size > 1)
+    heartbeats.length > 1 &&
+    (spread > 2 * view.beat + 2 || new Set(heartbeats.map((heartbeat) => heartbeat.index)).size > 1)
   );
 }
 
-function isGoneIndex(given: Pick<JudgeInput, 'snapshot' | 'config'>, view: SlurmView, index: number): boolean {
+function isControllerDown(given: Pick<JudgeInput, 'snapshot' | 'config'>, view: SlurmView, index: number): boolean {
   const host = hostNamed(view.hosts, view.order[index]);
   return host !== undefined && isGone(given, host);
 }
 
-function diverged(level: 'warning' | 'critical', evidence: NonNullable<Finding['evidence']>): Finding {
+function divergedFinding(level: 'warning' | 'critical', evidence: NonNullable<Finding['evidence']>): Finding {
   return {code: 'SlurmStateDirDiverged', level, where: 'cluster', service: 'slurm', params: {}, evidence};
 }

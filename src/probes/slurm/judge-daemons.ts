@@ -1,4 +1,4 @@
-// Judges Slurm's daemons on each controller, their common key and configuration, and accounting.
+// Judges the Slurm daemons on each controller, and whether all use the same key and configuration.
 
 import {
   canAuthenticate,
@@ -12,7 +12,7 @@ import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
 import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
-import {heldMs, type JudgeInput} from '../judge-kit.ts';
+import {conditionDurationMs, type JudgeInput} from '../judge-kit.ts';
 
 export function judgeDaemons(view: SlurmView): readonly Finding[] {
   return [...view.hosts.flatMap((host) => judgeHost(view, host)), ...judgeDrift(view)];
@@ -23,13 +23,13 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
   if (facts === null) return [];
   const found: Finding[] = [];
   const base = {where: host.host, service: 'slurm' as const};
-  // Where another program moves the one slurmctld, it is meant to rest on all hosts but one.
+  // If an external cluster manager moves a single slurmctld, it is meant to be stopped on all hosts but one.
   const isSpare = facts.conf?.movedBetween !== undefined;
   if (!isRunning(facts.slurmctld)) {
     const evidence = unitEvidence(facts.slurmctld);
     const params = {state: facts.slurmctld.active};
     if (!isSpare) found.push({...base, code: 'SlurmctldDown', level: 'warning', params, evidence, remedy: 'start'});
-  } else if (isUnresponsive(view, host)) found.push(notAnswering(view, host));
+  } else if (isUnresponsive(view, host)) found.push(unresponsiveFinding(view, host));
   if (!canAuthenticate(facts)) {
     const level = view.inControl?.host === host.host || !hasStandbys(view) ? 'critical' : 'warning';
     const evidence = unitEvidence(facts.munge);
@@ -42,7 +42,7 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
       remedy: 'start',
     });
   }
-  if (facts.fatal !== undefined) found.push(givesUp(host.host, facts));
+  if (facts.fatal !== undefined) found.push(fatalErrorFinding(host.host, facts));
   if (facts.conf === null) {
     const evidence = {command: 'grep slurm.conf', raw: facts.problems.join('\n')};
     found.push({...base, code: 'SlurmConfUnread', level: 'unknown', params: {}, evidence});
@@ -50,7 +50,7 @@ function judgeHost(view: SlurmView, host: SlurmHost): readonly Finding[] {
   return found;
 }
 
-function givesUp(where: HostName, {fatal = '', conf}: SlurmFacts): Finding {
+function fatalErrorFinding(where: HostName, {fatal = '', conf}: SlurmFacts): Finding {
   const base = {
     level: 'warning',
     where,
@@ -63,31 +63,33 @@ function givesUp(where: HostName, {fatal = '', conf}: SlurmFacts): Finding {
     : {...base, code: 'SlurmctldGivesUp'};
 }
 
-/** Under the lease only the active controller has a slurmctld, and its supervisor says that it runs. */
+/** Under the lease only the active controller runs slurmctld, and its supervisor reports that it is running. */
 function isUnresponsive(view: SlurmView, host: SlurmHost): boolean {
-  if (view.lease === null) return pingedUp(view, host) !== true && !provesItself(view, host);
+  if (view.lease === null) return pingedUp(view, host) !== true && !hasFreshHeartbeat(view, host);
   return view.inControl === host && pingedUp(view, host) === false;
 }
 
-/** A heartbeat that goes on being written is better proof than a ping, which may have waited for another controller in vain. */
-function provesItself(view: SlurmView, host: SlurmHost): boolean {
+/**
+ * A fresh heartbeat is better evidence than a missing ping result. The ping may have timed out on another controller.
+ */
+function hasFreshHeartbeat(view: SlurmView, host: SlurmHost): boolean {
   const fresh = view.heartbeat !== null && view.heartbeat.ageSeconds <= 2 * view.beat + 1;
   return fresh && view.inControl?.host === host.host && pingedUp(view, host) === null;
 }
 
-/** It runs, and nobody heard it answer: a clear DOWN is a warning; nobody able to ask at all is unknown. */
-function notAnswering(view: SlurmView, host: SlurmHost): Finding {
-  const asked = pingedUp(view, host) === false;
+/** slurmctld runs but no ping succeeded. An explicit DOWN is a fault. If no ping completed, the state is unknown. */
+function unresponsiveFinding(view: SlurmView, host: SlurmHost): Finding {
+  const isReportedDown = pingedUp(view, host) === false;
   const raw = view.hosts
     .flatMap((from) =>
       (from.facts?.ping ?? []).map((ping) => `${from.host}: ${ping.role} ${ping.host} ${ping.up ? 'UP' : 'DOWN'}`),
     )
     .join('\n');
-  const hangs = asked && view.inControl !== null && view.inControl.host !== host.host;
+  const hangs = isReportedDown && view.inControl !== null && view.inControl.host !== host.host;
   return {
     ...(hangs ? {remedy: 'takeover-slurm'} : {}),
-    code: asked ? 'SlurmctldNotAnswering' : 'SlurmctldUnasked',
-    level: asked ? (view.inControl?.host === host.host ? 'critical' : 'warning') : 'unknown',
+    code: isReportedDown ? 'SlurmctldNotAnswering' : 'SlurmctldUnasked',
+    level: isReportedDown ? (view.inControl?.host === host.host ? 'critical' : 'warning') : 'unknown',
     where: host.host,
     service: 'slurm',
     params: {},
@@ -99,16 +101,21 @@ function unitEvidence(unit: SlurmFacts['slurmctld']): NonNullable<Finding['evide
   return {command: `systemctl show ${unit.unit}`, raw: `ActiveState=${unit.active} SubState=${unit.sub}`};
 }
 
-/** Another munge key cuts a host off; another slurm.conf makes a takeover a surprise (L05, docs/services.md#posture-lints). */
+/**
+ * A different munge key cuts a host off. A different slurm.conf changes behaviour after a failover (L05,
+ * docs/services.md#posture-lints).
+ */
 function judgeDrift(view: SlurmView): readonly Finding[] {
   return [
-    ...driftOf(view, 'SlurmMungeKeyDrift', 'critical', (facts) => facts.mungeKeyDigest),
-    ...driftOf(view, 'SlurmConfigDrift', 'warning', (facts) => facts.configDigest),
+    ...driftFindings(view, 'SlurmMungeKeyDrift', 'critical', (facts) => facts.mungeKeyDigest),
+    ...driftFindings(view, 'SlurmConfigDrift', 'warning', (facts) => facts.configDigest),
     ...view.hosts.flatMap(notCompared),
   ];
 }
 
-/** What could not be read cannot be compared: said, so that nobody takes it for equal (a restricted account may not read the key). */
+/**
+ * Reports files that could not be compared, so they are not assumed equal. A restricted account may not read the key.
+ */
 function notCompared(host: SlurmHost): readonly Finding[] {
   const {facts} = host;
   if (facts === null || (facts.mungeKeyDigest !== null && facts.configDigest !== null)) return [];
@@ -120,7 +127,7 @@ function notCompared(host: SlurmHost): readonly Finding[] {
   return [{code: 'SlurmNotCompared', level: 'info', where: host.host, service: 'slurm', params: {what}, evidence}];
 }
 
-function driftOf(
+function driftFindings(
   view: SlurmView,
   code: CodeWith<'groups'>,
   level: 'warning' | 'critical',
@@ -152,21 +159,19 @@ function driftOf(
   ];
 }
 
-// Judges accounting: slurmdbd active and backup, and how much slurmctld keeps for it (docs/services.md#slurm-accounting).
-
 export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!input.config.slurm.accounting) return [];
   const cluster = seenValue(input.snapshot.shared.slurmCluster) ?? null;
   const down = dbdHosts(view).filter((host) => host.facts !== null && !isRunning(host.facts.slurmdbd));
   return [
     ...down.map(dbdDown),
-    ...judgeAnswer(view, cluster),
+    ...judgeDbdResponse(view, cluster),
     ...judgeQueue(input, view, cluster),
     ...judgeLayout(view),
   ];
 }
 
-/** slurm.conf names at most two; where it was not read, whoever has a slurmdbd. */
+/** Returns the hosts that slurm.conf names for slurmdbd (at most two). Without slurm.conf, those that have the unit. */
 export function dbdHosts(view: SlurmView): readonly SlurmHost[] {
   const conf = view.hosts.map((host) => host.facts?.conf ?? null).find((each) => each?.accountingHost != null);
   if (conf === null || conf === undefined) {
@@ -191,8 +196,8 @@ function dbdDown(host: SlurmHost): Finding {
   };
 }
 
-/** No outage by itself: slurmctld keeps the messages, up to a limit (judgeQueue). */
-function judgeAnswer(view: SlurmView, cluster: SlurmClusterFacts | null): readonly Finding[] {
+/** An unresponsive slurmdbd is not an outage, because slurmctld queues its messages up to a limit (see judgeQueue). */
+function judgeDbdResponse(view: SlurmView, cluster: SlurmClusterFacts | null): readonly Finding[] {
   if (cluster?.dbdAnswers !== false) return [];
   const raw = dbdHosts(view).map((host) => `${host.host}: slurmdbd ${host.facts?.slurmdbd.active ?? 'not seen'}`);
   return [
@@ -207,14 +212,18 @@ function judgeAnswer(view: SlurmView, cluster: SlurmClusterFacts | null): readon
   ];
 }
 
-/** Beyond the limit messages are thrown away and jobs run away (slurm.conf manual, MaxDBDMsgs). */
+/** Beyond the limit, messages are discarded and runaway jobs result (slurm.conf(5), MaxDBDMsgs). */
 function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFacts | null): readonly Finding[] {
   const queue = cluster?.dbdQueue ?? 0;
   if (cluster === null || queue === 0) return [];
   const limit = queueLimit(view, cluster);
-  const held = heldMs(input, (snapshot) => (seenValue(snapshot.shared.slurmCluster)?.dbdQueue ?? 0) > 0);
+  const queuedMs = conditionDurationMs(
+    input,
+    (snapshot) => (seenValue(snapshot.shared.slurmCluster)?.dbdQueue ?? 0) > 0,
+  );
   const share = queue / limit;
-  const level = share > 0.75 ? 'critical' : share > 0.25 || (held !== null && held >= 60_000) ? 'warning' : 'info';
+  const level =
+    share > 0.75 ? 'critical' : share > 0.25 || (queuedMs !== null && queuedMs >= 60_000) ? 'warning' : 'info';
   return [
     {
       code: 'SlurmAccountingQueue',
@@ -227,19 +236,19 @@ function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFac
   ];
 }
 
-/** How many messages slurmctld keeps before it throws them away. */
+/** Returns how many messages slurmctld queues before it discards them. */
 export function queueLimit(view: SlurmView, cluster: SlurmClusterFacts): number {
   const conf = view.hosts.map((host) => host.facts?.conf ?? null).find((each) => each !== null);
-  // The manual's default: the larger of 10000 and MaxJobCount * 2 + nodes * 4; MaxJobCount itself defaults to 10000.
+  // The documented default is the larger of 10000 and MaxJobCount * 2 + nodes * 4. MaxJobCount defaults to 10000.
   return conf?.maxDbdMessages ?? Math.max(10_000, (conf?.maxJobCount ?? 10_000) * 2 + cluster.nodesTotal * 4);
 }
 
-/** Every name of the machine that reads it. */
-const ownMachine = /^(localhost(\.localdomain)?|127(\.\d+){3}|::1)$/i;
+/** Matches the names by which a host refers to itself. */
+const localhostPattern = /^(localhost(\.localdomain)?|127(\.\d+){3}|::1)$/i;
 
-/** A slurmdbd for each controller writes one database several times over, or is missing after a takeover (L18). */
+/** L18: with one slurmdbd per controller, several write to the same database, or one is missing after a failover. */
 function judgeLayout(view: SlurmView): readonly Finding[] {
-  const local = view.hosts.filter((host) => ownMachine.test(host.facts?.conf?.accountingHost ?? ''));
+  const local = view.hosts.filter((host) => localhostPattern.test(host.facts?.conf?.accountingHost ?? ''));
   if (local.length === 0 || view.order.length < 2) return [];
   const raw = local
     .map((host) => `${host.host}: AccountingStorageHost=${host.facts?.conf?.accountingHost ?? ''}`)

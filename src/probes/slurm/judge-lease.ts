@@ -1,4 +1,4 @@
-// Judges a Slurm that runs under the lease: its majority, its active controller, its saved state, and jobs that it lost.
+// Judges Slurm under the lease: the quorum, the active controller, the saved state and lost jobs.
 
 import {witnessOf} from '../../cluster/presence.ts';
 import {isGone, mayBeAlive, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
@@ -13,7 +13,7 @@ import type {JudgeInput} from '../judge-kit.ts';
 const service = 'slurm';
 const onCluster = {service, where: 'cluster'} as const;
 
-/** Whether some slurmctld serves, and if not, why. */
+/** Judges whether a slurmctld is serving, and if not, why. */
 export function judgeLeaseControl(input: JudgeInput, view: SlurmView, lease: LeaseView): readonly Finding[] {
   const evidence = leaseEvidence(view);
   const isServing = view.inControl !== null;
@@ -62,22 +62,22 @@ function judgeSupervisor({host: where, facts}: SlurmHost, isServing: boolean): r
   return [isAboutState ? {...base, code: 'SlurmStateDamaged', ...restore} : {...base, code: 'SlurmctldFailed'}];
 }
 
-/** What weakens the lease or the replicas while Slurm serves, and the jobs that were lost. */
+/** Reports degraded lease voters and replicas while Slurm is serving, and jobs that were lost. */
 export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: LeaseView): readonly Finding[] {
   const evidence = leaseEvidence(view);
   const base = {service, level: 'warning', evidence} as const;
-  // A voter that is down altogether has its own finding.
+  // A voter whose host is down has its own finding.
   const absentVoters = leaseVoters(input.config)
     .map(({hostname}) => hostname)
     .filter((host) => !lease.votingHosts.includes(host) && witnessOf(input, host).presence !== 'lost');
-  const silentSupervisors = view.hosts.filter(
+  const unresponsiveSupervisors = view.hosts.filter(
     ({facts}) => isRunning(facts?.slurmctld) && facts?.lease?.supervisor === null,
   );
   return [
     ...(lease.hasQuorum ? absentVoters : []).map(
       (where): Finding => ({...base, code: 'SlurmLeaseVoterDown', where, params: {}, remedy: 'start'}),
     ),
-    ...silentSupervisors.map(
+    ...unresponsiveSupervisors.map(
       ({host}): Finding => ({...base, code: 'SlurmSupervisorUnresponsive', where: host, params: {}}),
     ),
     ...lease.stores.flatMap(({host: where, replicaError: detail, usesReserve}): readonly Finding[] => [
@@ -90,7 +90,9 @@ export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: Leas
 
 const maxNamedJobs = 5;
 
-/** Slurm acknowledges a job up to 5 s before it saves it, so a failover that loses those has worked as well as it can. */
+/**
+ * Slurm acknowledges a job up to 5 s before saving it. Losing such jobs in a failover is expected, so it is only info.
+ */
 function judgeLostJobs({cause, at, host, directory, count, jobs}: LostJobsReport): Finding {
   const named = jobs.slice(0, maxNamedJobs).map(({id, user}) => `${id} (${user ?? '?'})`);
   const raw = jobs
@@ -100,7 +102,7 @@ function judgeLostJobs({cause, at, host, directory, count, jobs}: LostJobsReport
     service,
     where: 'cluster',
     params: {
-      // It tells the reports of several failovers apart.
+      // The name distinguishes the reports of different failovers.
       name: `${jobs[0]?.id}`,
       count,
       time: timeText(at),

@@ -1,4 +1,4 @@
-// Judges Slurm from all controllers' readings and the cluster's summary: findings, cells, tolerance.
+// Judges Slurm from the readings of all controllers and the cluster summary: findings, cells and fault tolerance.
 
 import {
   canAuthenticate,
@@ -15,12 +15,17 @@ import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
 import {joined, word} from '../../text/cells.ts';
-import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
+import {
+  type CellFacts,
+  inactiveServiceLine,
+  type JudgeInput,
+  type JudgePart,
+  serviceCells,
+  serviceJudgement,
+} from '../judge-kit.ts';
 import {judgeControl, judgeStateDir} from './judge-control.ts';
 import {judgeAccounting, judgeDaemons, queueLimit} from './judge-daemons.ts';
 import {judgeLeaseHealth} from './judge-lease.ts';
-
-// Judges the compute nodes and partitions by slurmctld's summary (docs/services.md#slurm-control).
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
   return [...judgeDown(cluster), ...judgeDrained(cluster), ...judgeInvalid(cluster), ...judgePartitions(cluster)];
@@ -43,29 +48,29 @@ function finding(
   });
 }
 
-/** More than 5 % that cannot work: warning; more than 20 %: critical; fewer are everyday life of a large cluster. */
+/** More than 5 % of nodes down is a warning, and more than 20 % is critical. Fewer are normal in a large cluster. */
 function judgeDown(cluster: SlurmClusterFacts): readonly Finding[] {
   const {nodesDown, nodesTotal} = cluster;
   if (nodesDown === 0 || nodesTotal === 0) return [];
   const percent = (nodesDown / nodesTotal) * 100;
   const level = percent > 20 ? 'critical' : percent > 5 ? 'warning' : 'info';
   const groups = cluster.badNodes.filter((group) => group.state.startsWith('down') || group.state.includes('*'));
-  const params = {down: nodesDown, total: nodesTotal, percent: Math.round(percent), nodes: namesOf(groups)};
+  const params = {down: nodesDown, total: nodesTotal, percent: Math.round(percent), nodes: nodeNames(groups)};
   return [finding(cluster, {code: 'SlurmNodesDown', level, params, groups})];
 }
 
-function namesOf(groups: readonly Group[]): string {
+function nodeNames(groups: readonly Group[]): string {
   const text = groups.map((group) => group.node).join(',');
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }
 
-/** Drained by hand is somebody's intention; drained because a job could not be killed is a fault. */
+/** A node drained by an operator is intended. A node drained because a job could not be killed is a fault. */
 function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   const drained = cluster.badNodes.filter(
     (group) => /^(drain|drng|fail)/.test(group.state) && !group.state.includes('*'),
   );
   const failed = drained.filter((group) => /kill task failed/i.test(group.reason));
-  const wanted = drained.filter((group) => !failed.includes(group));
+  const intended = drained.filter((group) => !failed.includes(group));
   const countOf = (groups: readonly Group[]): number => groups.reduce((total, group) => total + group.count, 0);
   const report = (
     code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained',
@@ -74,22 +79,22 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   ): readonly Finding[] =>
     groups.length === 0
       ? []
-      : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: namesOf(groups)}, groups})];
+      : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: nodeNames(groups)}, groups})];
   const unread = (cluster.unreadLines ?? [])
     .slice(0, 1)
     .map((line) => finding(cluster, {code: 'SlurmLineNotUnderstood', level: 'warning', params: {line}, groups: []}));
   return [
     ...unread,
     ...report('SlurmKillTaskFailed', 'warning', failed),
-    ...report('SlurmNodesDrained', 'info', wanted),
+    ...report('SlurmNodesDrained', 'info', intended),
   ];
 }
 
-/** The node registered with less than slurm.conf promises. */
+/** An invalid node registered with fewer resources than slurm.conf declares. */
 function judgeInvalid(cluster: SlurmClusterFacts): readonly Finding[] {
   const groups = cluster.badNodes.filter((group) => group.state.startsWith('inval'));
   if (groups.length === 0) return [];
-  return [finding(cluster, {code: 'SlurmNodesInvalid', level: 'warning', params: {nodes: namesOf(groups)}, groups})];
+  return [finding(cluster, {code: 'SlurmNodesInvalid', level: 'warning', params: {nodes: nodeNames(groups)}, groups})];
 }
 
 function judgePartitions(cluster: SlurmClusterFacts): readonly Finding[] {
@@ -108,17 +113,20 @@ function judgePartitions(cluster: SlurmClusterFacts): readonly Finding[] {
     }));
 }
 
-// Judges how long Slurm would be without a controller: its own time-out says so before anything fails (L19, docs/services.md#posture-lints).
+/**
+ * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable (docs/services.md#slurm-takeover).
+ */
+const slowFailoverSeconds = 60;
 
-/** Slurm's own default is 120; with healthy shared state 30 s and less is reasonable (docs/services.md#slurm-takeover). */
-const slowSeconds = 60;
-
-/** One finding for the cluster: slurm.conf is the same everywhere, and where it is not that is another finding. */
-export function judgeTakeoverTime(view: SlurmView): readonly Finding[] {
+/**
+ * Reports a SlurmctldTimeout that makes a failover slow (L19, docs/services.md#posture-lints). There is one finding for
+ * the cluster, because differences between the slurm.conf files have their own finding.
+ */
+export function judgeFailoverTime(view: SlurmView): readonly Finding[] {
   const confs = view.hosts.flatMap(({facts}) => (facts?.conf == null ? [] : [facts.conf]));
   const timeout = Math.max(0, ...confs.map(({controllerTimeoutSeconds}) => controllerTimeoutSeconds));
   const standbys = confs.some(({controllers}) => controllers.length > 1);
-  if (!standbys || timeout < slowSeconds) return [];
+  if (!standbys || timeout < slowFailoverSeconds) return [];
   const evidence = {command: 'slurm.conf', raw: `SlurmctldTimeout=${timeout}`};
   return [
     {
@@ -136,25 +144,27 @@ export function judgeTakeoverTime(view: SlurmView): readonly Finding[] {
 export function judgeSlurm(input: JudgeInput): JudgePart {
   const view = slurmView(input);
   const control = judgeControl(input, view);
-  const seen = findingsOf(input, view, control);
+  const seen = allFindings(input, view, control);
   const {cells, lost} = serviceCells(input, {
     service: 'slurm',
     hosts: view.hosts,
     seen,
-    shown: (host, value) => ({word: wordOf(view, host), facts: factsOf(view, host, value)}),
-    gone: controllerLost,
+    cellContent: (host, value) => ({word: cellLabel(view, host), facts: cellFacts(view, host, value)}),
+    hostDownFinding: controllerLost,
   });
   const findings = [...seen, ...lost];
-  return partOf({
+  return serviceJudgement({
     cells,
     findings,
-    line: view.hosts.every((host) => host.reading.kind === 'none') ? quietLine(cells) : lineOf(input, view),
-    tolerance: toleranceOf(view, control),
+    line: view.hosts.every((host) => host.reading.kind === 'none')
+      ? inactiveServiceLine(cells)
+      : summaryLine(input, view),
+    tolerance: slurmTolerance(view, control),
     facts: clusterFacts(input),
   });
 }
 
-function findingsOf(input: JudgeInput, view: SlurmView, control: readonly Finding[]): readonly Finding[] {
+function allFindings(input: JudgeInput, view: SlurmView, control: readonly Finding[]): readonly Finding[] {
   if (view.hosts.every((host) => host.reading.kind === 'none')) return [];
   const cluster = seenValue(input.snapshot.shared.slurmCluster);
   return [
@@ -162,13 +172,13 @@ function findingsOf(input: JudgeInput, view: SlurmView, control: readonly Findin
     ...judgeStateDir(input, view),
     ...judgeDaemons(view),
     ...(view.lease === null ? [] : judgeLeaseHealth(input, view, view.lease)),
-    ...judgeTakeoverTime(view),
+    ...judgeFailoverTime(view),
     ...judgeAccounting(input, view),
     ...(cluster === undefined ? judgeUnreadCluster(input, view, control) : judgeNodes(cluster)),
   ];
 }
 
-/** The summary could not be read. Where nobody is in control that is explained already; else it is unknown. */
+/** The summary could not be read. That is unknown, unless a critical finding about the controllers explains it. */
 function judgeUnreadCluster(input: JudgeInput, view: SlurmView, control: readonly Finding[]): readonly Finding[] {
   const reading = input.snapshot.shared.slurmCluster;
   if (reading.kind !== 'lost' || view.hosts.every((host) => host.facts === null)) return [];
@@ -184,7 +194,7 @@ function controllerLost(host: SlurmHost): Finding {
   return {code: 'SlurmctldLost', level: 'warning', where: host.host, service: 'slurm', params: {}, evidence};
 }
 
-function wordOf(view: SlurmView, host: SlurmHost): Message {
+function cellLabel(view: SlurmView, host: SlurmHost): Message {
   const unit = host.facts?.slurmctld;
   if (unit === undefined || !isRunning(unit)) return word(unit?.active === 'activating' ? 'starting' : 'down');
   if (view.inControl?.host === host.host) return word('slurm.in-control');
@@ -198,8 +208,8 @@ function wordOf(view: SlurmView, host: SlurmHost): Message {
   return word(hasStandbys(view) && view.inControl === null ? 'slurm.up' : 'slurm.standby');
 }
 
-/** A standby that could take over now: it runs, answers, and reads the shared state. */
-function isReady(view: SlurmView, host: SlurmHost): boolean {
+/** Whether a standby could take over now: it runs, responds and can read the shared state. */
+function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
   if (view.lease !== null) return isLeaseStandby(host);
   const {facts} = host;
   return (
@@ -215,20 +225,20 @@ function isReady(view: SlurmView, host: SlurmHost): boolean {
 }
 
 /**
- * Standbys that could take over now (docs/services.md#failure-tolerance); 0 where nobody, or more than one, is in control; null where
- * nothing was seen.
+ * Counts the standbys that could take over now (docs/services.md#failure-tolerance). Returns 0 unless exactly one
+ * controller is active, and null if nothing was read.
  */
-function toleranceOf(view: SlurmView, control: readonly Finding[]): number | null {
+function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   if (view.inControl === null || control.some((finding) => finding.level === 'critical')) return 0;
-  const standbys = view.hosts.filter((host) => isReady(view, host)).length;
+  const standbys = view.hosts.filter((host) => isReadyStandby(view, host)).length;
   if (view.lease === null) return standbys;
   const {voting, needed} = view.lease.votes;
   return Math.max(0, Math.min(standbys, voting - needed));
 }
 
-/** Under the lease, the status of the active supervisor takes the place of Slurm's heartbeat in the JSON and the metrics. */
-function signOfLife(
+/** Under the lease, the active supervisor's status replaces Slurm's heartbeat in the JSON output and the metrics. */
+function effectiveHeartbeat(
   view: SlurmView,
   heartbeat: SlurmView['heartbeat'],
 ): {readonly index: number; readonly ageSeconds: number} | null {
@@ -237,15 +247,15 @@ function signOfLife(
   return {index: view.order.indexOf(view.inControl.host), ageSeconds: supervisor.ageSeconds};
 }
 
-function factsOf(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts {
+function cellFacts(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts {
   return {
     slurmctld: facts.slurmctld.active,
     slurmdbd: facts.slurmdbd.active,
     munge: facts.munge.active,
     answers: pingedUp(view, host),
     inControl: view.inControl === null ? null : view.inControl.host === host.host,
-    heartbeatIndex: signOfLife(view, facts.heartbeat)?.index ?? null,
-    heartbeatAgeSeconds: signOfLife(view, facts.heartbeat)?.ageSeconds ?? null,
+    heartbeatIndex: effectiveHeartbeat(view, facts.heartbeat)?.index ?? null,
+    heartbeatAgeSeconds: effectiveHeartbeat(view, facts.heartbeat)?.ageSeconds ?? null,
     stateDir: facts.stateLocation?.path ?? null,
     stateDirType: facts.stateLocation?.fstype ?? null,
     version: facts.version,
@@ -254,9 +264,9 @@ function factsOf(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts
   };
 }
 
-function lineOf(input: JudgeInput, view: SlurmView): Message {
+function summaryLine(input: JudgeInput, view: SlurmView): Message {
   const control = view.inControl === null ? word('slurm.nobody') : word('slurm.controls', {host: view.inControl.host});
-  const standbys = view.hosts.filter((host) => isReady(view, host)).length;
+  const standbys = view.hosts.filter((host) => isReadyStandby(view, host)).length;
   const cluster = seenValue(input.snapshot.shared.slurmCluster);
   const nodes =
     cluster === undefined
@@ -273,7 +283,7 @@ function clusterFacts(input: JudgeInput): CellFacts {
   );
   return {
     inControl: view.inControl?.host ?? null,
-    heartbeatAgeSeconds: signOfLife(view, view.heartbeat)?.ageSeconds ?? null,
+    heartbeatAgeSeconds: effectiveHeartbeat(view, view.heartbeat)?.ageSeconds ?? null,
     controllerTimeoutSeconds: view.timeout,
     ...(view.lease && {leaseHolder: view.lease.holder}),
     nodesTotal: cluster?.nodesTotal ?? null,

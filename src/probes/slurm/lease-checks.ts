@@ -13,7 +13,7 @@ async function readLease(context: CheckContext, signal: AbortSignal): Promise<Sl
 }
 
 export const slurmLeaseChecks: CheckGroup = {
-  /** roles: the supervisor has one of them, and nothing keeps it from serving. */
+  /** Argument: `roles`. Holds if the supervisor has one of these roles and reports no problem. */
   async 'slurm-supervisor-is'(context, args, signal) {
     const {supervisor} = await readLease(context, signal);
     if (supervisor === null) return no(t('the slurmctld supervisor publishes no status'));
@@ -22,7 +22,7 @@ export const slurmLeaseChecks: CheckGroup = {
     return holds(listArg(args, 'roles').includes(role), t('the slurmctld supervisor is {role}', {role}));
   },
 
-  /** The host votes in etcd, and its replica of the state is complete. */
+  /** Holds if the host votes in etcd and its replica of the state is complete. */
   async 'slurm-store-ready'(context, _args, signal) {
     const {store} = await readLease(context, signal);
     if (store === null) return no(t('the state store publishes no status'));

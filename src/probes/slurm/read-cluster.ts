@@ -1,4 +1,5 @@
-// Asks one controller about the whole Slurm cluster: summaries only, so that 10,000 nodes and 100,000 jobs cost the same few lines.
+// Reads the whole Slurm cluster from one controller. It uses summaries only, so that the output stays a few lines long
+// even with 10,000 nodes and 100,000 jobs.
 
 import {slurmView} from '../../cluster/slurm.ts';
 import {controllersOf, hasGpus} from '../../config/order.ts';
@@ -24,10 +25,8 @@ import {
   slurmQueueCommand,
 } from './commands.ts';
 
-// Reads Slurm's summaries: nodes by state and reason, partitions, slurmctld's own counters.
-
-const mostGroups = 50;
-const longestNodeList = 200;
+const maxNodeGroups = 50;
+const maxNodeListLength = 200;
 
 type NodeSummary = Pick<
   SlurmClusterFacts,
@@ -42,9 +41,9 @@ type NodeGroup = {
   readonly reason: string;
 };
 
-/** `STATE|COUNT|NODES|REASON` lines of sinfo. No line at all is an answer: a cluster without compute nodes. */
+/** Parses sinfo's `STATE|COUNT|NODES|REASON` lines. Empty output is valid for a cluster without compute nodes. */
 export function parseNodes(text: string, where: string): NodeSummary {
-  const {groups, unread} = groupsOf(text, where);
+  const {groups, unread} = parseGroups(text, where);
   const byState: Record<string, number> = {};
   for (const group of groups) byState[group.base] = (byState[group.base] ?? 0) + group.count;
   const bad = groups.filter(isBad);
@@ -53,19 +52,19 @@ export function parseNodes(text: string, where: string): NodeSummary {
     nodesTotal: sum(groups),
     nodesNotResponding: sum(groups.filter(isUnresponsive)),
     nodesDown: sum(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
-    badNodes: bad.slice(0, mostGroups).map((group) => ({
-      node: group.nodes.length > longestNodeList ? `${group.nodes.slice(0, longestNodeList)}…` : group.nodes,
+    badNodes: bad.slice(0, maxNodeGroups).map((group) => ({
+      node: group.nodes.length > maxNodeListLength ? `${group.nodes.slice(0, maxNodeListLength)}…` : group.nodes,
       state: `${group.base}${group.flags}`,
       reason: group.reason,
       count: group.count,
     })),
-    badNodesLeftOut: Math.max(0, bad.length - mostGroups),
+    badNodesLeftOut: Math.max(0, bad.length - maxNodeGroups),
     ...(unread.length === 0 ? {} : {unreadLines: unread.slice(0, 5)}),
   };
 }
 
-/** A reason may have several lines. What looks like a group and is none is kept apart; an answer of nothing else is no answer. */
-function groupsOf(
+/** A reason may span several lines. Malformed group lines are collected in `unread`. Throws if no line is valid. */
+function parseGroups(
   text: string,
   where: string,
 ): {readonly groups: readonly NodeGroup[]; readonly unread: readonly string[]} {
@@ -96,7 +95,7 @@ function sum(groups: readonly NodeGroup[]): number {
   return groups.reduce((total, group) => total + group.count, 0);
 }
 
-/** `*`: slurmctld gets no answer from it. */
+/** `*` means that the node does not respond to slurmctld. */
 function isUnresponsive(group: NodeGroup): boolean {
   return group.flags.includes('*');
 }
@@ -119,7 +118,7 @@ function isBad(group: NodeGroup): boolean {
   return isUnresponsive(group) || badStates.has(group.base);
 }
 
-/** One partition a line, `PartitionName=normal … State=UP … TotalNodes=1 …`. */
+/** Parses one partition per line: `PartitionName=normal … State=UP … TotalNodes=1 …`. */
 export function parsePartitions(text: string): SlurmClusterFacts['partitions'] {
   return text.split('\n').flatMap((line) => {
     const name = /^\s*PartitionName=(\S+)/.exec(line)?.[1];
@@ -129,7 +128,9 @@ export function parsePartitions(text: string): SlurmClusterFacts['partitions'] {
   });
 }
 
-/** sdiag's `Jobs pending:`, `Jobs running:` and `DBD Agent queue size:`. Without its job counts it is no answer. */
+/**
+ * Parses sdiag's `Jobs pending:`, `Jobs running:` and `DBD Agent queue size:`. Throws if the job counts are missing.
+ */
 export function parseLoad(text: string, where: string): Pick<SlurmClusterFacts, 'jobsByState' | 'dbdQueue'> {
   const pending = numberAfter(text, /^[ \t]*Jobs pending:\s+(\d+)/m);
   const running = numberAfter(text, /^[ \t]*Jobs running:\s+(\d+)/m);
@@ -148,7 +149,7 @@ function numberAfter(text: string, pattern: RegExp): number | null {
   return found === undefined ? null : Number(found);
 }
 
-/** `CLUSTER|CONTROLHOST` of sacctmgr: whom slurmdbd believes to be in control; null: it has no such cluster, or nobody. */
+/** Parses sacctmgr's `CLUSTER|CONTROLHOST` into the controller that is registered with slurmdbd, or null if none is. */
 export function parseControlHost(text: string, clusterName: string): string | null {
   const row = text
     .split('\n')
@@ -169,16 +170,16 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
   async read(reader, {config, now, before}, signal) {
     const {slurm} = config;
     const commands = [slurmNodesCommand(slurm), slurmPartitionsCommand(slurm), slurmLoadCommand(slurm)] as const;
-    const known = slurm.accounting ? answeredJustNow(before, reader.host, now()) : null;
+    const known = slurm.accounting ? cachedAccounting(before, reader.host, now()) : null;
     const accounting = slurm.accounting && known === null ? [slurmAccountingCommand(slurm)] : [];
     const [[nodes, partitions, load, dbd], usage] = await Promise.all([
       reader.readAll([...commands, ...accounting], signal),
       readUsage(reader, config, before, signal),
     ]);
     if (isMissing(nodes)) return 'not-deployed';
-    const summary = parseNodes(textOf(nodes, commands[0], reader.host), reader.host);
-    const parts = parsePartitions(textOf(partitions, commands[1], reader.host));
-    // sinfo has no mark of its end; the partitions say how many nodes there are at least.
+    const summary = parseNodes(completeText(nodes, commands[0], reader.host), reader.host);
+    const parts = parsePartitions(completeText(partitions, commands[1], reader.host));
+    // sinfo prints no end marker. If a partition has nodes but sinfo lists none, its output was truncated.
     if (summary.unreadLines === undefined && parts.some((part) => part.nodes > 0) && summary.nodesTotal === 0)
       throw new HpchaError({
         code: 'parse',
@@ -190,13 +191,13 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
       ...summary,
       ...usage,
       partitions: parts,
-      ...parseLoad(textOf(load, commands[2], reader.host), reader.host),
-      ...(known ?? accountingOf(config, dbd, now())),
+      ...parseLoad(completeText(load, commands[2], reader.host), reader.host),
+      ...(known ?? parseAccounting(config, dbd, now())),
     };
   },
 };
 
-/** The controller in control first: its clients reach it at once. Then those whose slurmctld runs, then the rest. */
+/** The active controller comes first, because its clients reach it immediately. Running standbys come next. */
 function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const view = slurmView({snapshot, config});
   const rank = (host: HostName): number => {
@@ -211,7 +212,7 @@ function isMissing(result: ReadResult | undefined): boolean {
   return result?.kind === 'error' && result.error.code === 'missing';
 }
 
-function textOf(result: ReadResult | undefined, command: ReadCommand, where: string): string {
+function completeText(result: ReadResult | undefined, command: ReadCommand, where: string): string {
   if (result === undefined)
     throw new HpchaError({code: 'bug', where, what: t('{command} was not run', {command: command.name})});
   if (result.kind === 'error') throw result.error;
@@ -228,34 +229,32 @@ function textOf(result: ReadResult | undefined, command: ReadCommand, where: str
 type Accounting = Pick<SlurmClusterFacts, 'dbdAnswers' | 'dbdControlHost' | 'dbdAnsweredAt'>;
 
 /**
- * sacctmgr takes 180 ms however quick slurmdbd is: each of its four exchanges meets a delayed acknowledgement of 40 ms. So a good
- * answer counts for a while; a bad one, or one of another vantage, is asked for anew each time.
+ * sacctmgr takes 180 ms however fast slurmdbd is, because each of its four exchanges hits a 40 ms delayed ACK. So a
+ * successful result is reused for this long. A failure, or a result from another observer, is never reused.
  */
-const accountingMs = 10_000;
+const accountingCacheMs = 10_000;
 
-function answeredJustNow(before: SlurmClusterFacts | null, observer: HostName, now: Instant): Accounting | null {
+function cachedAccounting(before: SlurmClusterFacts | null, observer: HostName, now: Instant): Accounting | null {
   if (before?.dbdAnswers !== true || before.dbdAnsweredAt === undefined || before.askedOf !== observer) return null;
   const {dbdAnswers, dbdControlHost, dbdAnsweredAt} = before;
-  return now - dbdAnsweredAt < accountingMs ? {dbdAnswers, dbdControlHost, dbdAnsweredAt} : null;
+  return now - dbdAnsweredAt < accountingCacheMs ? {dbdAnswers, dbdControlHost, dbdAnsweredAt} : null;
 }
 
-/** slurmdbd that cannot be reached is an answer about slurmdbd; the rest of the reading stands without it. */
-function accountingOf(config: ClusterConfig, result: ReadResult | undefined, now: Instant): Accounting {
+/** An unreachable slurmdbd is recorded as a fact. The rest of the reading remains valid. */
+function parseAccounting(config: ClusterConfig, result: ReadResult | undefined, now: Instant): Accounting {
   if (result === undefined) return {dbdAnswers: null, dbdControlHost: null};
-  // A slurmdbd that serves a cluster lists it.
+  // A working slurmdbd lists the cluster, so empty output is a failure.
   if (result.kind === 'error' || result.output.exitCode !== 0 || !result.output.stdout.endsWith('\n'))
     return {dbdAnswers: false, dbdControlHost: null};
   const name = (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
   return {dbdAnswers: true, dbdControlHost: parseControlHost(result.output.stdout, name), dbdAnsweredAt: now};
 }
 
-// Who uses what and why jobs wait: shown beside Slurm's summaries, and never judged.
+/** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
+const maxJobsForQueue = 2000;
+const maxQueueRows = 15;
 
-/** squeue makes slurmctld pack every job; and so many rows are shown. */
-const mostJobs = 2000;
-const shown = 15;
-
-/** What was not answered is left out. */
+/** Omits any part whose command failed. */
 async function readUsage(
   reader: HostReader,
   {slurm, nodes}: ClusterConfig,
@@ -269,7 +268,7 @@ async function readUsage(
   const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
   const [groups, queue] = await Promise.all([
     nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm)) : undefined,
-    before !== null && jobs <= mostJobs ? rows(slurmQueueCommand(slurm)) : undefined,
+    before !== null && jobs <= maxJobsForQueue ? rows(slurmQueueCommand(slurm)) : undefined,
   ]);
   const gpus = (column: number): number =>
     (groups ?? [])
@@ -281,14 +280,14 @@ async function readUsage(
     ...(queue && {
       queue: {
         waiting: inState('PENDING')
-          .slice(0, shown)
+          .slice(0, maxQueueRows)
           .map(([id = '', user = '', , start = '', , reason = '']) => ({
             id,
             user,
             start: start.slice(5, 16).replace('T', ' '),
             reason,
           })),
-        users: usageOf(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(0, shown),
+        users: usageOf(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(0, maxQueueRows),
       },
     }),
   };

@@ -7,7 +7,7 @@ import {leasePaths} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
 
-/** Both publish twice a second. An older status is that of a process that hangs. */
+/** Both publish twice a second. An older status belongs to a hung process. */
 const maxStatusAgeSeconds = 5;
 
 const published = {format: z.literal(1), uptime: z.number()};

@@ -1,4 +1,4 @@
-// Asks one controller about Slurm: its daemons, its files, whom it can ping, and the heartbeat on the shared state directory.
+// Reads Slurm on one controller: daemons, files, ping results, and the heartbeat in the shared state directory.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
@@ -11,7 +11,7 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
-import {canonical, withAliases} from '../host-names.ts';
+import {canonicalName, withAliases} from '../host-names.ts';
 import {wholeText} from '../option-files.ts';
 import {type PerHostProbeDefinition, pause} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
@@ -30,21 +30,20 @@ import {
   slurmMountsCommand,
   slurmOwnPingCommand,
   slurmPingCommand,
-  slurmPingCutOff,
+  slurmPingTimeoutExitCode,
   slurmStateMarkCommand,
   slurmUnits,
   slurmUnitsCommand,
   slurmVersionCommand,
 } from './commands.ts';
-import {parseSlurmConf, wholeSlurmConf} from './conf.ts';
+import {expandedSlurmConf, parseSlurmConf} from './conf.ts';
 import {parseLeaseStatus} from './read-lease.ts';
 
-// Reads what one controller tells of Slurm:  `scontrol ping`, the heartbeat's bytes, the mount table.
-
 /**
- * `Slurmctld(primary) at h1 is UP`, `(backup)` with two controllers, `(backup1)`, `(backup2)` with more. `waitingFor`: it was cut
- * off; the controllers in the order in which it asks. The first that it did not name is the one that did not answer; it says
- * nothing of those after that.
+ * Parses lines such as `Slurmctld(primary) at h1 is UP`. The role is `(backup)` with two controllers, and `(backup1)`,
+ * `(backup2)` with more.
+ * If the ping timed out, `waitingFor` lists the controllers in ping order. The first one missing from the output did
+ * not respond, and nothing is known about those after it.
  */
 export function parsePing(
   text: string,
@@ -67,7 +66,7 @@ export function parsePing(
   return pings;
 }
 
-/** Time and index from `od -An -v -tx1` of the heartbeat file; a short file is no heartbeat. `now` in seconds, the reader's clock. */
+/** Parses time and index from `od -An -v -tx1` of the heartbeat file. `now` is the reading host's clock in seconds. */
 export function parseHeartbeat(text: string, now: number, where: string): NonNullable<SlurmFacts['heartbeat']> {
   const bytes = text.trim().split(/\s+/);
   if (bytes.length !== 16 || bytes.some((byte) => !/^[0-9a-f]{2}$/.test(byte))) {
@@ -83,7 +82,7 @@ export function parseHeartbeat(text: string, now: number, where: string): NonNul
   return {index, writtenAt, ageSeconds: Math.round((now - writtenAt) * 10) / 10, digest: bytes.join('')};
 }
 
-/** Type of the file system that holds a path, by the longest mount point above it; the last mount on a point covers the others. */
+/** Returns the filesystem type of a path from the longest mount point above it. The last mount on a point wins. */
 export function fstypeOf(mounts: string, path: string): string | null {
   let best: {readonly point: string; readonly fstype: string} | null = null;
   for (const line of mounts.split('\n')) {
@@ -98,18 +97,18 @@ export function fstypeOf(mounts: string, path: string): string | null {
   return best?.fstype ?? null;
 }
 
-/** `DIGEST  PATH` of sha256sum. */
+/** Parses sha256sum's `DIGEST PATH`. */
 export function parseDigest(text: string): string | null {
   return /^\\?([0-9a-f]{64}) /.exec(text)?.[1] ?? null;
 }
 
-/** `slurm-wlm 22.05.8`, `slurm 24.11.3`. */
+/** Parses `slurm-wlm 22.05.8` or `slurm 24.11.3`. */
 export function parseVersion(text: string): string | null {
   return /^slurm\S*\s+(\S+)/m.exec(text)?.[1] ?? null;
 }
 
-/** Paths of RequiresMountsFor= and units of Requires= and BindsTo=; null where not even ExecStart= was found: no file was read. */
-export function parseWaits(text: string): readonly string[] | null {
+/** Returns the values of RequiresMountsFor=, Requires= and BindsTo=. Null without ExecStart=, when no file was read. */
+export function parseUnitDependencies(text: string): readonly string[] | null {
   const pairs = text.split('\n').flatMap((line): readonly (readonly [string, string])[] => {
     const cut = line.indexOf('=');
     return cut < 0 ? [] : [[line.slice(0, cut), line.slice(cut + 1).trim()]];
@@ -136,45 +135,47 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       mounts: slurmMountsCommand,
       files: slurmctldFilesCommand,
     };
-    // The ping may wait for a controller that is gone; nothing else here depends on it.
-    const pinging = answersOf(reader, [slurmPingCommand(slurm)], signal);
+    // The ping may wait for a controller that is down, so it runs concurrently with everything else.
+    const pinging = runCommands(reader, [slurmPingCommand(slurm)], signal);
     pinging.catch(() => undefined);
-    const answers = await answersOf(reader, Object.values(commands), signal);
-    const units = unitsOf(reader, answers);
+    const results = await runCommands(reader, Object.values(commands), signal);
+    const units = slurmUnitFacts(reader, results);
     if (Object.values(units).every((unit) => unit.active === 'not-found')) return 'not-deployed';
-    const version = answers.part(commands.version, (output) => parseVersion(output.stdout));
-    const text = await readConf(reader, slurm, answers, signal);
+    const version = results.optional(commands.version, (output) => parseVersion(output.stdout));
+    const text = await readConf(reader, slurm, results, signal);
     const written = text === null ? null : parseSlurmConf(text);
     const known = await withAliases(reader, config, written === null ? [] : hostsIn(written), signal);
-    const nameOf = (name: string): HostName => canonical(known, name, 'hostname');
-    const conf = written === null ? null : renamed(written, nameOf);
+    const nameOf = (name: string): HostName => canonicalName(known, name, 'hostname');
+    const conf = written === null ? null : withCanonicalHosts(written, nameOf);
     const state = conf?.stateSaveLocation ?? null;
-    const fstype = answers.part(commands.mounts, (output) => (state === null ? null : fstypeOf(output.stdout, state)));
-    const waits = answers.part(commands.files, (output) => parseWaits(output.stdout));
+    const fstype = results.optional(commands.mounts, (output) =>
+      state === null ? null : fstypeOf(output.stdout, state),
+    );
+    const waits = results.optional(commands.files, (output) => parseUnitDependencies(output.stdout));
     const isLeased = state === leasePaths.liveState;
     const [heartbeat, pinged] = await Promise.all([
       isLeased ? noHeartbeat : readHeartbeat(reader, state, fstype, signal),
       pinging,
     ]);
-    // Read last: the ping may have waited for seconds, and a failover takes no longer.
+    // Read the lease last. The ping may have taken seconds, which is as long as a whole failover.
     const lease = isLeased
       ? parseLeaseStatus((await reader.read(slurmLeaseCommand, signal)).stdout, reader.host)
       : null;
-    const isCutOff =
+    const hasPingTimedOut =
       !isLeased &&
       can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
-      pinged.part(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingCutOff);
-    const pings = isCutOff
+      pinged.optional(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingTimeoutExitCode);
+    const pings = hasPingTimedOut
       ? await ownPing(reader, slurm, conf, signal)
-      : pinged.part(slurmPingCommand(slurm), (output) => pingOf(output, conf, reader.host));
+      : pinged.optional(slurmPingCommand(slurm), (output) => parsePingOutput(output, conf, reader.host));
     return {
       ...units,
       version,
       ...(await lastFatal(reader, units.slurmctld, signal)),
       mungeKeyDigest: conf?.withoutMunge
-        ? parseDigest(await textOf(reader, slurmKeyDigestCommand(slurm), signal))
-        : answers.part(commands.mungeDigest, (output) => digestOf(output, reader.host)),
-      configDigest: answers.part(commands.confDigest, (output) => digestOf(output, reader.host)),
+        ? parseDigest(await optionalOutput(reader, slurmKeyDigestCommand(slurm), signal))
+        : results.optional(commands.mungeDigest, (output) => requireDigest(output, reader.host)),
+      configDigest: results.optional(commands.confDigest, (output) => requireDigest(output, reader.host)),
       conf,
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),
@@ -183,29 +184,33 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       ping:
         pings?.flatMap((ping) => {
           if (!ping.host.includes(',')) return [{...ping, host: nameOf(ping.host)}];
-          // Of a slurmctld that is moved between hosts only the one on which it runs knows where it is.
+          // For a slurmctld that is moved between hosts, only the host that runs it knows its location.
           return isRunning(units.slurmctld) ? [{...ping, host: reader.host}] : [];
         }) ?? null,
-      problems: [...answers.problems, ...pinged.problems],
+      problems: [...results.problems, ...pinged.problems],
     };
   },
 };
 
 type Output = Extract<ReadResult, {kind: 'output'}>['output'];
 
-type Answers = {
-  /** The parsed answer, or null with the reason noted: each part fails for itself. */
-  part<T>(command: ReadCommand, parse: (output: Output) => T): T | null;
-  /** The answer itself; what failed is thrown. */
-  must(command: ReadCommand): Output;
+type CommandResults = {
+  /** Returns the parsed output, or null after adding the reason to `problems`. Each part fails independently. */
+  optional<T>(command: ReadCommand, parse: (output: Output) => T): T | null;
+  /** Returns the output, or throws the command's error. */
+  required(command: ReadCommand): Output;
   readonly problems: readonly Text[];
 };
 
-async function answersOf(reader: HostReader, commands: readonly ReadCommand[], signal: AbortSignal): Promise<Answers> {
-  const results = await reader.readAll(commands, signal);
+async function runCommands(
+  reader: HostReader,
+  commands: readonly ReadCommand[],
+  signal: AbortSignal,
+): Promise<CommandResults> {
+  const readResults = await reader.readAll(commands, signal);
   const problems: Text[] = [];
   const resultOf = (command: ReadCommand): ReadResult => {
-    const result = results[commands.findIndex((each) => each.name === command.name)];
+    const result = readResults[commands.findIndex((each) => each.name === command.name)];
     if (result === undefined)
       throw new HpchaError({
         code: 'bug',
@@ -216,12 +221,12 @@ async function answersOf(reader: HostReader, commands: readonly ReadCommand[], s
   };
   return {
     problems,
-    must(command) {
+    required(command) {
       const result = resultOf(command);
       if (result.kind === 'error') throw result.error;
       return result.output;
     },
-    part(command, parse) {
+    optional(command, parse) {
       const result = resultOf(command);
       if (result.kind === 'error') {
         problems.push(concat`${command.name}: ${result.error.what}`);
@@ -238,8 +243,11 @@ async function answersOf(reader: HostReader, commands: readonly ReadCommand[], s
   };
 }
 
-function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmctld' | 'slurmdbd' | 'munge'> {
-  const units = parseUnitShow(answers.must(slurmUnitsCommand).stdout, slurmUnits, reader.host);
+function slurmUnitFacts(
+  reader: HostReader,
+  results: CommandResults,
+): Pick<SlurmFacts, 'slurmctld' | 'slurmdbd' | 'munge'> {
+  const units = parseUnitShow(results.required(slurmUnitsCommand).stdout, slurmUnits, reader.host);
   const [slurmctld, slurmdbd, munge] = slurmUnits.map((name) => units.get(name));
   if (slurmctld === undefined || slurmdbd === undefined || munge === undefined) {
     throw new HpchaError({
@@ -251,32 +259,36 @@ function unitsOf(reader: HostReader, answers: Answers): Pick<SlurmFacts, 'slurmc
   return {slurmctld, slurmdbd, munge};
 }
 
-/** Of a look that only adds to the picture; empty where it failed. */
-async function textOf(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
+/** Runs an optional command. Returns an empty string if it fails. */
+async function optionalOutput(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
   return wholeText((await reader.readAll([command], signal))[0]) ?? '';
 }
 
 async function readConf(
   reader: HostReader,
   slurm: ClusterConfig['slurm'],
-  answers: Answers,
+  results: CommandResults,
   signal: AbortSignal,
 ): Promise<string | null> {
   const read = (targets: readonly string[]): ReadCommand => slurmConfCommand(slurm, targets);
-  const usual = answers.part(slurmConfCommand(slurm), (output) => confText(output, reader.host));
-  if (usual !== null) return wholeSlurmConf(reader, slurmConfPath(slurm), usual, read, signal);
-  const older = await textOf(reader, read([olderSlurmConfPath]), signal);
-  return older === '' ? null : wholeSlurmConf(reader, olderSlurmConfPath, older, read, signal);
+  const usual = results.optional(slurmConfCommand(slurm), (output) => confText(output, reader.host));
+  if (usual !== null) return expandedSlurmConf(reader, slurmConfPath(slurm), usual, read, signal);
+  const older = await optionalOutput(reader, read([olderSlurmConfPath]), signal);
+  return older === '' ? null : expandedSlurmConf(reader, olderSlurmConfPath, older, read, signal);
 }
 
-/** A ping of all that was cut off does not tell who is mute: each controller then speaks for itself alone. */
+/**
+ * If the ping of all controllers timed out, it does not show which one hangs. Each controller then pings only itself.
+ */
 async function ownPing(
   reader: HostReader,
   slurm: ClusterConfig['slurm'],
   conf: SlurmConfFacts | null,
   signal: AbortSignal,
 ): Promise<SlurmFacts['ping']> {
-  const word = / is (UP|DOWN)/.exec(await textOf(reader, slurmOwnPingCommand(slurm, reader.address), signal))?.[1];
+  const word = / is (UP|DOWN)/.exec(
+    await optionalOutput(reader, slurmOwnPingCommand(slurm, reader.address), signal),
+  )?.[1];
   const index = conf?.controllers.indexOf(reader.host) ?? 0;
   return word === undefined
     ? null
@@ -285,18 +297,18 @@ async function ownPing(
 
 async function lastFatal(reader: HostReader, unit: UnitFacts, signal: AbortSignal): Promise<Pick<SlurmFacts, 'fatal'>> {
   if (unit.active !== 'failed' && !unit.sub.startsWith('auto-restart')) return {};
-  const fatal = [...(await textOf(reader, slurmctldLogCommand, signal)).matchAll(/fatal: (.*)/g)].at(-1)?.[1];
+  const fatal = [...(await optionalOutput(reader, slurmctldLogCommand, signal)).matchAll(/fatal: (.*)/g)].at(-1)?.[1];
   return fatal === undefined ? {} : {fatal: fatal.slice(0, 300)};
 }
 
-/** grep's exit code 2 is a file that is not there or cannot be read: no configuration, rather than an empty one. */
+/** grep's exit code 2 means a missing or unreadable file. That is no configuration, rather than an empty one. */
 function confText(output: Output, where: string): string {
   if (output.exitCode === 2)
     throw new HpchaError({code: 'missing', where, what: output.stderr.trim() || 'no slurm.conf'});
   return output.stdout;
 }
 
-/** `localhost` stays as it is: it means another machine after every takeover. */
+/** `localhost` is left out, because it means a different host after every failover. */
 function hostsIn({
   controllers,
   movedBetween = [],
@@ -308,7 +320,7 @@ function hostsIn({
   );
 }
 
-function renamed(conf: SlurmConfFacts, nameOf: (name: string) => HostName): SlurmConfFacts {
+function withCanonicalHosts(conf: SlurmConfFacts, nameOf: (name: string) => HostName): SlurmConfFacts {
   const {controllers, movedBetween, accountingHost, accountingBackupHost} = conf;
   return {
     ...conf,
@@ -319,11 +331,11 @@ function renamed(conf: SlurmConfFacts, nameOf: (name: string) => HostName): Slur
   };
 }
 
-function pingOf(output: Output, conf: SlurmConfFacts | null, where: string): NonNullable<SlurmFacts['ping']> {
-  return parsePing(output.stdout, where, output.exitCode === slurmPingCutOff ? (conf?.controllers ?? []) : []);
+function parsePingOutput(output: Output, conf: SlurmConfFacts | null, where: string): NonNullable<SlurmFacts['ping']> {
+  return parsePing(output.stdout, where, output.exitCode === slurmPingTimeoutExitCode ? (conf?.controllers ?? []) : []);
 }
 
-function digestOf(output: Output, where: string): string {
+function requireDigest(output: Output, where: string): string {
   const digest = parseDigest(output.stdout);
   if (digest === null) throw new HpchaError({code: 'missing', where, what: output.stderr.trim() || 'no digest'});
   return digest;
@@ -334,10 +346,11 @@ type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError' | 'hasStat
 const noHeartbeat: HeartbeatFacts = {heartbeat: null, heartbeatError: null};
 
 /**
- * slurmctld writes the time and the index one after the other and replaces the file by unlink and link (heartbeat.c): for a moment
- * there is none, or half of one, and Gluster stretches that moment. Both were seen in the lab; neither is worth a word by itself.
+ * slurmctld writes the time and the index separately, and replaces the file by unlink and link (heartbeat.c). So the
+ * file is briefly missing or half written, and Gluster prolongs that moment. Both cases occur in the lab and are
+ * retried.
  */
-const heartbeatReads = 4;
+const maxHeartbeatReads = 4;
 const betweenReadsMs = 200;
 
 async function readHeartbeat(
@@ -348,21 +361,23 @@ async function readHeartbeat(
 ): Promise<HeartbeatFacts> {
   if (state === null || !state.startsWith('/'))
     return {heartbeat: null, heartbeatError: 'StateSaveLocation is unknown'};
-  let seen = await findHeartbeat(reader, state, signal);
-  for (let round = 1; round < heartbeatReads && seen.again; round += 1) {
+  let seen = await readHeartbeatOnce(reader, state, signal);
+  for (let round = 1; round < maxHeartbeatReads && seen.again; round += 1) {
     await pause(betweenReadsMs, signal);
-    seen = await findHeartbeat(reader, state, signal);
+    seen = await readHeartbeatOnce(reader, state, signal);
   }
   const {heartbeat, heartbeatError} = seen;
   const isMissing = heartbeat === null && heartbeatError === null;
-  // A state on another file system is a different one, whatever it holds.
+  // State on another filesystem is not the shared state, whatever it contains.
   const hasState =
-    isMissing && fstype === 'fuse.glusterfs' && (await textOf(reader, slurmStateMarkCommand(state), signal)) !== '';
+    isMissing &&
+    fstype === 'fuse.glusterfs' &&
+    (await optionalOutput(reader, slurmStateMarkCommand(state), signal)) !== '';
   return {heartbeat, heartbeatError, ...(hasState && {hasState})};
 }
 
-/** `again`: it may only be between two beats. A look that hangs or is refused is not asked again: that is the answer. */
-async function findHeartbeat(
+/** `again` means that the file may be between two writes. A command that hangs or is denied is not retried. */
+async function readHeartbeatOnce(
   reader: HostReader,
   state: string,
   signal: AbortSignal,

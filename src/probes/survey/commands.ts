@@ -1,11 +1,11 @@
-// What may be asked of a host before and between phases, also of compute nodes; never polled.
+// The commands that survey a controller or compute node before and between phases. They are never polled.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {packageGroups} from '../../core/distribution.ts';
-import {defineCommand, usualTimeoutMs} from '../read-kit.ts';
+import {defaultTimeoutMs, defineCommand} from '../read-kit.ts';
 
-/** Packages that phases install or that stand in their way. Patterns as dpkg-query takes them. */
+/** The packages that the phases install or conflict with, as dpkg-query patterns. */
 export const knownPackages = [
   'chrony',
   'cloud-init',
@@ -51,7 +51,7 @@ export function surveyDiskCommand(): ReadCommand {
   return defineCommand('survey-disk', ['df', '-B1', '--output=size', '/']);
 }
 
-/** Exit 1: no virtualisation found, which it says as `none`. */
+/** Exit code 1 means no virtualisation; the command then prints `none`. */
 export function surveyVirtualisationCommand(): ReadCommand {
   return defineCommand('survey-virtualisation', ['systemd-detect-virt'], {answers: [0, 1]});
 }
@@ -65,24 +65,26 @@ export function surveyPackagesCommand(): ReadCommand {
   );
 }
 
-/** Packages whose version or very name differs between releases. */
-const decidingPackages = [
+/** Packages whose version or name differs between releases. */
+const releaseDependentPackages = [
   ...['glusterfs-cli', 'glusterfs-server', 'keepalived', 'mariadb-server', 'redis-server'],
   ...['slurm-wlm-mysql-plugin', 'slurmctld', 'mariadb-server-galera', 'nginx', 'valkey-server'],
 ];
 
 export function surveyOfferedCommand(): ReadCommand {
-  return defineCommand('survey-offered', ['apt-cache', 'policy', ...decidingPackages], {timeoutMs: usualTimeoutMs});
+  return defineCommand('survey-offered', ['apt-cache', 'policy', ...releaseDependentPackages], {
+    timeoutMs: defaultTimeoutMs,
+  });
 }
 
-/** Exit 1: one of them is not there. */
+/** Exit code 1 means that one of the directories does not exist. */
 export function surveyWritableCommand(): ReadCommand {
-  const folders = ['/usr/local', '/usr/local/lib', '/usr/local/lib/hpcha'];
-  const argv = ['find', ...folders, '-maxdepth', '0', '-perm', '/022', '-printf', '%p\\n'] as const;
+  const directories = ['/usr/local', '/usr/local/lib', '/usr/local/lib/hpcha'];
+  const argv = ['find', ...directories, '-maxdepth', '0', '-perm', '/022', '-printf', '%p\\n'] as const;
   return defineCommand('survey-writable', argv, {answers: [0, 1]});
 }
 
-/** Accounts whose numbers have to agree between machines. Exit 2: one of them is not there. */
+/** Reads the accounts whose ids must match on all hosts. Exit code 2 means that one does not exist. */
 export function surveyAccountsCommand(): ReadCommand {
   return defineCommand('survey-accounts', ['getent', 'passwd', 'slurm', 'munge'], {answers: [0, 2]});
 }
@@ -91,7 +93,7 @@ export function surveyGroupsCommand(): ReadCommand {
   return defineCommand('survey-groups', ['getent', 'group', 'slurm', 'munge'], {answers: [0, 2]});
 }
 
-/** systemd-networkd's own record of each interface, by its number. Exit 1, 2: it manages none. */
+/** Reads systemd-networkd's record of each interface, by index. Exit codes 1 and 2 mean that it manages none. */
 export function surveyLinksCommand(): ReadCommand {
   const argv = ['grep', '-rHs', '^NETWORK_FILE=', '/run/systemd/netif/links'] as const;
   return defineCommand('survey-links', argv, {answers: [0, 1, 2]});
@@ -101,33 +103,33 @@ export function surveyAddressesCommand(): ReadCommand {
   return defineCommand('survey-addresses', ['ip', '-j', '-4', 'addr', 'show']);
 }
 
-/** glusterd's own files, readable while it is stopped. Secrets live in other files of that directory. */
+/** Reads glusterd's files, which works while it is stopped. Only these keys are read, because others are secret. */
 export function surveyVolumesCommand(): ReadCommand {
   const keys = '^(type|replica_count|arbiter_count|brick-[0-9]+|hostname1|uuid)=';
-  const folders = ['/var/lib/glusterd/vols', '/var/lib/glusterd/peers'];
-  const argv = ['grep', '-rHsE', '--include=info', '--include=*-*-*-*-*', keys, ...folders] as const;
+  const directories = ['/var/lib/glusterd/vols', '/var/lib/glusterd/peers'];
+  const argv = ['grep', '-rHsE', '--include=info', '--include=*-*-*-*-*', keys, ...directories] as const;
   return defineCommand('survey-volumes', argv, {privileged: true, answers: [0, 1, 2]});
 }
 
-/** What lies at the brick path: `.glusterfs` in it means that a volume has used it. */
+/** Lists the brick path. A `.glusterfs` entry means that a volume has used it. */
 export function surveyBrickCommand(config: ClusterConfig): ReadCommand {
   const argv = ['find', config.storage.gluster.brick_path, '-maxdepth', '1', '-printf', '%y %p\\n'] as const;
   return defineCommand('survey-brick', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** The mark a volume leaves on its brick at creation. getfattr may be absent; then `.glusterfs` and glusterd's files tell. */
+/** Reads the volume id attribute of the brick. Without getfattr, `.glusterfs` and glusterd's files are used instead. */
 export function surveyBrickMarkCommand(config: ClusterConfig): ReadCommand {
   const brick = config.storage.gluster.brick_path;
   const argv = ['getfattr', '--absolute-names', '-n', 'trusted.glusterfs.volume-id', '-e', 'hex', brick] as const;
   return defineCommand('survey-brick-mark', argv, {privileged: true, answers: [0, 1]});
 }
 
-/** A digest only: the key itself never leaves its host. */
+/** Reads only the digest. The key itself never leaves the host. */
 export function surveyMungeKeyCommand(): ReadCommand {
   return defineCommand('survey-munge-key', ['sha256sum', '/etc/munge/munge.key'], {privileged: true, answers: [0, 1]});
 }
 
-/** Touches the Gluster mount, so it travels alone; a plan can wait for a busy controller nearly as long as the whole survey may take. */
+/** Touches the Gluster mount, so it runs separately. For a busy controller it may use most of the survey's timeout. */
 export function surveySlurmStateCommand(config: ClusterConfig): ReadCommand {
   const files = [`${config.storage.gluster.mount_point}/slurm/state/clustername`, '/var/spool/slurmctld/clustername'];
   const argv = ['grep', '-Hs', '', ...files] as const;
@@ -149,10 +151,10 @@ export function surveyRedisConfigCommand(): ReadCommand {
 }
 
 export function surveyTablesCommand(): ReadCommand {
-  return defineCommand('survey-tables', ['nft', 'list', 'tables'], {privileged: true, timeoutMs: usualTimeoutMs});
+  return defineCommand('survey-tables', ['nft', 'list', 'tables'], {privileged: true, timeoutMs: defaultTimeoutMs});
 }
 
-/** Whether it is installed says nothing: it is on every Ubuntu. Its own file, because `ufw status` is translated and slow. */
+/** ufw is installed on every Ubuntu, so check whether it is enabled. `ufw status` is slow and translated. */
 export const surveyUfwCommand: ReadCommand = defineCommand(
   'survey-ufw',
   ['grep', '-sE', '^ENABLED="?yes', '/etc/ufw/ufw.conf'],
@@ -168,29 +170,29 @@ export const surveyFirewalldCommand: ReadCommand = defineCommand(
 );
 
 export const grafanaUnit = 'grafana-server.service';
-/** What phase 6 adds to its unit; whoever has it was deployed by us. */
+/** The drop-in that phase 6 adds. It marks a Grafana that hpcha-tui deployed. */
 export const grafanaDropIn = `/etc/systemd/system/${grafanaUnit}.d/hpcha.conf`;
 
-/** A password for Grafana is what asks for it, and it draws what Prometheus keeps. */
+/** Grafana is enabled by setting its password, and it needs Prometheus as its data source. */
 export function wantsGrafana({web}: ClusterConfig): boolean {
   return web.grafana_password !== undefined && web.metrics.prometheus;
 }
 
-/** nginx is asked for beside it: a machine that does not even know nginx has not read its package sources. */
+/** nginx is queried as a control. If apt does not know nginx either, the package lists have not been downloaded. */
 export function surveyGrafanaCommand(): ReadCommand {
-  return defineCommand('survey-grafana', ['apt-cache', 'policy', 'grafana', 'nginx'], {timeoutMs: usualTimeoutMs});
+  return defineCommand('survey-grafana', ['apt-cache', 'policy', 'grafana', 'nginx'], {timeoutMs: defaultTimeoutMs});
 }
 
 export function surveyGrafanaDropInCommand(): ReadCommand {
   return defineCommand('survey-grafana-ours', ['grep', '-Hs', '', grafanaDropIn], {answers: [0, 1, 2]});
 }
 
-/** Exit 1 and 4: disabled, or no such unit (systemctl(1)). */
+/** Exit code 1 means disabled, and 4 means no such unit (systemctl(1)). */
 export function surveyGrafanaUnitCommand(): ReadCommand {
   return defineCommand('survey-grafana-unit', ['systemctl', 'is-enabled', grafanaUnit], {answers: [0, 1, 4]});
 }
 
-/** Everything in one channel but the look at the mount. */
+/** All survey commands except the one that touches the mount. */
 export function surveyLocalCommands(config: ClusterConfig): readonly ReadCommand[] {
   return [
     surveyFilesCommand(),

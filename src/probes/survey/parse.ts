@@ -1,4 +1,4 @@
-// Reads what a survey's commands say: packages, addresses, volumes in glusterd's files, what lies at the brick path.
+// Parses the output of the survey commands: packages, addresses, glusterd's volume files and the brick path.
 
 import {HpchaError} from '../../core/error.ts';
 import type {AccountNumbers, GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
@@ -6,7 +6,7 @@ import {t} from '../../text/phrases.ts';
 import type {Output} from '../../transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 
-/** `dpkg-query -W`: `name version status`; only what is really installed. */
+/** Parses the `name version status` lines of `dpkg-query -W`, keeping only installed packages. */
 export function parsePackages(text: string): Readonly<Record<string, string>> {
   const rows = text.split('\n').map((line) => line.split(' '));
   return Object.fromEntries(
@@ -17,8 +17,8 @@ export function parsePackages(text: string): Readonly<Record<string, string>> {
 }
 
 /**
- * `apt-cache policy NAMES`: name → the version that would be installed. Null where no package comes from anywhere but dpkg's own record:
- * such a machine has not read its package sources.
+ * Parses `apt-cache policy NAMES` into the candidate version of each package. Returns null if the only source is dpkg's
+ * status file, which means that the package lists have not been downloaded.
  */
 export function parseOffered(text: string): Readonly<Record<string, string>> | null {
   if (!/^ +-?\d+ (?!\/var\/lib\/dpkg\/status)\S/m.test(text)) return null;
@@ -28,14 +28,14 @@ export function parseOffered(text: string): Readonly<Record<string, string>> | n
   );
 }
 
-/** `LINKS/2:NETWORK_FILE=/run/…`: number of the interface → the file. */
+/** Parses `LINKS/2:NETWORK_FILE=/run/…` into the network file of each interface index. */
 export function parseNetworkFiles(text: string): ReadonlyMap<number, string> {
   return new Map(
     [...text.matchAll(/^.*\/(\d+):NETWORK_FILE=(.+)$/gm)].map(([, index, file = '']) => [Number(index), file]),
   );
 }
 
-/** `ip -j -4 addr show`: interfaces with addresses as CIDR. An interface without one is listed too. */
+/** Parses `ip -j -4 addr show` into interfaces with CIDR addresses. Interfaces without an address are included. */
 export function parseAddresses(
   text: string,
   where: string,
@@ -80,10 +80,10 @@ function parseJson(text: string, where: string): unknown {
   }
 }
 
-/** glusterd's types of volumes, as its info files number them. */
+/** The volume types by their number in glusterd's info files. */
 const volumeTypes: Readonly<Record<string, string>> = {'0': 'Distribute', '2': 'Replicate', '4': 'Disperse'};
 
-/** `vols/NAME/info` files: volumes with their bricks; `brick-0=server1:-data-brick` writes `/` as `-`. */
+/** Parses the `vols/NAME/info` files into volumes and bricks. `brick-0=server1:-data-brick` writes `/` as `-`. */
 export function parseVolumeFiles(text: string): SurveyFacts['glusterVolumes'] {
   return [...linesByFile(text)].flatMap(([file, lines]) => {
     const name = /\/vols\/([^/]+)\/info$/.exec(file)?.[1];
@@ -102,16 +102,21 @@ function splitAtEquals(line: string): readonly [string, string] {
   return cut < 0 ? [line, ''] : [line.slice(0, cut), line.slice(cut + 1)];
 }
 
-/** `peers/UUID` files: host names of the other members. */
+/** Parses the `peers/UUID` files into the host names of the other members. */
 export function parsePeerFiles(text: string): readonly string[] {
   return [...linesByFile(text)].flatMap(([file, lines]) =>
     /\/peers\/[^/]+$/.test(file) ? lines.flatMap((line) => /^hostname1=(.*)$/.exec(line)?.[1] ?? []) : [],
   );
 }
 
-/** What lies at the brick path; `volume` where a volume has marked or used it. What may not be read is an error. */
-export function brickOf(listing: Output, mark: Output | null, path: string, where: string): SurveyFacts['brick'] {
-  refuseDenied(listing, where);
+/** Classifies the brick path. `volume` means that a volume has marked or used it. A permission error throws. */
+export function classifyBrickPath(
+  listing: Output,
+  mark: Output | null,
+  path: string,
+  where: string,
+): SurveyFacts['brick'] {
+  throwIfDenied(listing, where);
   if (/^trusted\.glusterfs\.volume-id=/m.test(mark?.stdout ?? '')) return 'volume';
   const entries = listing.stdout.split('\n').filter((line) => line !== '');
   if (entries.length === 0) return 'absent';
@@ -119,14 +124,14 @@ export function brickOf(listing: Output, mark: Output | null, path: string, wher
   return entries.length === 1 ? 'empty' : 'used';
 }
 
-/** `find` exits 1 for a path that is not there, which is an answer, and for one it may not read, which is none. */
-export function refuseDenied(output: Output, where: string): void {
+/** `find` exits with 1 both for a missing path, which is a valid result, and for a permission error, which throws. */
+export function throwIfDenied(output: Output, where: string): void {
   const denied = output.stderr.split('\n').find((line) => line !== '' && !/No such file or directory/.test(line));
   if (denied !== undefined) throw new HpchaError({code: 'command', where, what: denied.trim()});
 }
 
-/** `apt-cache policy grafana nginx`, what phase 6 has written, and `systemctl is-enabled`. */
-export function grafanaOf(policy: string, dropIn: string, enabled: string): GrafanaStatus {
+/** Takes the output of `apt-cache policy grafana nginx`, the drop-in of phase 6, and `systemctl is-enabled`. */
+export function parseGrafanaStatus(policy: string, dropIn: string, enabled: string): GrafanaStatus {
   if (dropIn.trim() !== '') return 'ours';
   if (/^enabled/m.test(enabled.trim())) return 'foreign';
   const candidate = (name: string): string | undefined =>
@@ -136,12 +141,12 @@ export function grafanaOf(policy: string, dropIn: string, enabled: string): Graf
   return offered('nginx') ? 'not-offered' : 'unread';
 }
 
-/** `DIGEST  FILE`, or null where there is no such file. */
+/** Parses `DIGEST FILE`. Returns null if the file does not exist. */
 export function digestOf(text: string): string | null {
   return /^([0-9a-f]{64})\s/.exec(text.trim())?.[1] ?? null;
 }
 
-/** What `getent passwd` and `getent group` say of the same names: the number is the third field of both. */
+/** Parses `getent passwd` and `getent group` for the same names. The id is the third field of both. */
 export function parseAccounts(passwd: string, group: string): Readonly<Record<string, AccountNumbers>> {
   const numbers = (text: string): ReadonlyMap<string, number> =>
     new Map(

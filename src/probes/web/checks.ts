@@ -1,14 +1,15 @@
-// Checks of the web services: they answer at their ports, nginx answers in front of them, and accepts its configuration.
+// The web checks that plans may name: the services respond directly and through nginx, and nginx's configuration is
+// valid.
 
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
-import {parseAnswers, parseHealthAnswer, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
+import {parseHealthReports, parseResponses, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
 
 const timeoutMs = 10_000;
 
 export const webChecks: CheckGroup = {
-  /** services: `name:port` each. All answer 200 and call themselves by their name. */
+  /** Argument: `services`, each as `name:port`. Holds if all return HTTP 200 and report their own name. */
   'web-answers': async (context, args, signal) => {
     const wanted = listArg(args, 'services').map((text) => {
       const [name = '', port = ''] = text.split(':');
@@ -16,17 +17,19 @@ export const webChecks: CheckGroup = {
     });
     const argv = webHealthArgv(wanted.map(({port}) => port));
     const {stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs}, signal);
-    const answers = parseAnswers(stdout);
-    const words = parseHealthAnswer(stdout);
+    const responses = parseResponses(stdout);
+    const healthReports = parseHealthReports(stdout);
     const unresponsive = wanted.flatMap(({name, port}) => {
-      const answer = answers.get(`http://127.0.0.1:${port}/healthz`);
-      if (answer?.http === 200 && words.has(name)) return [];
-      return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no response')}`];
+      const response = responses.get(`http://127.0.0.1:${port}/healthz`);
+      if (response?.http === 200 && healthReports.has(name)) return [];
+      return [concat`${name}: ${response?.http ?? response?.error ?? t('no response')}`];
     });
     return unresponsive.length === 0 ? yes(`${wanted.length} services respond`) : no(unresponsive.join('; '));
   },
 
-  /** services: `name:path` each, through nginx at `address`. A path that leads to another service is no answer. */
+  /**
+   * Arguments: `address`, and `services` as `name:path`. Goes through nginx. Fails if a path reaches another service.
+   */
   'web-site-answers': async (context, args, signal) => {
     const address = textArg(args, 'address');
     const wanted = listArg(args, 'services').map((text) => {
@@ -35,33 +38,33 @@ export const webChecks: CheckGroup = {
     });
     const argv = webSiteArgv(wanted.map(({url}) => url));
     const {stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs}, signal);
-    const answers = parseAnswers(stdout);
-    const words = parseHealthAnswer(stdout);
+    const responses = parseResponses(stdout);
+    const healthReports = parseHealthReports(stdout);
     const unresponsive = wanted.flatMap(({name, url}) => {
-      const answer = answers.get(url);
-      if (answer?.http !== 200) return [concat`${name}: ${answer?.http ?? answer?.error ?? t('no response')}`];
-      return words.has(name) ? [] : [`${name}: another service responds at its path`];
+      const response = responses.get(url);
+      if (response?.http !== 200) return [concat`${name}: ${response?.http ?? response?.error ?? t('no response')}`];
+      return healthReports.has(name) ? [] : [`${name}: another service responds at its path`];
     });
     if (unresponsive.length > 0) return no(unresponsive.join('; '));
-    const limping = [...words.values()]
+    const degraded = [...healthReports.values()]
       .filter(({status}) => status !== 'ok')
       .map(({service, status}) => `${service} ${status}`);
-    return yes([`${wanted.length} services respond at ${address}`, ...limping].join(', '));
+    return yes([`${wanted.length} services respond at ${address}`, ...degraded].join(', '));
   },
 
   'web-front-answers': async (context, _args, signal) => {
     const {stdout} = await context.inspector(context.host).inspect(webFrontArgv, {timeoutMs}, signal);
-    const [answer] = parseAnswers(stdout).values();
-    return holds(answer?.http === 200, concat`nginx: ${answer?.http ?? answer?.error ?? t('no response')}`);
+    const [response] = parseResponses(stdout).values();
+    return holds(response?.http === 200, concat`nginx: ${response?.http ?? response?.error ?? t('no response')}`);
   },
 
-  /** program, user: the user has a one-time password that was not used yet, in the word of the program itself. */
+  /** Arguments: `program`, `user`. Holds if the program reports an unused one-time password for the user. */
   'web-password-pending': async (context, args, signal) => {
     const [program, user] = [textArg(args, 'program'), textArg(args, 'user')];
     const argv = [program, 'administrator', 'pending', user] as const;
     const {exitCode, stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs: 30_000}, signal);
     const saw = stdout.trim().slice(-200);
-    // Another exit code is the program's failure, which says nothing about the user.
+    // Any other exit code is a failure of the program, and gives no information about the user.
     if (exitCode !== 0 && exitCode !== 1) return unknown(t('the query failed (exit code {code})', {code: exitCode}));
     return holds(exitCode === 0, saw);
   },

@@ -1,4 +1,4 @@
-// Judges the web services of all controllers: eight services, nginx in front of them, the certificate that it shows.
+// Judges the web services of all controllers, the nginx in front of them, and its certificate.
 
 import {vipView} from '../../cluster/keepalived.ts';
 import {witnessOf} from '../../cluster/presence.ts';
@@ -11,57 +11,66 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
-import {type CellFacts, type JudgeInput, type JudgePart, partOf, quietLine, serviceCells} from '../judge-kit.ts';
+import {
+  type CellFacts,
+  inactiveServiceLine,
+  type JudgeInput,
+  type JudgePart,
+  serviceCells,
+  serviceJudgement,
+} from '../judge-kit.ts';
 
-// How many more controllers may die abruptly before somebody's page stays away: web services fail over by nginx and by the address.
-
-/** It answers, and not with a failure of its own. */
+/** Whether the service responds and does not report itself as failed. */
 export function serves(facts: WebServiceFacts | undefined): boolean {
   return facts?.http === 200 && facts.status !== 'failed';
 }
 
 /**
- * nginx of whoever has the address asks its own services first and its peers' when those do not answer. So what must be left is one nginx
- * that answers where the address is or may go, and each service somewhere: the scarcest of these decides, and the last of it must live.
- * What was not seen is not counted. null: not known. Redis, the database and the storage beneath have tolerances of their own.
+ * The nginx on the VIP holder uses its local services first, and its peers' if those do not respond. The portal
+ * therefore needs one working nginx wherever the VIP is or can move, and one instance of each service. The scarcest of
+ * these decides. Hosts that were not read do not count, and null means unknown. Redis, the database and the storage
+ * have their own tolerances.
  */
 export function webTolerance(input: JudgeInput, seen: ReadonlyMap<HostName, WebFacts>): number | null {
   if (seen.size === 0) return null;
   const all = [...seen.values()];
-  const open = new Set([...seen].flatMap(([host, {proxy}]) => (isOpen(proxy) ? [host] : [])));
+  const servingProxies = new Set([...seen].flatMap(([host, {proxy}]) => (isProxyServing(proxy) ? [host] : [])));
   const names = new Set(all.flatMap(({services}) => Object.keys(services)));
   const counts = [...names].map((name) => all.filter(({services}) => serves(services[name])).length);
-  const deaths = deathsUntilClosed(input, open);
-  return deaths === null ? null : Math.max(0, Math.min(deaths, ...counts) - 1);
+  const failures = failuresUntilOutage(input, servingProxies);
+  return failures === null ? null : Math.max(0, Math.min(failures, ...counts) - 1);
 }
 
-/** Browsers get through this nginx. */
-export function isOpen({unit, http}: WebFacts['proxy']): boolean {
+/** Whether this nginx serves browsers. */
+export function isProxyServing({unit, http}: WebFacts['proxy']): boolean {
   return isRunning(unit) && http === 200;
 }
 
 /**
- * How many controllers must die, the worst first, until no open door is where the address is. It stays with its holder while that lives
- * (`nopreempt`), then goes to the one of the highest priority, also to one without an nginx. Without keepalived browsers go to a
- * controller's own address. null: keepalived was not asked, or nobody answered.
+ * Returns how many controllers must fail, in the worst order, until the VIP holder has no working nginx. The VIP stays
+ * with its holder while that is up (`nopreempt`), then moves by priority, even to a controller without nginx. Without
+ * keepalived, browsers use a controller's own address. Returns null if keepalived was not read on any host.
  */
-function deathsUntilClosed(input: JudgeInput, open: ReadonlySet<HostName>): number | null {
-  if (controllersOf(input.config, 'keepalived').length === 0) return open.size;
+function failuresUntilOutage(input: JudgeInput, servingProxies: ReadonlySet<HostName>): number | null {
+  if (controllersOf(input.config, 'keepalived').length === 0) return servingProxies.size;
   const {hosts, owners, backups} = vipView(input);
   if (hosts.every(({facts}) => facts === null)) return null;
-  const heirs = [...backups].sort((a, b) => b.priority - a.priority);
+  const successors = [...backups].sort((a, b) => b.priority - a.priority);
   const enabled = new Set(controllersOf(input.config, 'web').map(({hostname}) => hostname));
-  // Where nginx should answer and does not, keepalived's check lets go of the address.
-  const line = [...owners, ...heirs].filter(({host}) => open.has(host) || !enabled.has(host));
-  const closed = line.findIndex(({host}) => !open.has(host));
-  return closed < 0 ? line.length : closed;
+  // If nginx is enabled but does not respond, keepalived's health check releases the VIP.
+  const succession = [...owners, ...successors].filter(({host}) => servingProxies.has(host) || !enabled.has(host));
+  const firstWithoutProxy = succession.findIndex(({host}) => !servingProxies.has(host));
+  return firstWithoutProxy < 0 ? succession.length : firstWithoutProxy;
 }
 
 const dayMs = 24 * 3600 * 1000;
-/** A certificate that ends so soon is nobody's plan: its renewal has failed for weeks. */
+/** A certificate this close to expiry means that its renewal has been failing for weeks. */
 const criticalDays = 3;
-/** Of its whole life: one that lives for weeks or days is renewed in the last third (templates/web/certificate.sh). */
-const lateShare = {warning: 1 / 4, critical: 1 / 10} as const;
+/**
+ * Thresholds as a share of the certificate's lifetime. A short-lived certificate is renewed in its last third
+ * (templates/web/certificate.sh).
+ */
+const remainingLifeShare = {warning: 1 / 4, critical: 1 / 10} as const;
 
 type WebHost = {readonly host: HostName; readonly reading: Reading<WebFacts>};
 
@@ -74,25 +83,25 @@ export function judgeWeb(input: JudgeInput): JudgePart {
   const own = hosts.flatMap(({host, reading}) =>
     reading.kind === 'seen' ? judgeController(input, host, reading.value) : [],
   );
-  const seen = [...own, ...judgeTogether(input, hosts)];
+  const seen = [...own, ...judgeAcrossControllers(input, hosts)];
   const {cells, lost} = serviceCells<WebFacts, WebHost>(input, {
     service: 'web',
     hosts,
     seen,
-    shown: (_host, value) => ({word: wordOf(value), facts: factsOf(input, value)}),
-    gone: ({host}) => finding('WebControllerGone', 'warning', host, {}),
+    cellContent: (_host, value) => ({word: cellLabel(value), facts: cellFacts(input, value)}),
+    hostDownFinding: ({host}) => finding('WebControllerGone', 'warning', host, {}),
   });
   const deployed = hosts.some(({reading}) => reading.kind !== 'none');
-  return partOf({
+  return serviceJudgement({
     cells,
     findings: [...seen, ...lost],
-    line: deployed ? lineOf(hosts) : quietLine(cells),
-    tolerance: webTolerance(input, valuesOf(hosts)),
+    line: deployed ? summaryLine(hosts) : inactiveServiceLine(cells),
+    tolerance: webTolerance(input, factsByHost(hosts)),
     facts: {},
   });
 }
 
-function valuesOf(hosts: readonly WebHost[]): ReadonlyMap<HostName, WebFacts> {
+function factsByHost(hosts: readonly WebHost[]): ReadonlyMap<HostName, WebFacts> {
   return new Map(hosts.flatMap(({host, reading}) => (reading.kind === 'seen' ? [[host, reading.value] as const] : [])));
 }
 
@@ -101,7 +110,7 @@ function judgeController(input: JudgeInput, host: HostName, facts: WebFacts): re
   return [...services, ...judgeProxy(host, facts), ...judgeCertificate(input, host, facts)];
 }
 
-/** One service of one controller: its peers serve meanwhile, so this is a warning by itself. */
+/** A fault of one service on one controller is a warning, because its peers serve in the meantime. */
 function judgeService(host: HostName, service: string, facts: WebServiceFacts): readonly Finding[] {
   if (facts.unit.active === 'activating') return [finding('WebServiceStarting', 'warning', host, {name: service})];
   if (!isRunning(facts.unit)) {
@@ -128,33 +137,37 @@ function judgeProxy(host: HostName, {proxy}: WebFacts): readonly Finding[] {
 function judgeCertificate({snapshot, config}: JudgeInput, host: HostName, {certificate}: WebFacts): readonly Finding[] {
   if (certificate === null) return [finding('WebCertificateMissing', 'warning', host, {})];
   const left = certificate.notAfter - snapshot.at;
-  const params = {days: Math.floor(left / dayMs), issuer: certificate.issuer, until: dateOf(certificate.notAfter)};
+  const params = {days: Math.floor(left / dayMs), issuer: certificate.issuer, until: isoDate(certificate.notAfter)};
   if (left <= 0) return [finding('WebCertificateExpired', 'critical', host, params, 'start')];
   if (snapshot.at > 0 && certificate.notBefore > snapshot.at) {
-    return [finding('WebCertificateNotYet', 'warning', host, {from: dateOf(certificate.notBefore)})];
+    return [finding('WebCertificateNotYet', 'warning', host, {from: isoDate(certificate.notBefore)})];
   }
   const life = certificate.notAfter - certificate.notBefore;
-  if (left < Math.min(criticalDays * dayMs, life * lateShare.critical)) {
+  if (left < Math.min(criticalDays * dayMs, life * remainingLifeShare.critical)) {
     return [finding('WebCertificateEnds', 'critical', host, params, 'start')];
   }
-  if (left < Math.min(config.thresholds.certificate_warning_days * dayMs, life * lateShare.warning)) {
+  if (left < Math.min(config.thresholds.certificate_warning_days * dayMs, life * remainingLifeShare.warning)) {
     return [finding('WebCertificateEnds', 'warning', host, params, 'start')];
   }
   return [];
 }
 
-/** What shows only across controllers: a service or nginx that answers nowhere, builds that differ. */
-function judgeTogether(input: JudgeInput, hosts: readonly WebHost[]): readonly Finding[] {
+/** Judges across controllers: a service or nginx that responds nowhere, and differing versions. */
+function judgeAcrossControllers(input: JudgeInput, hosts: readonly WebHost[]): readonly Finding[] {
   const seen = hosts.flatMap(({reading}) => (reading.kind === 'seen' ? [reading.value] : []));
-  // One that its peers confirm to be gone serves nobody either; only what nobody can tell leaves hope.
-  const blind = hosts.some(({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost');
+  // A controller that is confirmed down serves nothing. Only one whose state is unknown may still be serving.
+  const mayServeUnread = hosts.some(
+    ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost',
+  );
   if (seen.length === 0) return [];
   const names = Object.keys(seen[0]?.services ?? {});
   const nowhere = [
-    ...(seen.some(({proxy}) => isOpen(proxy)) ? [] : ['nginx']),
+    ...(seen.some(({proxy}) => isProxyServing(proxy)) ? [] : ['nginx']),
     ...names.filter((name) => !seen.some((facts) => serves(facts.services[name]))),
   ];
-  const found = nowhere.map((name) => finding('WebServiceNowhere', blind ? 'warning' : 'critical', 'cluster', {name}));
+  const found = nowhere.map((name) =>
+    finding('WebServiceNowhere', mayServeUnread ? 'warning' : 'critical', 'cluster', {name}),
+  );
   const versions = new Set(seen.flatMap(({services}) => Object.values(services).flatMap(({version}) => version ?? [])));
   if (versions.size > 1) {
     const list = [...versions].sort().join(', ');
@@ -163,13 +176,13 @@ function judgeTogether(input: JudgeInput, hosts: readonly WebHost[]): readonly F
   return found;
 }
 
-function wordOf({services, proxy}: WebFacts): Message {
+function cellLabel({services, proxy}: WebFacts): Message {
   const all = Object.values(services);
   if (!isRunning(proxy.unit)) return word('web.proxy-down');
   return word('web.good', {good: all.filter(serves).length, all: all.length});
 }
 
-function factsOf({snapshot}: JudgeInput, {services, proxy, certificate}: WebFacts): CellFacts {
+function cellFacts({snapshot}: JudgeInput, {services, proxy, certificate}: WebFacts): CellFacts {
   const each = Object.entries(services).flatMap(([name, facts]): readonly (readonly [string, CellFacts[string]])[] => [
     [name, facts.http === null ? String(facts.error ?? facts.unit.active) : (facts.status ?? String(facts.http))],
     [`${name}_ms`, facts.latencyMs],
@@ -182,18 +195,18 @@ function factsOf({snapshot}: JudgeInput, {services, proxy, certificate}: WebFact
     version: versions.size === 0 ? null : [...versions].sort().join(', '),
     certificate_days: certificate === null ? null : Math.floor((certificate.notAfter - snapshot.at) / dayMs),
     certificate_issuer: certificate?.issuer ?? null,
-    certificate_until: certificate === null ? null : dateOf(certificate.notAfter),
+    certificate_until: certificate === null ? null : isoDate(certificate.notAfter),
   };
 }
 
-function lineOf(hosts: readonly WebHost[]): Message {
+function summaryLine(hosts: readonly WebHost[]): Message {
   const seen = hosts.flatMap(({reading}) => (reading.kind === 'seen' ? [reading.value] : []));
   const all = seen.flatMap(({services}) => Object.values(services));
   const asked = hosts.filter(({reading}) => reading.kind !== 'none').length;
   return word('web.line', {good: all.filter(serves).length, all: all.length, seen: seen.length, asked});
 }
 
-function dateOf(at: number): string {
+function isoDate(at: number): string {
   return new Date(at).toISOString().slice(0, 10);
 }
 

@@ -1,4 +1,4 @@
-// Asks one controller about its web services: what systemd, the services themselves, nginx and the certificate say.
+// Reads the web services of one controller: their units, their health endpoints, nginx and the certificate.
 
 import {X509Certificate} from 'node:crypto';
 import * as z from 'zod';
@@ -14,8 +14,6 @@ import type {PerHostProbeDefinition} from '../probe.ts';
 import {defineCommand} from '../read-kit.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 
-// What may be asked of a controller about its web services: their units, their own word at their ports, nginx, the certificate.
-
 export const proxyUnit = 'nginx.service';
 
 export function webUnit(name: WebServiceName): string {
@@ -26,25 +24,45 @@ export const webUnits: readonly [string, ...string[]] = [proxyUnit, ...webServic
 
 export const webUnitsCommand: ReadCommand = unitShowCommand('web-units', webUnits);
 
-/** Ends each answer: address, HTTP status (000: none), seconds, curl's own exit code. */
-const written = '\\nhpcha %{url_effective} %{http_code} %{time_total} %{exitcode}\\n';
-/** What curl ends with where a service refuses, hangs or is cut off: an answer about that service, not a failure of the look. */
-const curlAnswers = [0, 6, 7, 16, 18, 22, 28, 35, 52, 55, 56, 60, 92];
+/** curl prints this after each response: URL, HTTP status (000 for none), seconds and its own exit code. */
+const writeOutFormat = '\\nhpcha %{url_effective} %{http_code} %{time_total} %{exitcode}\\n';
+/** curl's exit codes for a service that refuses, hangs or disconnects. They are results, not failures of the probe. */
+const curlResultCodes = [0, 6, 7, 16, 18, 22, 28, 35, 52, 55, 56, 60, 92];
 
-/** One command for all services, side by side: one that hangs takes its own three seconds and no other's. */
+/** Queries all services concurrently in one command, so a hung service does not delay the others. */
 export function webHealthArgv(ports: readonly number[]): Argv {
   const addresses = ports.map((port) => `http://127.0.0.1:${port}/healthz`);
-  return ['curl', '--silent', '--parallel', '--max-time', '3', '--write-out', written, ...addresses];
+  return ['curl', '--silent', '--parallel', '--max-time', '3', '--write-out', writeOutFormat, ...addresses];
 }
 
-/** Through nginx, which takes eight at once from one address; whose certificate it shows is another question. */
+/** Queries through nginx, which allows eight concurrent requests per address. The certificate is checked separately. */
 export function webSiteArgv(addresses: readonly string[]): Argv {
-  return ['curl', '--silent', '--insecure', '--parallel', '--max-time', '3', '--write-out', written, ...addresses];
+  return [
+    'curl',
+    '--silent',
+    '--insecure',
+    '--parallel',
+    '--max-time',
+    '3',
+    '--write-out',
+    writeOutFormat,
+    ...addresses,
+  ];
 }
 
-/** nginx itself, through TLS; the authority's certificate needs none of the services. */
+/** Tests nginx itself over TLS. It serves the CA certificate without any of the services. */
 export const webFrontArgv: Argv = [
-  ...(['curl', '--silent', '--insecure', '--max-time', '3', '--output', '/dev/null', '--write-out', written] as const),
+  ...([
+    'curl',
+    '--silent',
+    '--insecure',
+    '--max-time',
+    '3',
+    '--output',
+    '/dev/null',
+    '--write-out',
+    writeOutFormat,
+  ] as const),
   'https://127.0.0.1/hpcha-ca.crt',
 ];
 
@@ -52,13 +70,13 @@ export const webHealthCommand: ReadCommand = defineCommand(
   'web-health',
   webHealthArgv(webServices.map(({port}) => port)),
   {
-    answers: curlAnswers,
+    answers: curlResultCodes,
   },
 );
 
-export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {answers: curlAnswers});
+export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {answers: curlResultCodes});
 
-/** The certificate is public; its key is not asked for. Exit 1: there is none. */
+/** Reads the public certificate, never its key. Exit code 1 means that there is none. */
 export const webCertificateCommand: ReadCommand = defineCommand(
   'web-certificate',
   ['cat', '/etc/hpcha/web/tls/server.crt'],
@@ -74,19 +92,17 @@ export const webCommands: readonly ReadCommand[] = [
   webCertificateCommand,
 ];
 
-// Reads what curl brought of the web services, and what a certificate says of itself.
-
-export type Answer = {
-  /** HTTP status; null: there was no answer. */
+export type HttpResponse = {
+  /** The HTTP status, or null if there was no response. */
   readonly http: number | null;
   readonly latencyMs: number;
-  /** curl's exit code where it is not 0, in words. */
+  /** A description of curl's exit code, if it is not 0. */
   readonly error: Text | null;
 };
 
-/** Answers by address, as `written` of the catalogue ends each of them. curl before 7.75 knows no `exitcode` and leaves its place empty. */
-export function parseAnswers(text: string): ReadonlyMap<string, Answer> {
-  const found = new Map<string, Answer>();
+/** Parses curl's `--write-out` lines into responses by URL. curl before 7.75 leaves the exit code empty. */
+export function parseResponses(text: string): ReadonlyMap<string, HttpResponse> {
+  const found = new Map<string, HttpResponse>();
   for (const [, address = '', status = '', seconds = '', code = ''] of text.matchAll(
     /^hpcha (\S+) (\d{3}) ([\d.]+) (\d*)$/gm,
   )) {
@@ -117,19 +133,19 @@ const healthSchema = z.object({
   checks: z.record(z.string(), z.string()).default({}),
 });
 
-export type HealthWord = z.output<typeof healthSchema>;
+export type HealthReport = z.output<typeof healthSchema>;
 
-/** What the services said of themselves, by name. Bodies may stand one behind the other: curl asks side by side. */
-export function parseHealthAnswer(text: string): ReadonlyMap<string, HealthWord> {
-  const found = new Map<string, HealthWord>();
+/** Parses the health reports by service name. Their bodies may be concatenated, because curl runs in parallel. */
+export function parseHealthReports(text: string): ReadonlyMap<string, HealthReport> {
+  const found = new Map<string, HealthReport>();
   for (const candidate of objectsIn(text)) {
-    const word = healthSchema.safeParse(readJson(candidate));
-    if (word.success) found.set(word.data.service, word.data);
+    const report = healthSchema.safeParse(readJson(candidate));
+    if (report.success) found.set(report.data.service, report.data);
   }
   return found;
 }
 
-/** Texts from a `{` to its own `}`; braces within strings do not count. */
+/** Extracts the top-level JSON objects. Braces inside strings do not count. */
 function objectsIn(text: string): readonly string[] {
   const found: string[] = [];
   let depth = 0;
@@ -156,12 +172,12 @@ function readJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    // Not a word of a service: it then has none, which is judged.
+    // This is not a health report. The service then has none, which the judge reports.
     return null;
   }
 }
 
-/** The first certificate of a PEM text; a text that is none gives null. */
+/** Parses the first certificate in a PEM text. Returns null if there is no valid one. */
 export function parseCertificate(pem: string): CertificateFacts | null {
   const [block] = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/.exec(pem) ?? [];
   if (block === undefined) return null;
@@ -176,7 +192,7 @@ export function parseCertificate(pem: string): CertificateFacts | null {
       fingerprint: certificate.fingerprint256.replaceAll(':', '').slice(0, 16).toLowerCase(),
     };
   } catch {
-    // A damaged file shows itself as no certificate, which is a finding.
+    // A damaged file counts as a missing certificate, which raises a finding.
     return null;
   }
 }
@@ -197,24 +213,24 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
     const commands = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand];
     const [units, health, front, certificate] = await reader.readAll(commands, signal);
     const where = reader.host;
-    const states = parseUnitShow(textOf(units, where), webUnits, where);
+    const states = parseUnitShow(requireStdout(units, where), webUnits, where);
     const unitOf = (name: string): UnitFacts => states.get(name) ?? missingUnit(name, where);
     const services = webServices.map(({name}) => unitOf(webUnit(name)));
     if (services.every(({active}) => active === 'not-found')) return 'not-deployed';
-    const answer = textOf(health, where);
+    const answer = requireStdout(health, where);
     return {
       services: Object.fromEntries(
         webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), answer)]),
       ),
-      proxy: {unit: unitOf(proxyUnit), ...frontFacts(textOf(front, where))},
-      certificate: parseCertificate(textOf(certificate, where)),
+      proxy: {unit: unitOf(proxyUnit), ...frontFacts(requireStdout(front, where))},
+      certificate: parseCertificate(requireStdout(certificate, where)),
     } satisfies WebFacts;
   },
 };
 
 function serviceFacts({name, port}: WebService, unit: UnitFacts, output: string): WebServiceFacts {
-  const answer = parseAnswers(output).get(`http://127.0.0.1:${port}/healthz`);
-  const own = parseHealthAnswer(output).get(name);
+  const answer = parseResponses(output).get(`http://127.0.0.1:${port}/healthz`);
+  const own = parseHealthReports(output).get(name);
   const failing = Object.entries(own?.checks ?? {}).flatMap(([check, word]) => (word === 'ok' ? [] : [check]));
   return {
     unit,
@@ -228,7 +244,7 @@ function serviceFacts({name, port}: WebService, unit: UnitFacts, output: string)
 }
 
 function frontFacts(output: string): Omit<WebFacts['proxy'], 'unit'> {
-  const [answer] = parseAnswers(output).values();
+  const [answer] = parseResponses(output).values();
   return {
     http: answer?.http ?? null,
     latencyMs: answer?.http == null ? null : answer.latencyMs,
@@ -236,7 +252,7 @@ function frontFacts(output: string): Omit<WebFacts['proxy'], 'unit'> {
   };
 }
 
-function textOf(result: ReadResult | undefined, where: string): string {
+function requireStdout(result: ReadResult | undefined, where: string): string {
   if (result === undefined) throw new HpchaError({code: 'bug', where, what: 'readAll returned too few results'});
   if (result.kind === 'error') throw result.error;
   return result.output.stdout;

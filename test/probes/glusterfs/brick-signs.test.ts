@@ -5,7 +5,7 @@ import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/ser
 import type {Reading} from '../../../src/core/reading.ts';
 import type {VolumeInfo} from '../../../src/probes/glusterfs/parse.ts';
 import {brickIndex, brickLinks} from '../../../src/probes/glusterfs/read.ts';
-import {healBySigns} from '../../../src/probes/glusterfs/read-volume.ts';
+import {inferHealCounts} from '../../../src/probes/glusterfs/read-volume.ts';
 import {configOf, gluster} from '../support/readings.ts';
 
 const config = configOf();
@@ -31,7 +31,7 @@ function words(over: Readonly<Record<string, Partial<GlusterFacts>>> = {}, at = 
   );
 }
 const ask = (own: Readonly<Record<string, Reading<GlusterFacts>>>) =>
-  healBySigns([info], own, 'server1', {config, now: () => now, before: null});
+  inferHealCounts([info], own, 'server1', {config, now: () => now, before: null});
 
 describe('bricks that say that nothing is pending', () => {
   it('are believed when all run, all indexes are empty and the mount reaches them all', () => {
@@ -74,7 +74,7 @@ describe('writes under way', () => {
       volume: null,
       ...(nothingPendingAt === undefined ? {} : {nothingPendingAt}),
     };
-    return healBySigns([info], written, 'server1', {config, now: () => now, before})?.since;
+    return inferHealCounts([info], written, 'server1', {config, now: () => now, before})?.since;
   };
 
   it('are no doubt while it was certain a moment ago that nothing was pending, and certainty does not renew itself', () => {

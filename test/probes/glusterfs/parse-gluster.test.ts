@@ -13,9 +13,9 @@ import {
 import {
   glusterdInfo,
   inFstab,
+  inferConnectedPeers,
   mountAt,
   parseGlusterProcesses,
-  peersBySigns,
   writeCheckAge,
 } from '../../../src/probes/glusterfs/read.ts';
 import {withAliases} from '../../../src/probes/host-names.ts';
@@ -112,11 +112,11 @@ describe('the cheap signs of the pool', () => {
 
   it('say "well" only if every peer is befriended and glusterd itself holds an idle connection to it', () => {
     const links = `${link('10.0.0.102')}\n${link('10.0.0.103')}`;
-    expect(peersBySigns(both, links, config)).toEqual([
+    expect(inferConnectedPeers(both, links, config)).toEqual([
       {uuid: 'u-server2', hostname: 'server2', connected: true, state: 'Peer in Cluster'},
       {uuid: 'u-server3', hostname: 'server3', connected: true, state: 'Peer in Cluster'},
     ]);
-    expect(peersBySigns(new Map(), '', config)).toEqual([]);
+    expect(inferConnectedPeers(new Map(), '', config)).toEqual([]);
   });
 
   it.each([
@@ -130,7 +130,7 @@ describe('the cheap signs of the pool', () => {
     ['a rejected peer', new Map([peerFile('server2', '6')]), link('10.0.0.102')],
     ['a peer that the configuration does not know', new Map([peerFile('elsewhere')]), link('10.0.0.102')],
   ])('%s is a doubt, and then the daemon has the word', (_name, files, links) => {
-    expect(peersBySigns(files, links, config)).toBeNull();
+    expect(inferConnectedPeers(files, links, config)).toBeNull();
   });
 });
 

@@ -5,8 +5,8 @@ import {
   parseAddresses,
   parseEvent,
   parseEvents,
-  parseMarks,
   parseNeighbour,
+  parseVrrpStateFiles,
 } from '../../../src/probes/keepalived/read.ts';
 
 const wanted = {vip: '10.0.0.100', own: '10.0.0.1'};
@@ -72,7 +72,7 @@ describe('the files that the scripts keep', () => {
       '/run/hpcha/check/galera:ok 1795415611 state 4',
       '/run/hpcha/check/gluster:fail 1795415611 last write 99 s ago; no peer is better off',
     ].join('\n');
-    expect(parseMarks(stdout, '', 'h')).toEqual({
+    expect(parseVrrpStateFiles(stdout, '', 'h')).toEqual({
       last: {at: 1_795_415_612_000, instance: 'hpcha', state: 'BACKUP'},
       maintenance: {owner: 'alice', reason: 'new: memory', since: 1_795_415_000_000},
       checks: {galera: true, gluster: false},
@@ -80,12 +80,12 @@ describe('the files that the scripts keep', () => {
   });
 
   it('takes files that are not there for nothing written', () => {
-    expect(parseMarks('', missing, 'h')).toEqual({last: null, maintenance: null, checks: {}});
-    expect(parseMarks('/run/hpcha/vrrp.maint:0', missing, 'h').maintenance).toBeNull();
+    expect(parseVrrpStateFiles('', missing, 'h')).toEqual({last: null, maintenance: null, checks: {}});
+    expect(parseVrrpStateFiles('/run/hpcha/vrrp.maint:0', missing, 'h').maintenance).toBeNull();
   });
 
   it('shows a flag whose note is gone or broken', () => {
-    expect(parseMarks('/run/hpcha/vrrp.maint:1', missing, 'h').maintenance).toEqual({
+    expect(parseVrrpStateFiles('/run/hpcha/vrrp.maint:1', missing, 'h').maintenance).toEqual({
       owner: '?',
       reason: '?',
       since: 0,
@@ -93,7 +93,7 @@ describe('the files that the scripts keep', () => {
   });
 
   it('takes anything but a missing file for no answer', () => {
-    expect(() => parseMarks('', 'grep: /run/hpcha/check/galera: Permission denied\n', 'h')).toThrow(
+    expect(() => parseVrrpStateFiles('', 'grep: /run/hpcha/check/galera: Permission denied\n', 'h')).toThrow(
       /Permission denied/,
     );
   });

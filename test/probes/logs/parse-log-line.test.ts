@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {newLines} from '../../../src/cli/logs.ts';
-import {longestText, parseLogLine} from '../../../src/probes/streams.ts';
+import {maxLogTextLength, parseLogLine} from '../../../src/probes/streams.ts';
 
 const told = (more: Readonly<Record<string, unknown>>): string =>
   JSON.stringify({__REALTIME_TIMESTAMP: '1795425421320847', __CURSOR: 's=39;i=409', PRIORITY: '6', ...more});
@@ -33,7 +33,7 @@ describe('a line of the journal', () => {
     const text = (message: unknown): string | undefined => parseLogLine(told({MESSAGE: message}), 'server1')?.line.text;
     expect(text([104, 105, 27, 91, 50, 74])).toBe('hi [2J');
     expect(text('a\u001b[2Jb')).toBe('a [2Jb');
-    expect(text('x'.repeat(5000))?.length).toBe(longestText);
+    expect(text('x'.repeat(5000))?.length).toBe(maxLogTextLength);
     expect(text(null)).toContain('too long to show');
   });
 

@@ -1,7 +1,7 @@
 // What reading the services' answers promises: each answer to its own service, and nothing taken for health that is none.
 
 import {expect, test} from 'vitest';
-import {parseAnswers, parseCertificate, parseHealthAnswer} from '../../../src/probes/web/read.ts';
+import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/read.ts';
 import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
@@ -17,24 +17,24 @@ hpcha ${at(5000)} 200 0.002 0
 
 hpcha ${at(5002)} 000 3.001 28
 `;
-  const answers = parseAnswers(text);
+  const answers = parseResponses(text);
   expect(answers.get(at(5000))).toEqual({http: 200, latencyMs: 2, error: null});
   expect(answers.get(at(5002))).toEqual({http: null, latencyMs: 3001, error: 'no answer within 3 s'});
-  const words = parseHealthAnswer(text);
+  const words = parseHealthReports(text);
   expect(words.get('auth')).toMatchObject({status: 'degraded', checks: {redis: 'failed'}});
   expect(words.get('jobs')?.status).toBe('ok');
 });
 
 test('an older curl, which does not say how it ended, is understood by the status', () => {
-  const answers = parseAnswers(`\nhpcha ${at(5000)} 200 0.001234 \nhpcha ${at(5001)} 000 3.000100 \n`);
+  const answers = parseResponses(`\nhpcha ${at(5000)} 200 0.001234 \nhpcha ${at(5001)} 000 3.000100 \n`);
   expect(answers.get(at(5000))).toEqual({http: 200, latencyMs: 1, error: null});
   expect(answers.get(at(5001))).toEqual({http: null, latencyMs: 3000, error: 'no answer'});
 });
 
 test('half a body and a foreign page are nobody’s word', () => {
-  expect(parseHealthAnswer('{"service":"auth","status":"ok"').size).toBe(0);
-  expect(parseHealthAnswer('<html>{"ok":true}</html>').size).toBe(0);
-  expect(parseAnswers('hpcha x').size).toBe(0);
+  expect(parseHealthReports('{"service":"auth","status":"ok"').size).toBe(0);
+  expect(parseHealthReports('<html>{"ok":true}</html>').size).toBe(0);
+  expect(parseResponses('hpcha x').size).toBe(0);
 });
 
 test('a certificate tells its names and its end; damaged text is none', () => {
