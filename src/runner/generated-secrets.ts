@@ -77,7 +77,7 @@ export async function provideGenerated(
     signal,
   );
   const values = new Map(seen.found);
-  for (const name of seen.absent) values.set(name, makeSecret(name));
+  for (const name of seen.absent) values.set(name, await makeSecret(name));
   for (const {host, name} of seen.lacking) {
     const writer = controllers.find((each) => each.host === host)?.writer;
     const value = values.get(name);
@@ -90,8 +90,8 @@ export async function provideGenerated(
 }
 
 /** A fresh random value; a dry run uses one as a stand-in, which is forgotten with it. */
-export function makeSecret(name: string): Secret {
-  if (authorityNames.includes(name)) return new Secret(makeAuthority(Date.now()).trim());
+export async function makeSecret(name: string): Promise<Secret> {
+  if (authorityNames.includes(name)) return new Secret((await makeAuthority(Date.now())).trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }

@@ -57,7 +57,7 @@ export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSi
 async function withGenerated(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<SecretValues> {
   const inspectors = deps.controllers.map((host) => deps.inspector(host));
   const seen = await seeGenerated(generatedNames(plan), inspectors, signal);
-  const stand = seen.absent.map((name) => [name, makeSecret(name)] as const);
+  const stand = await Promise.all(seen.absent.map(async (name) => [name, await makeSecret(name)] as const));
   return new Map([...deps.secrets, ...seen.found, ...stand, ...onceSecrets(plan)]);
 }
 
