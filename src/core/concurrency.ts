@@ -1,20 +1,18 @@
 // Limits how many hosts are contacted concurrently, so that clusters with thousands of nodes remain workable.
 
-/** Enough to hide their latency, few enough for sshd on a jump host and for one processor's handshakes. */
+import pMap from 'p-map';
+
+/** High enough to hide network latency, and low enough for sshd on a jump host and for one CPU's SSH handshakes. */
 export const hostsAtOnce = 32;
 
-/** Begun and answered in the order of the items. */
-export async function fewAtATime<T, R>(
+/**
+ * Starts the work in the order of the items and returns the results in that order. The first error rejects the result
+ * immediately and unwrapped. Work that is already running continues, but no further item is started.
+ */
+export function fewAtATime<T, R>(
   items: readonly T[],
   work: (item: T) => Promise<R>,
-  atOnce = hostsAtOnce,
+  concurrency = hostsAtOnce,
 ): Promise<R[]> {
-  const results: R[] = [];
-  const waiting = items.entries();
-  await Promise.all(
-    Array.from({length: Math.min(atOnce, items.length)}, async () => {
-      for (const [index, item] of waiting) results[index] = await work(item);
-    }),
-  );
-  return results;
+  return pMap(items, (item) => work(item), {concurrency});
 }

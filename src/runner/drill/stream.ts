@@ -1,5 +1,6 @@
 // One canary stream: attempt after attempt at its own pace, every one recorded before the next begins.
 
+import {setImmediate} from 'node:timers/promises';
 import type {AttemptResult} from '../../core/drill/attempt.ts';
 import {isHpchaError} from '../../core/error.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
@@ -67,5 +68,5 @@ function answerWord(what: string): string {
 }
 
 export function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return ms <= 0 || signal.aborted ? new Promise((resolve) => setImmediate(resolve)) : pauseUnlessAborted(ms, signal);
+  return ms <= 0 || signal.aborted ? setImmediate() : pauseUnlessAborted(ms, signal);
 }
