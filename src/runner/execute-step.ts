@@ -8,6 +8,7 @@ import type {Step} from '../core/plan.ts';
 import type {StepResult} from '../core/run-event.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
+import {stateTransferTimeoutMs} from '../core/state-transfer.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
@@ -46,8 +47,6 @@ export type StepOutcome = {
 const returnTimeoutMs = 30_000;
 /** A state that follows its command a little later (a peer that connects) is waited for this long. */
 const settleTimeoutMs = 20_000;
-
-const longestTransferMs = 24 * 3_600_000;
 
 type Progress = (line: Text) => void;
 
@@ -122,7 +121,7 @@ class StepRun {
     };
     const timer = setInterval(report, 30_000);
     try {
-      return await applyOperation(operation, {...context, timeoutMs: longestTransferMs}, this.signal);
+      return await applyOperation(operation, {...context, timeoutMs: stateTransferTimeoutMs}, this.signal);
     } finally {
       clearInterval(timer);
       this.deadline = this.deps.clock.now() + timeoutMs;
