@@ -1,6 +1,8 @@
-# $1 run, $2 seconds, $3 what the timer runs; stdin: the restore script. Prints `armed` only when the timer was seen to run. What the timer
-# starts are plain words: systemd reads the unit again whenever something is masked, as drills do, and takes what was quoted in it for
-# something else (systemd 252: "Ignoring unknown escape sequences", and the script is no script any more).
+# Arms the dead-man timer of a drill. Prints `armed` only if the timer is active.
+# usage: RUN-ID SECONDS RETRY-SCRIPT, with the restore script on stdin
+#
+# The timer's command must contain nothing that needs quoting. systemd rereads the unit whenever a unit is masked, as
+# drills do, and then misparses quoted text (systemd 252: "Ignoring unknown escape sequences").
 set -e
 d=/var/lib/hpcha/drill/$1
 mkdir -p -m 0700 "$d" /run/hpcha

@@ -1,4 +1,4 @@
-# Fills the file system of $directory with $file, but for $leaveMb MiB.
+# Creates $file so that only $leaveMb MiB remain free on the file system of $directory.
 set -e
 free=$(df --output=avail -B1M "$directory" | tail -n 1 | tr -d ' ')
 [ "$free" -gt "$leaveMb" ]

@@ -1,4 +1,4 @@
-# Removes $file, and starts a database node anew that has left the others.
+# Removes $file, and restarts MariaDB if it has stopped or left the Galera cluster.
 rm -f "$file"
 systemctl is-active --quiet mariadb || { systemctl reset-failed mariadb 2>/dev/null; systemctl start mariadb; exit; }
 for turn in 1 2 3 4 5 6 7 8 9 10; do

@@ -1,2 +1,3 @@
-# Makes the folders $2… below $1.
+# Creates the directories for the file canaries.
+# usage: PARENT NAME...
 set -e; base=$1; shift; for name; do mkdir -p "$base/$name"; done

@@ -1,4 +1,4 @@
-# Puts the true grastate.dat back from $marker, and starts the node.
+# Restores the original grastate.dat from $marker and starts MariaDB.
 if [ -e "$marker" ]; then
   systemctl is-active --quiet mariadb || cp -p "$marker" /var/lib/mysql/grastate.dat
   rm -f "$marker"

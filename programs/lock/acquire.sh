@@ -1,8 +1,12 @@
-# $1: id; stdin: op.json. The unit holds flock for as long as it lives, whatever becomes of our connection. `ln` claims
-# op.json atomically: it fails where one is left of somebody else, also when his unit is gone (then the lock is orphaned). flock waits a
-# second, because whoever looks (below) holds it for a moment too: of five that asked at once none got the lock, when the ones refused on the
-# first controller looked at the second just as the one that held the first came there.
-# Ends with 0 (held, prints the highest epoch seen here) or 75.
+# Acquires the cluster lock on this controller.
+# usage: RUN-ID, with the lock record (op.json) on stdin
+# Exits with 0 and prints this controller's highest epoch if the lock was acquired, and with 75 otherwise.
+#
+# A transient unit holds the flock, so the lock survives a lost connection. `ln` claims op.json atomically. It fails if
+# another run's record exists, even if that run's unit has stopped and its lock is orphaned.
+#
+# flock waits up to 1 s, because status queries (look.sh) also hold it briefly. Without the wait, a refused client that
+# queries the second controller can block the client that won the first, and then no client gets the lock.
 set -e
 d=/run/hpcha
 mkdir -p "$d"

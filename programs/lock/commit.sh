@@ -1,5 +1,8 @@
-# $1: id, $2: epoch; stdin: op.json with its epoch. The lock itself is in memory (/run) and goes by the id: a disk that cannot take the
-# epoch keeps nobody from moving the services away from it, at the worst a number stands twice in the audit journal.
+# Stores the final lock record and the new epoch.
+# usage: RUN-ID EPOCH, with the lock record on stdin
+#
+# The lock is in /run and depends only on the run ID. A failure to store the epoch is ignored, so that a broken disk
+# cannot prevent moving services away from this host. At worst, an epoch appears twice in the audit log.
 set -e
 d=/run/hpcha
 grep -q "\"opId\":\"$1\"" "$d/op.json"

@@ -1,4 +1,4 @@
-# Looks only. Ages on this machine's own clock.
+# Prints the state of the cluster lock without changing it. Ages are in seconds, by this host's clock.
 d=/run/hpcha
 if [ ! -e "$d/op.json" ]; then
   if [ -e "$d/op.lock" ] && ! flock -n -s "$d/op.lock" true; then echo unit=active; exit 0; fi

@@ -1,4 +1,5 @@
-# Releases the lock of one operation. usage: ID
+# Releases the cluster lock if the given run holds it.
+# usage: RUN-ID
 d=/run/hpcha
 rm -f "$d/op.$1.json"
 if grep -q "\"opId\":\"$1\"" "$d/op.json" 2>/dev/null; then

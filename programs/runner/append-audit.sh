@@ -1,4 +1,5 @@
-# Appends stdin to the audit, unless somebody has written since (75). usage: HASH-OF-THE-LAST-LINE
+# Appends stdin to the audit log. Exits with 75 if another entry was appended in the meantime.
+# usage: HASH-OF-THE-LAST-ENTRY
 set -e
 umask 027
 mkdir -p /var/log/hpcha

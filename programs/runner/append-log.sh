@@ -1,4 +1,5 @@
-# Appends; one older file of at most 2 MiB is kept beside it, so that the disk stays bounded without logrotate too.
+# Appends stdin to a phase log. The log is rotated at 2 MiB and one old file is kept, so it needs no logrotate.
+# usage: DIRECTORY FILE-NAME
 set -e
 mkdir -p -m 0755 "$1"
 f="$1/$2"

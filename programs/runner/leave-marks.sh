@@ -1,4 +1,5 @@
-# Made durable (file and directory synced) before the change that it announces is begun.
+# Creates restart markers, and syncs them and their directory before the change that they announce begins.
+# usage: DIRECTORY NAME...
 set -e
 mkdir -p "$1"
 cd "$1"

@@ -1,4 +1,7 @@
-# With a zero more than a mode has, chmod also takes away the set-group-ID bit that a new directory has from the one above it (chmod(1)).
+# Creates a directory and sets its mode, its owner and optionally the immutable attribute.
+# usage: PATH MODE OWNER GROUP yes|no
+#
+# The extra leading zero makes chmod also clear a set-group-ID bit inherited from the parent directory (chmod(1)).
 
 set -e
 [ -d "$1" ] && chattr -i "$1" 2>/dev/null || true

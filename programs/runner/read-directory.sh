@@ -1,4 +1,6 @@
-# Prints `none`, `other`, `mounted`, or mode|owner|group|immutable|some of what lies in it. findmnt reads a table, it does not touch the mount.
+# Prints `none`, `other`, `mounted`, or `mode|owner|group|immutable|first entries` for a path. findmnt reads only the
+# mount table, so a hung mount does not block it.
+# usage: PATH
 
 if findmnt -n --mountpoint "$1" >/dev/null 2>&1; then echo mounted; exit 0; fi
 [ -e "$1" ] || [ -L "$1" ] || { echo none; exit 0; }

@@ -1,5 +1,8 @@
-# By its unit, as at boot. What `mount` starts belongs to the session that called it: at the next shutdown a file system in user space would
-# end with that session, before those who still write there have stopped.
+# Mounts a file system through its systemd unit, as at boot.
+# usage: MOUNT-POINT
+#
+# A FUSE process started by `mount` would belong to the calling session. At the next shutdown it would be killed with
+# that session, before the services that write to it have stopped.
 unit=$(systemd-escape -p --suffix=mount "$1") || exit 1
 systemctl start "$unit" && exit 0
 journalctl -u "$unit" -n 5 -o cat --no-pager >&2

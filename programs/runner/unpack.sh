@@ -1,4 +1,5 @@
-# Called by src/runner/send-file.ts.
+# Unpacks an uploaded executable, verifies its digest and renames it into place.
+# usage: GZIP-FILE DESTINATION SHA256
 set -e
 umask 077
 gzip -dc "$1" > "$2.new"

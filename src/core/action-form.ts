@@ -1,64 +1,65 @@
-// What an action looks like from outside, as data: its name, what it does, how dangerous it is, and what it wants to be told.
+// Describes an action as data: its name, its purpose, its danger level and its input fields. The menus, the command
+// line and the portal are all built from these descriptions.
 
 import type {Message} from './message.ts';
 import type {Danger} from './plan.ts';
 import type {ServiceId} from './service.ts';
 
-/** What one field of an action's input may hold. */
+/** The value of one input field. */
 export type ActionValue = string | number | boolean;
 
-/** An action's input as every face hands it over: by the names of its fields; what was not given is absent. */
+/** An action's input, keyed by field name. A field that was not given is absent. */
 export type ActionInput = Readonly<Record<string, ActionValue>>;
 
-/** Which action, asked with what: enough to ask it again in another process. */
+/** An action with its input. This is enough to plan it again in another process. */
 export type ActionRequest = {
   readonly action: string;
   readonly input: ActionInput;
-  /** `CODE` or `CODE:HOST`, as given by --override or chosen on a refusal. */
+  /** `CODE` or `CODE:HOST`, given with --override or chosen in the refusal dialog. */
   readonly overrides: readonly string[];
 };
 
 /**
- * What a field may be, and so how it is asked for: from a list wherever there is one, typed where there is none.
- * `controller`, `node` (a compute node), `service`: names of the configuration; `choice`: one of `choices`; `flag`: yes or no.
+ * The type of a field, which decides whether the operator picks from a list or types a value. `controller`, `node` (a
+ * compute node) and `service` are names from the configuration, `choice` is one of `choices`, and `flag` is a boolean.
  */
 export type FieldKind = 'controller' | 'node' | 'service' | 'choice' | 'flag' | 'text' | 'number';
 
 export type ActionField = {
-  /** Key of the input, in camelCase; the command line's flag is the same in kebab-case. */
+  /** The key in the input, in camelCase. The command-line flag is the same name in kebab-case. */
   readonly name: string;
   readonly kind: FieldKind;
-  /** For a list's title and for `--help`: what it means. */
+  /** Describes the field in `--help` and in the title of a selection list. */
   readonly title: Message;
-  /** Without it the action decides by itself, or refuses and says why. */
+  /** If an optional field is omitted, the action chooses a value or refuses with a reason. */
   readonly required: boolean;
-  /** For `choice` alone. */
+  /** Only for the kind `choice`. */
   readonly choices?: readonly string[];
-  /** Menus and forms ask for it only where the field `mode` has this value. */
+  /** Menus and forms show this field only if the field `mode` has this value. */
   readonly inMode?: string;
 };
 
-/** One action as menus, `:` and the command line offer it. */
+/** One action as the menus, the console's `:` prompt and the command line offer it. */
 export type ActionForm = {
-  /** The word of the command line and of `:`, and what a finding names as its remedy. */
+  /** The command name on the command line and at the `:` prompt. Findings name their remedy by it. */
   readonly id: string;
-  /** Imperative, short: `move the VIP`. */
+  /** A short imperative, such as `move the VIP`. */
   readonly title: Message;
-  /** One sentence: what it does and what it leaves alone. */
+  /** One sentence on what the action does and what it leaves untouched. */
   readonly explain: Message;
-  /** The worst that its plan may turn out to be; the plan itself says what it is. */
+  /** The highest danger level that its plan can have. Each plan states its actual level. */
   readonly danger: Danger;
-  /** Services on whose pages it stands first; none: it is about the whole cluster. */
+  /** The services whose pages list this action first. It is empty for an action on the whole cluster. */
   readonly services: readonly ServiceId[];
   readonly fields: readonly ActionField[];
   /**
-   * `own`: its command is written out by hand, because its flags differ from its fields. Else the command line has a command
-   * of the action's name with a flag a field.
+   * `own` means that the command is written by hand, because its flags differ from its fields. Otherwise the command is
+   * generated, with one flag per field.
    */
   readonly command?: 'own';
 };
 
-/** The flag of a field on the command line: `--to`, `--dry-node`. */
+/** The command-line flag of a field, such as `--to` or `--dry-node`. */
 export function flagOf(field: Pick<ActionField, 'name'>): string {
   return `--${field.name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }

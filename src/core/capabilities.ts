@@ -1,5 +1,5 @@
-// The one table of what differs between versions of the programs that the phases set up. A phase asks for a capability by name and never
-// for a distribution; another release is right as soon as its versions are known.
+// The single table of what differs between versions of the managed programs. A phase tests for a capability by name and
+// never for a distribution, so a new release works as soon as its package versions are known.
 
 import type {SurveyFacts} from './facts/survey.ts';
 import {isAtLeast, shownVersion} from './package-version.ts';
@@ -7,7 +7,10 @@ import {isAtLeast, shownVersion} from './package-version.ts';
 export {shownVersion} from './package-version.ts'; // FORWARD
 export {goneSlurmKeys, mayReplicate, slurmSeries, slurmSuccessors} from './upgrade-compatibility.ts'; // FORWARD
 
-/** Programs whose version decides something, each by the packages that carry it: compute nodes have others than controllers. */
+/**
+ * The programs whose version matters, with the packages that contain them. Compute nodes have different packages than
+ * controllers.
+ */
 const packagesOf = {
   mariadb: ['mariadb-server'],
   redis: ['redis-server', 'valkey-server'],
@@ -22,41 +25,50 @@ export type Versions = Readonly<Record<Program, string>>;
 
 type Since = {
   readonly program: Program;
-  /** The first version that can. */
+  /** The first version that has the capability. */
   readonly from: string;
-  /** Earlier packages that can too. */
+  /** Recognises earlier packages that have it too. */
   readonly alsoIn?: (packageVersion: string) => boolean;
 };
 
-/** Each with the source that says so. */
+/** Each entry cites its source. */
 const capabilities = {
-  /** A password of its own between sentinels: `sentinel sentinel-pass`; before it `requirepass` serves for both (Redis 6.2, sentinel.c). */
+  /**
+   * Sentinels have a separate password, `sentinel sentinel-pass`. Earlier versions use `requirepass` for both purposes
+   * (Redis 6.2, sentinel.c).
+   */
   sentinelPassword: {program: 'redis', from: '6.2'},
   /** `AccountingStoreFlags=job_script` (Slurm, release notes of 21.08). */
   keepsJobScripts: {program: 'slurm', from: '21.08'},
-  /** Control groups of version 2 (Slurm, release notes of 22.05: the plugin cgroup/v2). */
+  /** cgroup v2 (Slurm, release notes of 22.05: the plugin cgroup/v2). */
   unifiedCgroups: {program: 'slurm', from: '22.05'},
-  /** slurmdbd's backup notices that the active one lost its power: keepalive on its connection (Slurm, NEWS of 22.05.0). */
+  /** The backup slurmdbd uses TCP keepalive, and so detects that the active one lost power (Slurm, NEWS of 22.05.0). */
   accountingNoticesPowerLoss: {program: 'slurm', from: '22.05'},
-  /** `scontrol ping` prints nothing until it has asked all controllers (Slurm 23.02, ping_all_controllers). */
+  /** `scontrol ping` prints nothing until it has queried all controllers (Slurm 23.02, ping_all_controllers). */
   pingAnswersAtOnce: {program: 'slurm', from: '23.02'},
-  /** slurmctld keeps its port open while it answers nobody (Slurm, NEWS of 23.11.2). */
+  /** slurmctld keeps its port open while it does not respond to requests (Slurm, NEWS of 23.11.2). */
   portOpenWhileDeaf: {program: 'slurm', from: '23.11.2'},
-  /** The packages' units run as `slurm`, with a folder of their own in /run (Slurm 23.11, etc/slurmdbd.service.in). */
+  /** The packaged units run as `slurm`, with their own directory in /run (Slurm 23.11, etc/slurmdbd.service.in). */
   unitsRunAsSlurm: {program: 'slurm', from: '23.11'},
-  /** `innodb_snapshot_isolation` is on by default, and slurmdbd fails with error 1020 (MariaDB 11.6.2, MDEV-35124). */
+  /**
+   * `innodb_snapshot_isolation` is on by default, which makes slurmdbd fail with error 1020 (MariaDB 11.6.2,
+   * MDEV-35124).
+   */
   snapshotIsolation: {program: 'mariadb', from: '11.6.2'},
   /** `http2 on;` instead of the option of `listen` (nginx 1.25.1, ngx_http_v2_module). */
   http2Directive: {program: 'nginx', from: '1.25.1'},
-  /** glusterd's unit waits for the network to have its addresses (GlusterFS 11.0, pull request 2153). */
+  /** glusterd's unit waits until the network has its addresses (GlusterFS 11.0, pull request 2153). */
   glusterdAwaitsNetwork: {program: 'glusterfs', from: '11.0'},
-  /** A brick that was started twice has port 0 on glusterd's record, not a wrong one (seen in the lab with 9.2 and 10.3). */
+  /**
+   * For a brick that was started twice, glusterd records port 0 instead of a wrong port (observed in the lab with 9.2
+   * and 10.3).
+   */
   brickPortRecord: {program: 'glusterfs', from: '10'},
   /** `fifo_write_vrrp_states_on_reload` (keepalived 2.2.5). */
   vrrpStatesOnReload: {program: 'keepalived', from: '2.2.5'},
   /**
-   * Right checksums in VRRP 3: a build with link-time optimisation, as Ubuntu's since 21.04, computes wrong ones, and each member takes
-   * itself for the only one (keepalived, issue 2160).
+   * VRRP 3 checksums are correct. Earlier builds with link-time optimisation, such as Ubuntu's since 21.04, compute
+   * wrong checksums, so each member believes that it is alone (keepalived, issue 2160).
    */
   vrrpVersion3: {program: 'keepalived', from: '2.2.8', alsoIn: isBuiltWithoutLto},
 } as const satisfies Readonly<Record<string, Since>>;
@@ -67,14 +79,17 @@ function isBuiltWithoutLto(packageVersion: string): boolean {
   return !/(?:build|ubuntu)\d/.test(packageVersion) || !isAtLeast(packageVersion, '2.2');
 }
 
-/** A program whose version is not given cannot. */
+/** Returns false if the program's version is not given. */
 export function can(versions: Partial<Versions>, capability: Capability): boolean {
   const {program, from, alsoIn}: Since = capabilities[capability];
   const version = versions[program];
   return version !== undefined && (isAtLeast(version, from) || alsoIn?.(version) === true);
 }
 
-/** What a machine has or, where it is not installed yet, would install; the archive's own where it has not read its package sources. */
+/**
+ * The versions that a host has installed or would install. If the host has no package lists yet, the versions of the
+ * distribution's archive are used.
+ */
 export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts, archive: Versions): Versions {
   const version = (program: Program): string => {
     const names = packagesOf[program];
@@ -91,11 +106,11 @@ export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts,
   };
 }
 
-/** The oldest versions that the phases can work with. */
+/** The oldest versions that the phases support. */
 const least = {mariadb: '10.5', redis: '6.0', slurm: '20.11'} as const;
 const versioned = ['mariadb', 'redis', 'slurm'] as const;
 
-/** Services that cannot be deployed with these versions; refused before anything is touched. */
+/** The services whose versions are too old to deploy. Setup refuses them before it changes anything. */
 export function tooOld(
   versions: Versions,
 ): readonly {readonly service: keyof typeof least; readonly version: string}[] {

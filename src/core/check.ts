@@ -3,13 +3,16 @@
 import type {Text} from './message.ts';
 import type {HostName} from './service.ts';
 
-/** Names are looked up in the registry that the Runner is handed (src/probes/checks.ts). */
+/** The name is resolved in the registry that the Runner receives (src/probes/checks.ts). */
 export type Check = {
   readonly name: string;
-  /** Asked on this controller; by default the step's own. */
+  /** The controller on which the check runs. The default is the step's host. */
   readonly on?: HostName;
   readonly args: Readonly<Record<string, string | number | boolean | readonly string[]>>;
 };
 
-/** `unknown` is not `no`: it could not be asked. `saw` says what was seen, for the journal and the screen. */
+/**
+ * `unknown` means that the check could not be evaluated, which is different from `no`. `saw` is the observation for the
+ * run log and the screen.
+ */
 export type CheckResult = {readonly holds: 'yes' | 'no' | 'unknown'; readonly saw: Text};

@@ -1,9 +1,9 @@
-// Names that the console knows: what its keys can ask for, the scopes in which a key has a meaning, and its themes.
+// The commands that the console's keys can trigger, and the scopes in which a key can be bound.
 
 export type {ThemeName} from './theme-name.ts'; // FORWARD
 export {themeNames} from './theme-name.ts'; // FORWARD
 
-/** Everything that a key may do. The key table (src/keys) gives each its keys; the reducer gives each its meaning. */
+/** The key table (src/keys) binds keys to these commands, and the reducer implements them. */
 export const commandIds = [
   'up',
   'down',
@@ -86,7 +86,7 @@ export const commandIds = [
 
 export type CommandId = (typeof commandIds)[number];
 
-/** Where a key counts: everywhere, or only while the layer of that name is on top. */
+/** A key binding is either global, or active only while the layer of that name is on top. */
 export const scopes = [
   'global',
   'overview',

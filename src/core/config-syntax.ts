@@ -1,6 +1,6 @@
 // Removes comments and quotes when a line of a service's configuration file is parsed.
 
-/** The line up to the first of `marks` that stands outside of quotes and after no backslash. */
+/** The line up to the first comment character that is neither quoted nor escaped with a backslash. */
 export function withoutComment(line: string, marks: string, quotes = `"'`): string {
   let open = '';
   for (let at = 0; at < line.length; at += 1) {

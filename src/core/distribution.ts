@@ -1,10 +1,10 @@
-// One table of the supported distributions: package names, unit names, and the versions that their archives have.
+// The supported distributions, with their package names, their unit names and the versions in their archives.
 
 import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import {isAtLeast} from './package-version.ts';
 
-/** Groups of packages that phases ask for by meaning. */
+/** The groups of packages that the phases install, named by purpose. */
 export type PackageSet =
   | 'base'
   | 'computeBase'
@@ -27,12 +27,12 @@ export type PackageSet =
 
 export type Distribution = {
   readonly id: string;
-  /** As people say it: `Debian 12`. */
+  /** The display name, such as `Debian 12`. */
   readonly title: string;
-  /** As its archive calls it: `bookworm`. */
+  /** The name in its archive, such as `bookworm`. */
   readonly codename: string;
   readonly packages: Readonly<Record<PackageSet, readonly string[]>>;
-  /** systemd units by what they run. */
+  /** The systemd unit of each daemon. */
   readonly units: {
     readonly chrony: string;
     readonly glusterd: string;
@@ -46,7 +46,7 @@ export type Distribution = {
     readonly slurmdbd: string;
     readonly slurmd: string;
   };
-  /** What its archive installs, as the packages write it: for machines that have not read their package sources yet. */
+  /** The package versions in its archive. They are used for hosts that have no package lists yet. */
   readonly versions: Versions;
 };
 
@@ -54,10 +54,10 @@ const packages: Distribution['packages'] = {
   base: ['chrony', 'nftables', 'logrotate'],
   computeBase: ['chrony', 'nftables'],
 
-  // Ubuntu's server only recommends the package with its command.
+  // Ubuntu's glusterfs-server only recommends the package that contains the `gluster` command.
   glusterfs: ['glusterfs-server', 'glusterfs-client', 'glusterfs-cli'],
   glusterfsClient: ['glusterfs-client'],
-  // socat carries a state transfer, mbstream (in mariadb-backup) packs it.
+  // An SST needs socat for transport and mbstream, from mariadb-backup, for packing.
   mariadb: ['mariadb-server', 'mariadb-server-galera', 'mariadb-client', 'mariadb-backup', 'galera-4', 'socat'],
   arbitrator: ['galera-arbitrator-4'],
   redis: ['redis-server', 'redis-sentinel', 'redis-tools'],
@@ -75,14 +75,14 @@ const packages: Distribution['packages'] = {
   // openssl issues the certificates with which the controllers authenticate to etcd and to each other.
   slurmLease: ['etcd-server', 'etcd-client', 'openssl'],
 
-  // ping: the address must be free before its first use; arping announces it again.
+  // ping checks that the VIP is unused before the first deployment. arping sends gratuitous ARP for it.
   keepalived: ['keepalived', 'iputils-arping', 'iputils-ping'],
-  // curl asks the services how they are; openssl makes and reads certificates.
+  // curl queries the services' health endpoints. openssl creates and reads certificates.
   web: ['nginx', 'openssl', 'curl'],
   history: ['prometheus'],
   acme: ['certbot'],
   archive: ['restic'],
-  // No distribution's own: Grafana's repository, or a mirror of the site, brings it.
+  // No distribution ships Grafana. It comes from Grafana's repository or from the site's mirror.
   grafana: ['grafana'],
 };
 
@@ -100,7 +100,7 @@ const units: Distribution['units'] = {
   slurmd: 'slurmd.service',
 };
 
-/** Stands for a later release too, as far as that one's own sources say nothing. */
+/** This entry also supplies the defaults for releases that are not listed. */
 const newest: Distribution = {
   id: 'debian-13',
   title: 'Debian 13',
@@ -216,8 +216,8 @@ const distributions: readonly Distribution[] = [
 ];
 
 /**
- * Packages that took over a part of another one, by the first version that has them. An older archive does not know their names, and apt
- * installs nothing where it does not know one of them.
+ * Packages that were split off from another one, with the first version that has them. Older archives lack these names,
+ * and apt installs nothing if even one name is unknown.
  */
 const splitOff: Readonly<Record<string, {readonly program: Program; readonly from: string}>> = {
   'glusterfs-cli': {program: 'glusterfs', from: '9.3'},
@@ -225,15 +225,16 @@ const splitOff: Readonly<Record<string, {readonly program: Program; readonly fro
   'slurm-wlm-mysql-plugin': {program: 'slurm', from: '22.05.7'},
 };
 
-/** Titles of all rows that have what every service needs, for the sentence that refuses another system. */
+/** The distributions whose versions support every service. The refusal of an unsupported system lists them. */
 export const supportedTitles: readonly string[] = distributions
   .filter(({versions}) => tooOld(versions).length === 0)
   .map((distribution) => distribution.title)
   .sort();
 
 /**
- * The row of a machine, with the versions that it has or would install. A Debian or Ubuntu that has no row is taken by what its package
- * sources offer. Undefined for other systems, and for one without a row that has not read its sources.
+ * The table entry for a host, with the versions that the host has or would install. An unlisted Debian or Ubuntu
+ * release is described by its package lists. Returns undefined for other systems, and for an unlisted release without
+ * package lists.
  */
 export function distributionOf(survey: SurveyFacts): Distribution | undefined {
   const {os, offered} = survey;
@@ -246,7 +247,7 @@ export function distributionOf(survey: SurveyFacts): Distribution | undefined {
   const isThere = (name: string): boolean => {
     const part = splitOff[name];
     if (part === undefined || survey.packages[name] !== undefined) return true;
-    // A machine that has read its package sources knows best.
+    // The host's own package lists are more reliable than the table.
     return offered != null ? offered[name] !== undefined : isAtLeast(versions[part.program], part.from);
   };
   const {glusterfs, slurmController, mariadb} = row.packages;
@@ -258,21 +259,21 @@ export function distributionOf(survey: SurveyFacts): Distribution | undefined {
   return {...row, versions, packages: {...row.packages, ...split}};
 }
 
-/** By `jammy`, `22.04`, `ubuntu-22.04` or `Ubuntu 22.04`. */
+/** Accepts `jammy`, `22.04`, `ubuntu-22.04` or `Ubuntu 22.04`. */
 export function distributionNamed(name: string): Distribution | undefined {
   const wanted = name.trim().toLowerCase().replace(' ', '-');
   return distributions.find(({id, codename}) => [id, codename, id.split('-')[1]].includes(wanted));
 }
 
-/** Every group that a phase may ask for; no archive has all of their names. */
+/** Every group that a phase may install. No single archive contains all of these packages. */
 export const packageGroups: readonly (readonly string[])[] = Object.values(packages);
 
-/** Whether an archive that lacks it is complete all the same. */
+/** Whether an archive counts as complete without this package. */
 export function isOptionalPackage(name: string): boolean {
   return name in splitOff || [...packages.valkey, ...packages.redis, ...packages.grafana].includes(name);
 }
 
-/** Debian's name for what Node.js or `uname -m` calls an architecture. */
+/** Converts an architecture name of Node.js or `uname -m` to Debian's name. */
 export function debianArch(name: string): string {
   const names: Readonly<Record<string, string>> = {x64: 'amd64', x86_64: 'amd64', aarch64: 'arm64'};
   return names[name] ?? name;
@@ -287,7 +288,7 @@ const successions = [
   ['focal', 'jammy', 'noble', 'resolute'],
 ];
 
-/** The code name of the only release from which that one can be reached. */
+/** The code name of the only release that can be upgraded directly to the given one. */
 export function releaseBefore(codename: string): string | undefined {
   return successions.map((line) => line[line.indexOf(codename) - 1]).find((each) => each !== undefined);
 }

@@ -1,8 +1,9 @@
-// The one error type: what went wrong, where, what to do about it, in a shape that screen, JSON and text share.
+// The program's only error type. It says what went wrong, where, and what to do next, in a form that the console, the
+// JSON output and the text output share.
 
 import {concat, type Text} from './message.ts';
 
-/** Kinds of failure. The command line maps each to an exit code; everything else is shown as written. */
+/** The kinds of failure. The command line maps each to an exit code. */
 export type ErrorCode =
   | 'usage'
   | 'bad-data'
@@ -21,16 +22,19 @@ export type ErrorCode =
 
 export type ErrorDetail = {
   readonly code: ErrorCode;
-  /** Controller, file, or part of the program that the failure belongs to. */
+  /** The controller, file or component where the failure occurred. */
   readonly where: string;
-  /** One sentence in the present or past tense: what happened. */
+  /** One sentence that says what happened. */
   readonly what: Text;
-  /** What the operator does next; a command where one helps. */
+  /** What the operator should do next, with a command if one helps. */
   readonly hint?: Text;
   readonly cause?: unknown;
 };
 
-/** Thrown by everything in this program that fails on purpose. A brand, not `instanceof`, tells it apart across bundles. */
+/**
+ * Every expected failure is thrown as this class. Test for it with `isHpchaError`, because `instanceof` does not work
+ * across bundles.
+ */
 export class HpchaError extends Error {
   readonly code: ErrorCode;
   readonly where: string;
@@ -47,7 +51,7 @@ export class HpchaError extends Error {
     this.hint = detail.hint;
   }
 
-  /** `message` for people. */
+  /** The same as `message`, but in both languages. */
   get text(): Text {
     return concat`${this.where}: ${this.what}`;
   }
@@ -69,7 +73,7 @@ export function isHpchaError(value: unknown): value is HpchaError {
   return typeof value === 'object' && value !== null && 'isHpchaError' in value && value.isHpchaError === true;
 }
 
-/** Turns anything that was thrown into the one error type; what is not ours is a bug and says so. */
+/** Converts any thrown value to an HpchaError. An error of another type gets the code `bug`. */
 export function toHpchaError(thrown: unknown, where: string): HpchaError {
   if (isHpchaError(thrown)) return thrown;
   const what = thrown instanceof Error ? thrown.message : String(thrown);

@@ -1,4 +1,5 @@
-// A Finding: one judged fact with a stable code, a level, its proof and its remedy. Its text comes from the message catalogue.
+// A finding is one diagnosed fact with a stable code, a severity level, evidence and a remedy. Its text comes from the
+// message catalogue.
 
 import type {FindingMessages} from '../text/findings.ts';
 import {compareLevels, type FindingLevel} from './level.ts';
@@ -10,35 +11,41 @@ import type {HostName, ServiceId} from './service.ts';
 export type {CellLevel, FindingLevel, Level} from './level.ts'; // FORWARD
 export {compareLevels, exitCodeOf, levels, rollUp} from './level.ts'; // FORWARD
 
-/** What was asked and what came back, so that nobody has to believe a verdict. */
+/** The command and its output, so that the operator can verify a finding. */
 export type Evidence = {
-  /** Command line or query as sent. */
+  /** The command line or query as it was sent. */
   readonly command: string;
-  /** Raw output, already free of terminal escapes, cut to a few kilobytes. */
+  /** The raw output without terminal escape sequences, truncated to a few kilobytes. */
   readonly raw: string;
   readonly at?: Instant;
 };
 
-/** Stable, CamelCase: `GaleraSplitBrain`, `VipDuplicate`. Audit and acknowledgement key off it. Each has a message. */
+/**
+ * A stable CamelCase code such as `GaleraSplitBrain` or `VipDuplicate`. The audit log and acknowledgements refer to it,
+ * and each code has a message.
+ */
 export type FindingCode = keyof FindingMessages;
 
 type OpenHoles<Code extends FindingCode, Given> = Exclude<Holes<FindingMessages[Code]['en']>, 'host' | Given>;
 
-/** Fills the holes of the code's message; `{host}` is always `where`. `Given`: those that a maker of findings fills itself. */
+/**
+ * The values for the placeholders of the code's message. `{host}` is always filled from `where`. `Given` names the
+ * placeholders that a helper function fills itself.
+ */
 export type FindingParams<Code extends FindingCode, Given = never> = Params &
   Readonly<Record<OpenHoles<Code, Given>, Params[string]>>;
 
-/** The same as a last argument, which may be left out where there is no hole. */
+/** The same values as a last argument, which is optional if the message has no open placeholder. */
 export type FindingArgs<Code extends FindingCode, Given = never> = [OpenHoles<Code, Given>] extends [never]
   ? [params?: Params]
   : [params: FindingParams<Code, Given>];
 
-/** The codes whose messages need no more than these. */
+/** The codes whose messages need only the placeholders in `Given`. */
 export type CodeWith<Given> = {
   [Code in FindingCode]: [OpenHoles<Code, Given>] extends [never] ? Code : never;
 }[FindingCode];
 
-/** A code with what its message needs. */
+/** A code together with the parameters that its message needs. */
 export type Statement<Given = never> = {
   [Code in FindingCode]: {readonly code: Code; readonly params: FindingParams<Code, Given>};
 }[FindingCode];
@@ -50,29 +57,32 @@ type Circumstances = {
   readonly where: HostName | 'cluster';
   readonly service?: ServiceId;
   readonly evidence?: Evidence;
-  /** Id of the action or command that helps. */
+  /** The action ID or the command that fixes the problem. */
   readonly remedy?: string;
-  /** Set only where the finding refuses an action and may be overridden by `--override CODE[:HOST]`. */
+  /** Set only if the finding blocks an action and `--override CODE[:HOST]` may override it. */
   readonly overridable?: boolean;
-  /** Id of the incident that it stands for. */
+  /** The ID of the incident that this finding represents. */
   readonly heads?: string;
-  /** Id of the incident that explains it. */
+  /** The ID of the incident that caused this finding. */
   readonly follows?: string;
 };
 
-/** Takes the holes for filled: in a maker whose own arguments have been held to the code, and for what was stored. */
+/**
+ * Skips the type check of the parameters. Use it only for stored findings, and in helpers whose own arguments are
+ * already checked against the code.
+ */
 export function asFinding(finding: {readonly code: string; readonly params: Params} & Circumstances): Finding {
   return finding as Finding;
 }
 
-/** Worst first, then by code and place, so that the same state always lists the same. */
+/** Sorts by severity, then by code and host, so that the same state always gives the same order. */
 export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
   return [...findings].sort(
     (a, b) => compareLevels(a.level, b.level) || a.code.localeCompare(b.code) || a.where.localeCompare(b.where),
   );
 }
 
-/** What makes two findings of two moments the same one: code, place, and which of several things there it is about. */
+/** Identifies a finding across snapshots by its code, its host and the object that it concerns. */
 export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'params'>): string {
   const about =
     params['service'] ?? params['name'] ?? params['path'] ?? (code.startsWith('Unit') ? params['unit'] : undefined);
@@ -80,8 +90,9 @@ export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'p
 }
 
 /**
- * `--override CODE:HOST`, or `CODE` alone where the finding is about the whole cluster. What is said of one controller counts for that
- * one: another may fall silent between two looks, and nobody has vouched for it.
+ * An override is `CODE:HOST`, or only `CODE` for a finding about the whole cluster. It never extends to other hosts,
+ * because another controller may become unreachable between two probes, and the operator has confirmed nothing about
+ * that one.
  */
 export function isOverridden({code, where, overridable}: Finding, overrides: readonly string[]): boolean {
   if (overridable !== true) return false;
@@ -89,9 +100,9 @@ export function isOverridden({code, where, overridable}: Finding, overrides: rea
 }
 
 export type Overridden = {
-  /** What still stands against it. */
+  /** The findings that still block the action. */
   readonly blockers: readonly Finding[];
-  /** What was taken upon by an override; the plan repeats it as a warning. */
+  /** The findings that the operator overrode. The plan repeats them as warnings. */
   readonly accepted: readonly Finding[];
 };
 
@@ -100,7 +111,10 @@ export function applyOverrides(findings: readonly Finding[], overrides: readonly
   return {blockers: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }
 
-/** A remedy is an action's id, a command of ours with its words, or a command of the system's as it stands. */
+/**
+ * The command line for a remedy, which is an action ID, an hpcha-tui command with arguments, or a complete system
+ * command.
+ */
 export function remedyCommand(remedy: string): string {
   return remedy.includes(' ') && !/^(bootstrap-galera|drill|maintenance|runs) /.test(remedy)
     ? remedy

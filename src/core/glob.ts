@@ -1,6 +1,9 @@
-// Patterns with `*` and `?`, as ssh and option files have them.
+// Matches patterns with `*` and `?`, as used in SSH configuration and option files.
 
-/** Whether the whole text fits. Goes back to the last star only: a regular expression takes seconds for ten of them. */
+/**
+ * Matches the whole text. It backtracks only to the last star, because a regular expression takes seconds for ten
+ * stars.
+ */
 export function matchesGlob(text: string, pattern: string): boolean {
   let [at, next, star, resume] = [0, 0, -1, 0];
   while (at < text.length) {

@@ -1,19 +1,25 @@
-// An Incident: one cause with its consequences, its course and its end. Findings are its evidence.
+// An incident groups the findings that have one cause, and records its timeline from start to end.
 
 import type {Finding} from './finding.ts';
 import type {Level} from './level.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
-/** `holds`: the cause is there. The others are the way back, in their order. */
+/** `holds` means that the cause is still present. The other stages are the steps of recovery, in order. */
 export const incidentStages = ['holds', 'boots', 'starts', 'transfers', 'heals', 'settles', 'over'] as const;
 export type IncidentStage = (typeof incidentStages)[number];
 
-/** `blind`: no controller can be reached; `path`: one, and its peers work with it; `finding`: nothing explains it. */
+/**
+ * `blind` means that no controller is reachable. `path` means that one controller is unreachable from here but still
+ * works with its peers. `finding` is a finding that no known cause explains.
+ */
 export const causeKinds = ['blind', 'controller', 'path', 'ordered', 'maintenance', 'service', 'finding'] as const;
 export type CauseKind = (typeof causeKinds)[number];
 
-/** A role that went to another controller. `withinMs` is an upper bound: from the last sign of the old holder to the first of the new. */
+/**
+ * A failover of one role. `withinMs` is an upper bound, measured from the last observation of the old holder to the
+ * first observation of the new one.
+ */
 export type RoleMove = {
   readonly service: ServiceId;
   readonly from: HostName;
@@ -24,21 +30,21 @@ export type RoleMove = {
 export type Incident = {
   readonly id: string;
   readonly kind: CauseKind;
-  /** As it was last found, without its evidence. */
+  /** The latest finding for the cause, without its evidence. */
   readonly cause: Finding;
   readonly since: Instant;
-  /** false: it was there when the watching began, and `since` is that moment. */
+  /** False if the incident was already present when monitoring began. `since` is then the start of monitoring. */
   readonly witnessed: boolean;
-  /** It has lasted long enough to be told to a person, and kept. */
+  /** The incident has lasted long enough to be reported and stored. */
   readonly confirmed: boolean;
   readonly level: Level;
   readonly worst: Level;
-  /** Oldest first; the last one is where it stands. */
+  /** The timeline, oldest first. The last entry is the current stage. */
   readonly course: readonly {readonly at: Instant; readonly stage: IncidentStage}[];
-  /** Keys of all findings that ever followed from it. */
+  /** The keys of all findings that it has caused so far. */
   readonly consequences: readonly string[];
   readonly moves: readonly RoleMove[];
-  /** Times in which a service served nobody. */
+  /** The periods in which a service was unavailable. */
   readonly outages: readonly {readonly service: ServiceId; readonly from: Instant; readonly until: Instant | null}[];
 };
 
@@ -50,7 +56,7 @@ export function endOf(incident: Incident): Instant | null {
   return currentStage(incident) === 'over' ? (incident.course.at(-1)?.at ?? null) : null;
 }
 
-/** Somebody asked for it: it is shown and kept, and wakes nobody. */
+/** An operator caused the incident on purpose. It is shown and stored, but raises no alert. */
 export function isOrdered({kind}: Pick<Incident, 'kind'>): boolean {
   return kind === 'ordered' || kind === 'maintenance';
 }
@@ -59,7 +65,7 @@ export function isAlarming(incident: Incident): boolean {
   return incident.confirmed && !isOrdered(incident) && currentStage(incident) !== 'over';
 }
 
-/** What a person is to be told now: each incident once, and once more where it got worse than it had been. */
+/** The incidents to alert on now. Each is reported once, and again whenever it reaches a new worst level. */
 export function alarmsBetween(before: readonly Incident[], after: readonly Incident[]): readonly Incident[] {
   return after
     .filter(isAlarming)
@@ -68,7 +74,7 @@ export function alarmsBetween(before: readonly Incident[], after: readonly Incid
 
 export const retainedIncidents = 200;
 
-/** `known` with the newer state of the confirmed ones among `news`; newest first. */
+/** Merges the confirmed incidents among the updates into `known`, newest first. */
 export function withIncidents(known: readonly Incident[], news: readonly Incident[]): readonly Incident[] {
   const fresh = news.filter((each) => each.confirmed && !known.includes(each));
   if (fresh.length === 0) return known;

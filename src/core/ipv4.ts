@@ -1,6 +1,9 @@
 // IPv4 arithmetic, and compact forms of address lists for firewall rules and options that limit their length.
 
-/** Exactly these addresses as the fewest CIDR blocks, ascending; a single one stays without a prefix. */
+/**
+ * The fewest CIDR blocks that cover exactly these addresses, in ascending order. A single address gets no prefix
+ * length.
+ */
 export function addressBlocks(addresses: readonly string[]): readonly string[] {
   const numbers = [...new Set(addresses)].map(numberOf).sort((a, b) => a - b);
   const blocks: string[] = [];
@@ -16,7 +19,10 @@ export function addressBlocks(addresses: readonly string[]): readonly string[] {
   return blocks;
 }
 
-/** The addresses themselves or, where they are more than `most`, the narrowest patterns such as `10.0.3.*` that are few enough. */
+/**
+ * The addresses themselves or, if there are too many, the narrowest patterns such as `10.0.3.*` that stay within the
+ * limit.
+ */
 export function addressPatterns(addresses: readonly string[], most: number): readonly string[] {
   const patterns = (retained: number) => [
     ...new Set(addresses.map((each) => [...each.split('.').slice(0, retained), '*'].slice(0, 4).join('.'))),
@@ -24,7 +30,7 @@ export function addressPatterns(addresses: readonly string[], most: number): rea
   return [4, 3, 2, 1].map(patterns).find((list) => list.length <= most) ?? ['*'];
 }
 
-/** The address that comes `count` after this one. */
+/** Adds `count` to an address. */
 export function addressAfter(address: string, count: number): string {
   return addressOf(numberOf(address) + count);
 }

@@ -1,13 +1,17 @@
-// JSON as it is stored and sent between our own processes: with the Korean of its phrases, and perhaps damaged.
+// JSON for files and pipes between hpcha-tui processes. It keeps the Korean text of every phrase next to the English
+// one.
 
 import {isText, Phrase} from './message.ts';
 
-/** `"title": "stop nginx", "title#ko": "…"`, as OpenID Connect tags its claims. A reader that knows one language loses nothing. */
+/**
+ * The suffix for Korean members, as in `"title": "stop nginx", "title#ko": "…"`. OpenID Connect tags its claims in the
+ * same way. A reader that knows only English can ignore these members.
+ */
 const tag = '#ko';
 
-/** `JSON.stringify` that keeps both languages of every phrase. */
+/** Like `JSON.stringify`, but keeps both languages of every phrase. */
 export function storedJson(value: unknown, indent?: number): string {
-  // Most lines of a journal are flat, and a replacer would cost more than all the rest.
+  // Most lines of a run log are flat objects, for which a replacer would dominate the cost.
   return JSON.stringify(value, isFlat(value) ? undefined : (_name, member: unknown) => withKorean(member), indent);
 }
 
@@ -17,12 +21,15 @@ function isFlat(value: unknown): boolean {
   return true;
 }
 
-/** The way back. Throws a SyntaxError for what is no JSON. */
+/** The inverse of `storedJson`. Throws a SyntaxError for invalid JSON. */
 export function parseStored(json: string): unknown {
   return hasKorean(json) ? JSON.parse(json, (_name, member: unknown) => withPhrases(member)) : JSON.parse(json);
 }
 
-/** undefined where the text is no JSON, which no schema takes: the caller says what that means. */
+/**
+ * Returns undefined for invalid JSON. No schema accepts undefined, so the caller reports it like any other invalid
+ * input.
+ */
 export function jsonOrUndefined(text: string, parse: (json: string) => unknown = JSON.parse): unknown {
   try {
     return parse(text);
@@ -32,7 +39,7 @@ export function jsonOrUndefined(text: string, parse: (json: string) => unknown =
   }
 }
 
-/** One level of `storedJson`, for a replacer that does more. */
+/** Adds the Korean members to one object. Use it in a custom replacer. */
 export function withKorean(value: unknown): unknown {
   if (!isRecord(value) || !Object.values(value).some(holdsPhrase)) return value;
   const tagged = Object.entries(value)
@@ -41,7 +48,7 @@ export function withKorean(value: unknown): unknown {
   return {...value, ...Object.fromEntries(tagged)};
 }
 
-/** One level of `parseStored`, for a reviver that does more. */
+/** Restores the phrases of one object. Use it in a custom reviver. */
 export function withPhrases(value: unknown): unknown {
   return isRecord(value) ? phrasedMembers(value) : value;
 }
@@ -56,7 +63,7 @@ export function phrasedMembers(value: Readonly<Record<string, unknown>>): Readon
   );
 }
 
-/** Whether there is a phrase in that JSON. */
+/** Whether the JSON text contains a phrase. */
 export function hasKorean(json: string): boolean {
   return json.includes(`${tag}"`);
 }
@@ -65,12 +72,12 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Is one, or a list with one. */
+/** Whether the value is a phrase or an array that contains one. */
 export function holdsPhrase(value: unknown): boolean {
   return Array.isArray(value) ? value.some(holdsPhrase) : value instanceof Phrase;
 }
 
-/** Lists keep their shape, with null for what is no phrase. */
+/** Arrays keep their shape, with null for each element that is not a phrase. */
 function koreanOf(value: unknown): unknown {
   return Array.isArray(value) ? value.map(koreanOf) : value instanceof Phrase ? value.ko : null;
 }

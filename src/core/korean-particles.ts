@@ -1,7 +1,7 @@
 // Chooses the Korean particle that fits the sound before it: `server1이(가)` becomes `server1이`, and `server2이(가)`
 // becomes `server2가`.
 
-/** After a final consonant, and after none; 으로 knows a third case: after ㄹ it is said as after a vowel. */
+/** The form after a final consonant and the form after a vowel. After ㄹ, 으로 takes the form for a vowel. */
 const pairs: Readonly<Record<string, readonly [string, string]>> = {
   '이(가)': ['이', '가'],
   '은(는)': ['은', '는'],
@@ -14,7 +14,7 @@ const pairs: Readonly<Record<string, readonly [string, string]>> = {
 
 type Ending = 'none' | 'rieul' | 'other';
 
-/** How the name of a digit ends: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구. */
+/** The final sound of each digit's Korean name: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구. */
 const digits: readonly Ending[] = [
   'other',
   'rieul',
@@ -28,7 +28,7 @@ const digits: readonly Ending[] = [
   'none',
 ];
 
-/** A remark in brackets is not read: the word before it decides. */
+/** A remark in parentheses is not read aloud, so the word before it decides. */
 function endingOf(before: string): Ending {
   const spoken = before
     .slice(-200)
@@ -44,7 +44,9 @@ function endingOf(before: string): Ending {
   return latinEnding(/[a-z]*$/i.exec(spoken)?.[0] ?? '');
 }
 
-/** Capitals and words without a vowel are spelt (엘, 알, 엠, 엔); the others end as loanwords do: 브릭, 웹, 볼륨, but 체크. */
+/**
+ * Words in capitals or without a vowel are spelt out (엘, 알, 엠, 엔). Other words end as loanwords do: 브릭, 웹, 볼륨, but 체크.
+ */
 function latinEnding(word: string): Ending {
   if (!/[a-z]/.test(word) || !/[aeiouy]/i.test(word))
     return /[lr]$/i.test(word) ? 'rieul' : /[mn]$/i.test(word) ? 'other' : 'none';
@@ -52,7 +54,7 @@ function latinEnding(word: string): Ending {
   return /([mn]e?|ng|[aeiou]([bcp]|ck)|ook|[ei]t)$/.test(word) && !/(check|bit)$/.test(word) ? 'other' : 'none';
 }
 
-/** The text with each `이(가)` and the like as it is said after what stands before it. Other text is left as it is. */
+/** Resolves every `이(가)` and similar pair according to the text before it. All other text is unchanged. */
 export function withParticles(text: string): string {
   return text.replace(/이\(가\)|은\(는\)|을\(를\)|와\(과\)|\(으\)로|\(이\)(?:라는|어야)/g, (mark, offset: number) => {
     const [closed = mark, open = mark] = pairs[mark] ?? [];

@@ -2,13 +2,16 @@
 
 export const levels = ['ok', 'warning', 'critical', 'unknown'] as const;
 
-/** A verdict. `unknown` is never ok: silence is not health. Exit codes 0–3 in this order. */
+/**
+ * `unknown` is never treated as ok, because a failed probe is not evidence of health. The exit codes are 0–3 in this
+ * order.
+ */
 export type Level = (typeof levels)[number];
 
-/** What a finding may be: a verdict's level, or `info`, which has no say in any verdict. */
+/** A finding can also be `info`, which never affects a verdict. */
 export type FindingLevel = Level | 'info';
 
-/** What one controller's cell says: a verdict, or `none` where the service is not enabled or not deployed there. */
+/** A cell of the overview can also be `none`, if the service is not enabled or not deployed on that controller. */
 export type CellLevel = Level | 'none';
 
 const weight: Readonly<Record<FindingLevel | 'none', number>> = {
@@ -20,7 +23,7 @@ const weight: Readonly<Record<FindingLevel | 'none', number>> = {
   none: 0,
 };
 
-/** Worst of the given levels: critical > unknown > warning > ok. Nothing at all rolls up to ok. */
+/** The worst of the given levels: critical > unknown > warning > ok. An empty input gives ok. */
 export function rollUp(given: Iterable<FindingLevel | 'none'>): Level {
   let worst: Level = 'ok';
   for (const level of given) {
@@ -29,12 +32,12 @@ export function rollUp(given: Iterable<FindingLevel | 'none'>): Level {
   return worst;
 }
 
-/** Sorts worst first; `info` last. */
+/** Sorts the worst level first and `info` last. */
 export function compareLevels(a: FindingLevel, b: FindingLevel): number {
   return weight[b] - weight[a];
 }
 
-/** Exit code of a look. */
+/** The exit code of a status check. */
 export function exitCodeOf(level: Level): 0 | 1 | 2 | 3 {
   return ({ok: 0, warning: 1, critical: 2, unknown: 3} as const)[level];
 }

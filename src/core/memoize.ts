@@ -1,6 +1,6 @@
 // Caches a value that is derived from an immutable object.
 
-/** `make` is asked once for each object, which must not change afterwards. */
+/** `make` is called once for each object, so the object must not change afterwards. */
 export function memoized<K extends object, V extends object>(make: (key: K) => V): (key: K) => V {
   const made = new WeakMap<K, V>();
   return (key) => {

@@ -6,19 +6,19 @@ import {fill, type Language, type Messages, type Params, Phrase} from './message
 export type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes<Rest> : never;
 type IfSameHoles<En, Ko, Then> = [Holes<En>, Holes<Ko>] extends [Holes<Ko>, Holes<En>] ? Then : never;
 
-/** The rest of a call's arguments: a value for each hole of the template. */
+/** The remaining arguments of a call: a value for each placeholder of the template. */
 export type ParamsOf<Template> = [Holes<Template>] extends [never]
   ? [Params?]
   : [Params & Readonly<Record<Holes<Template>, Params[string]>>];
 
-/** A catalogue by ids, as it is. */
+/** Type-checks a catalogue that is keyed by ID, and returns it unchanged. */
 export function defineMessages<const Table extends Messages>(
   table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
 ): Table {
   return table;
 }
 
-/** A catalogue by ids, as the function that says one of its texts. */
+/** Type-checks a catalogue that is keyed by ID, and returns a function that renders one of its texts. */
 export function defineTexts<const Table extends Messages>(
   table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
 ) {
@@ -33,8 +33,8 @@ export function defineTexts<const Table extends Messages>(
 }
 
 /**
- * A catalogue for `t()`: as in gettext, the English template is the id of the Korean one. It is a function so that a command
- * which says nothing in Korean never builds it.
+ * Type-checks a catalogue for `t()`. As in gettext, the English template is the key of the Korean one. The catalogue is
+ * a function, so that a command that prints no Korean never builds it.
  */
 export function definePhrases<const Table extends Readonly<Record<string, string>>>(
   table: () => Table & {readonly [En in keyof Table]: IfSameHoles<En, Table[En], Table[En]>},
@@ -42,10 +42,10 @@ export function definePhrases<const Table extends Readonly<Record<string, string
   return table;
 }
 
-/** More ids than any catalogue has: `phraseOf` is given strangers too. */
+/** Bounds the cache, because `phraseOf` also receives IDs that are in no catalogue. */
 const mostIds = 5_000;
 
-/** The functions that make phrases of such a catalogue, and `phrases()`: the catalogue, built once. */
+/** Returns the functions that create phrases from a catalogue, and `phrases()`, which builds the catalogue once. */
 export function phraseMaker<Table extends Readonly<Record<string, string>>>(catalogue: () => Table) {
   let built: Table | undefined;
   const phrases = (): Table => {
@@ -53,9 +53,12 @@ export function phraseMaker<Table extends Readonly<Record<string, string>>>(cata
     return built;
   };
   const koreanOf = (id: string): string => (Object.hasOwn(phrases(), id) ? phrases()[id] : undefined) ?? id;
-  // A plan says the same few things for each of ten thousand machines.
+  // Recent phrases are cached, because a plan repeats the same few titles for up to ten thousand hosts.
   const newest = new Map<string, readonly {readonly params: Params; readonly phrase: Phrase}[]>();
-  /** For an id that came back as a string, as from a schema of zod. One that is not in the catalogue is the same in both languages. */
+  /**
+   * For an ID that is known only at run time, such as a message from a zod schema. An ID that is not in the catalogue
+   * is the same in both languages.
+   */
   const phraseOf = (id: string, params: Params = none): Phrase => {
     const before = newest.get(id) ?? [];
     for (const each of before) if (areSame(each.params, params)) return each.phrase;
@@ -65,7 +68,10 @@ export function phraseMaker<Table extends Readonly<Record<string, string>>>(cata
     newest.set(id, [{params, phrase}, ...before.slice(0, 15)]);
     return phrase;
   };
-  /** `t('stop {unit}', {unit})`. The compiler refuses a sentence that has no Korean, and a hole without a value. */
+  /**
+   * Called as `t('stop {unit}', {unit})`. The compiler rejects a template without a translation and a placeholder
+   * without a value.
+   */
   const t = <Id extends keyof Table & string>(id: Id, ...[params]: ParamsOf<Id>): Phrase => phraseOf(id, params);
   return {t, phraseOf, phrases};
 }

@@ -1,4 +1,4 @@
-// Texts in every language of the product: their shapes, how holes are filled, and the Korean particles after a name.
+// The types for texts in English and Korean, and the functions that join them and fill their placeholders.
 
 import {withParticles} from './korean-particles.ts';
 
@@ -8,19 +8,19 @@ export {defineMessages, definePhrases, defineTexts, phraseMaker} from './message
 export const languages = ['en', 'ko'] as const;
 export type Language = (typeof languages)[number];
 
-/** One sentence a language. In a catalogue it may have `{holes}`. */
+/** One text per language. In a catalogue, it may contain `{placeholders}`. */
 export type Message = {readonly en: string; readonly ko: string};
 export type Messages = Readonly<Record<string, Message>>;
 
 /**
- * Our own words with their holes filled, made by `t()`. As a string and in JSON it is the English sentence: plan hashes, step ids
- * and other programs know no other. `storedJson` (json.ts) writes the Korean one beside it.
+ * A finished message in both languages, created by `t()`. It converts to the English text as a string and in JSON,
+ * because other programs know only English. `storedJson` in json.ts also stores the Korean text.
  */
 export class Phrase implements Message {
   readonly en: string;
   #ko: string | (() => string);
 
-  /** `ko` as a function is called when it is first read: most phrases never are. */
+  /** If `ko` is a function, it is called on first use. The Korean text of most phrases is never read. */
   constructor(en: string, ko: string | (() => string)) {
     this.en = en;
     this.#ko = ko;
@@ -40,10 +40,10 @@ export class Phrase implements Message {
   }
 }
 
-/** What a person reads. A string is a name, a command or the output of a program: the same in every language. */
+/** Text for a user. A plain string is a name, a command or a program's output, and is the same in every language. */
 export type Text = string | Phrase;
 
-/** What fills holes. */
+/** The values for placeholders. */
 export type Params = Readonly<Record<string, Text | number>>;
 
 export function translate(text: string | Message, language: Language): string {
@@ -64,7 +64,7 @@ export function joinTexts(parts: readonly Text[], separator = ''): Text {
   return parts.some((part) => part instanceof Phrase) ? new Phrase(all('en'), () => all('ko')) : all('en');
 }
 
-/** A tag for templates that have no words of their own: concat`${host}: ${why}`. */
+/** A tag for templates that contain only punctuation, as in concat`${host}: ${why}`. */
 export function concat(signs: TemplateStringsArray, ...parts: readonly (Text | number)[]): Text {
   return joinTexts(
     signs.flatMap((sign, index) => {
@@ -74,7 +74,7 @@ export function concat(signs: TemplateStringsArray, ...parts: readonly (Text | n
   );
 }
 
-/** The same change in every language: cutting, cleaning, masking. */
+/** Applies the same change, such as truncation or redaction, in every language. */
 export function mapText(text: Text, change: (sentence: string) => string): Text {
   return typeof text === 'string' ? change(text) : new Phrase(change(text.en), () => change(text.ko));
 }
@@ -83,7 +83,10 @@ export function firstLine(text: Text): Text {
   return mapText(text, (lines) => lines.split('\n')[0] ?? '');
 }
 
-/** Fills the `{holes}` of a message. A hole without a value stays visible as `{name}`: better ugly than silently wrong. */
+/**
+ * Fills the placeholders of a message. A placeholder without a value stays visible as `{name}`, so that the mistake is
+ * noticed.
+ */
 export function fill(message: Message, language: Language, params: Params = {}): string {
   const filled = message[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
     const value = params[name] ?? hole;

@@ -1,4 +1,5 @@
-// What a step of a plan is made of: operations, which change only what differs, and checks, which hold or do not.
+// The operations that the steps of a plan can perform. Each describes a desired state, and changes only what differs
+// from it.
 
 import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
@@ -8,17 +9,17 @@ export type {Check, CheckResult} from './check.ts'; // FORWARD
 export {Permit} from './permit.ts'; // FORWARD
 
 /**
- * Restart marks. Before a marked thing is changed, a durable mark is left on the controller
- * (`/var/lib/hpcha/pending/NAME`); a `restart` operation with that mark acts while the mark is there and removes it
- * after its checks held. So a run that dies between a change and its restart does not forget the restart.
+ * The name of a restart marker. Before an operation with markers changes anything, it creates the durable file
+ * `/var/lib/hpcha/pending/NAME` on the host. A `restart` operation acts only while its marker exists, and removes it
+ * after its checks have passed. A run that dies between a change and its restart therefore cannot lose the restart.
  */
 export type MarkName = string;
 
-/** A whole file that is ours. */
+/** A file whose entire content hpcha-tui manages. */
 export type ManagedFile = {
   readonly path: string;
   readonly content: Content;
-  /** Octal string such as '0644'. */
+  /** An octal string such as '0644'. */
   readonly mode: string;
   readonly owner: string;
   readonly group: string;
@@ -26,21 +27,24 @@ export type ManagedFile = {
 
 export type FileOperation = ManagedFile & {
   readonly kind: 'file';
-  /** Written only where nothing is yet: its daemon rewrites it, later changes go by protocol (sentinel.conf). */
+  /**
+   * The file is written only if it does not exist, because its daemon rewrites it, as with sentinel.conf. Later changes
+   * go through the daemon's protocol.
+   */
   readonly seed?: boolean;
   readonly marks?: readonly MarkName[];
 };
 
 /**
- * Files that belong together: looked at and written in one go, which starts a tenth of the programs that one by one would. Each has marks of
- * its own, which are left only where that file differs.
+ * Several files that are compared and written together, which starts a tenth of the processes that separate operations
+ * would. A file's restart markers are created only if that file differs.
  */
 export type FilesOperation = {
   readonly kind: 'files';
   readonly files: readonly (ManagedFile & {readonly marks: readonly MarkName[]})[];
 };
 
-/** A block between `# BEGIN hpcha NAME` and `# END hpcha NAME`; the rest of the file is not ours. */
+/** The lines between `# BEGIN hpcha NAME` and `# END hpcha NAME`. The rest of the file is left untouched. */
 export type BlockOperation = {
   readonly kind: 'block';
   readonly path: string;
@@ -49,11 +53,13 @@ export type BlockOperation = {
   readonly marks?: readonly MarkName[];
 };
 
-/** One line of an existing file: the line that matches is replaced; if none does, `append` says whether it is added. */
+/**
+ * Replaces the first matching line of an existing file. If no line matches, `append` decides whether the line is added.
+ */
 export type LineOperation = {
   readonly kind: 'line';
   readonly path: string;
-  /** A regular expression (JavaScript source) that finds the line. */
+  /** The source of a JavaScript regular expression that finds the line. */
   readonly match: string;
   readonly line: string;
   readonly append: boolean;
@@ -66,7 +72,7 @@ export type DirectoryOperation = {
   readonly mode: string;
   readonly owner: string;
   readonly group: string;
-  /** `chattr +i` while nothing is mounted on it, so that a failed mount can never be mistaken for an empty directory. */
+  /** Sets `chattr +i` on the bare mount point, so that a failed mount is never mistaken for an empty directory. */
   readonly immutableWhenUnmounted?: boolean;
 };
 
@@ -81,35 +87,44 @@ export type UserOperation = {
   readonly system: boolean;
 };
 
-/** Installed without letting the packages' own scripts start any service: units are started by `unit` operations only. */
+/** Installs packages without letting their maintainer scripts start services. Only `unit` operations start units. */
 export type PackageOperation = {
   readonly kind: 'package';
   readonly names: readonly string[];
-  /** A folder on the Runner's machine that is the only source. */
+  /** The directory of an offline bundle on the Runner's host. If it is set, it is the only package source. */
   readonly bundle?: string;
-  /** Instead of `names`: all that is installed, to the versions of the sources. */
+  /** Upgrades all installed packages instead of installing `names`. */
   readonly upgrade?: true;
 };
 
 export type UnitOperation = {
   readonly kind: 'unit';
   readonly unit: string;
-  /** Of a target: units that it wants. Its start starts them as well, so it is needed while one of them does not run. */
+  /**
+   * For a target, the units that it wants. Starting the target starts them too, so a start is needed while any of them
+   * is not running.
+   */
   readonly members?: readonly string[];
   readonly state?: 'started' | 'stopped' | 'reloaded';
-  /** true: enabled at boot; false: disabled. Absent: left alone. */
+  /** Whether the unit starts at boot. If it is absent, the setting is left as it is. */
   readonly enabled?: boolean;
-  /** 'runtime' masks until the next boot; false unmasks (both kinds). Absent: left alone. */
+  /**
+   * 'runtime' masks the unit until the next boot, and false removes both kinds of mask. If it is absent, the setting is
+   * left as it is.
+   */
   readonly masked?: 'runtime' | 'persistent' | false;
-  /** A start makes these pending restarts unnecessary. */
+  /** The pending restarts that a fresh start makes unnecessary. */
   readonly clears?: readonly MarkName[];
 };
 
-/** Restarts (or reloads) the unit if the mark is pending there; without a mark there is nothing to do. */
+/** Restarts or reloads the unit if its restart marker exists, and otherwise does nothing. */
 export type RestartOperation = {
   readonly kind: 'restart';
   readonly unit: string;
-  /** Of a target: units that it wants. One that the restart left failed is started once more; systemd calls the target well without it. */
+  /**
+   * For a target, the units that it wants. Any that the restart leaves failed is started again, because systemd reports
+   * the target as active regardless.
+   */
   readonly members?: readonly string[];
   readonly mark: MarkName;
   readonly how: 'restart' | 'reload';
@@ -122,55 +137,59 @@ export type MountOperation = {
   readonly source: string;
   readonly fstype: string;
   readonly options: string;
-  /** Names and addresses by which the same thing may be mounted there already, beside that of `source`. */
+  /** Other names and addresses of servers from which the same volume may already be mounted. */
   readonly servers: readonly string[];
 };
 
-/** SQL on the controller's own server, as root over its unix socket. */
+/** SQL statements for the controller's own server, run as root over the Unix socket. */
 export type SqlOperation = {
   readonly kind: 'sql';
-  /** Not needed when this query's rows, joined by tabs and newlines, are exactly `expect`. */
+  /** The statements are skipped if this query's rows, joined with tabs and newlines, equal `expect`. */
   readonly look: {readonly query: Content; readonly expect: Content};
   readonly statements: readonly Content[];
 };
 
-/** Redis commands on one instance of the controller. Each command is a list of words. */
+/** Commands for one Redis instance on the controller. Each command is a list of arguments. */
 export type RedisOperation = {
   readonly kind: 'redis';
   readonly port: number;
-  /** Not needed when the reply to this command, as text, matches the regular expression. */
+  /** The commands are skipped if the text of this command's reply matches the regular expression. */
   readonly look: {readonly command: readonly string[]; readonly matches: string};
   readonly commands: readonly (readonly RedisWord[])[];
 };
 
 /**
- * A word of a Redis command. `nodeIdOf` is `address:port` of a cluster node: its id is made by the daemon and is looked up in
- * this instance's own CLUSTER NODES when the command is sent (lines flagged fail, noaddr or handshake do not count).
+ * One argument of a Redis command. `nodeIdOf` is the `address:port` of a cluster node. Redis generates node IDs, so the
+ * ID is read from this instance's CLUSTER NODES when the command is sent. Nodes flagged fail, noaddr or handshake are
+ * ignored.
  */
 export type RedisWord = string | {readonly secret: string} | {readonly nodeIdOf: string};
 
-/** What a look's output must be for an `exec` to be unnecessary. */
+/** The result of the `unless` command that makes an `exec` unnecessary. */
 export type Expectation =
   | {readonly kind: 'exit'; readonly codes: readonly number[]}
   | {readonly kind: 'stdout-is'; readonly text: string}
   | {readonly kind: 'stdout-matches'; readonly pattern: string};
 
-/** A command for what no other operation does. `unless` is its look: when that holds, nothing is done. */
+/** Runs a command that no other operation covers. It is skipped if `unless` gives the expected result. */
 export type ExecOperation = {
   readonly kind: 'exec';
   readonly argv: Argv;
   readonly stdin?: Content;
-  /** Login user's rights are raised to root; set for another account, e.g. 'mysql'. */
+  /** The account that runs the command, such as 'mysql'. The default is root. */
   readonly user?: string;
   readonly unless: {readonly argv: Argv; readonly expect: Expectation};
   readonly marks?: readonly MarkName[];
-  /** Its last lines say what came of it, for whoever started the run; else they are read only where it failed. */
+  /**
+   * The last lines of output are shown to the operator as the result. Without this flag they are shown only on failure.
+   */
   readonly tells?: true;
 };
 
 /**
- * Proves something by doing it: writes a canary, or takes it away again. The Runner carries it out on every run and counts it
- * as unchanged, because its phase leaves the cluster as it was; a dry run only names it. The proof itself is in `after`.
+ * Tests a service by using it, for example by writing or deleting a canary. The Runner executes it in every run and
+ * counts it as unchanged, because its phase leaves the cluster as it was. A dry run only lists it. The assertions are
+ * the step's `after` checks.
  */
 export type VerifyOperation = {
   readonly kind: 'verify';
@@ -183,7 +202,10 @@ export type VerifyOperation = {
         /** Each line that it prints is shown as the step's progress. */
         readonly showsProgress?: true;
       }
-    /** Error replies that match `tolerates` (a regular expression: READONLY, MOVED) are an answer: another instance has the key. */
+    /**
+     * Error replies that match the regular expression `tolerates`, such as READONLY or MOVED, are accepted. They mean
+     * that another instance owns the key.
+     */
     | {
         readonly via: 'redis';
         readonly port: number;
@@ -192,10 +214,16 @@ export type VerifyOperation = {
       };
 };
 
-/** The single executable of the build that the Runner runs, at `path`, 0755 root: known by its sha256, copied once. */
+/**
+ * Installs the single executable of the Runner's own build at `path`, as root with mode 0755, unless the SHA-256
+ * already matches.
+ */
 export type ProgramOperation = {readonly kind: 'program'; readonly path: string; readonly marks?: readonly MarkName[]};
 
-/** A file of the Runner's machine, or all below a folder, at `path`: sent where size, time of change or mode differ. Nothing is deleted. */
+/**
+ * Uploads a file or a directory tree from the Runner's host to `path`. A file is sent if its size, modification time or
+ * mode differs. Nothing is deleted.
+ */
 export type UploadOperation = {
   readonly kind: 'upload';
   readonly source: string;
@@ -204,7 +232,7 @@ export type UploadOperation = {
   readonly optional: boolean;
 };
 
-/** A whole drill: arm, watch, inject, watch, restore, wait for green, read back, report (docs/services.md#drill-engine). */
+/** Runs a whole drill, from the preflight check to the report (docs/services.md#drill-engine). */
 export type DrillOperation = {readonly kind: 'drill'; readonly spec: DrillSpec};
 
 export type Operation =

@@ -1,12 +1,16 @@
-// Orders: marks on a controller that say which service a run is changing, so that no watcher takes that for a fault.
+// A planned change is announced by a marker file on the controller. It names the service that a run is changing, so
+// that monitoring does not report the change as a fault.
 
 import type {Plan, Step} from './plan.ts';
 import {type ServiceId, services} from './service.ts';
 
-/** `service` is `host` where the whole controller is meant. */
+/** `service` is `host` if the whole controller is affected. */
 export type Order = {readonly service: ServiceId; readonly action: string};
 
-/** One empty file `SERVICE.ACTION` an order. They go with the run's lock; those of `stop` stay until a start or a boot. */
+/**
+ * Holds one empty file `SERVICE.ACTION` per planned change. The files are removed with the run's lock, except that
+ * those of `stop` remain until the next start or boot.
+ */
 export const ordersFolder = '/run/hpcha/ordered';
 
 const namesOfService: readonly (readonly [ServiceId, RegExp])[] = [
@@ -23,7 +27,10 @@ export function serviceNamedIn(name: string): ServiceId | undefined {
   return namesOfService.find(([, pattern]) => pattern.test(name))?.[0];
 }
 
-/** What a step orders when it finds work; undefined where no service can notice it. A drill's fault is a real one. */
+/**
+ * The change that a step announces if it has work to do, or undefined if no service can be affected. A drill announces
+ * nothing, because its fault must be detected like a real one.
+ */
 export function orderOf({action}: Pick<Plan, 'action'>, {operation, stage}: Step): Order | undefined {
   if (['drill', 'test', 'backup', 'slurm-job', 'slurm-reservation', 'silence', 'test-alerts'].includes(action))
     return undefined;
@@ -37,7 +44,7 @@ export function orderOf({action}: Pick<Plan, 'action'>, {operation, stage}: Step
   return service === undefined ? undefined : {service, action};
 }
 
-/** The order that a file of `ordersFolder` stands for; undefined for any other name. */
+/** Parses the name of a marker file. Returns undefined for any other name. */
 export function parseOrder(name: string): Order | undefined {
   const [first, action] = name.split('.');
   const service = services.find((id) => id === first);

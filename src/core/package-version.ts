@@ -2,8 +2,8 @@
 // ignored.
 
 /**
- * The program's own version in a package's: `1:2.2.4-0.2build1` → 2.2.4. `20.11.7+really20.11.4-2` is the older one that its maintainers
- * went back to (Debian's way of writing it). Null where no number stands there.
+ * The upstream version of a package: `1:2.2.4-0.2build1` → [2, 2, 4]. In `20.11.7+really20.11.4-2`, Debian's notation
+ * for a downgrade, the second version counts. Returns null if there is no version number.
  */
 export function programVersion(packageVersion: string): readonly number[] | null {
   return digitsOf(packageVersion)?.split('.').map(Number) ?? null;
@@ -13,7 +13,7 @@ function digitsOf(packageVersion: string): string | undefined {
   return /^\d+(?:\.\d+)*/.exec(packageVersion.replace(/^\d+:/, '').replace(/^.*\+really/, ''))?.[0];
 }
 
-/** Whether a program is that version or a later one: 10 is later than 9, and 6.2 the same as 6.2.0. One that cannot be read is not. */
+/** Compares numerically: 10 is later than 9, and 6.2 equals 6.2.0. Returns false if a version cannot be parsed. */
 export function isAtLeast(packageVersion: string, least: string): boolean {
   const [own, other] = [programVersion(packageVersion), programVersion(least)];
   if (own === null || other === null) return false;
@@ -24,7 +24,7 @@ export function isAtLeast(packageVersion: string, least: string): boolean {
   return true;
 }
 
-/** `1:2.2.4-0.2build1` → `2.2.4`; what is no version stays as it is. */
+/** `1:2.2.4-0.2build1` → `2.2.4`. Text that is not a version is returned unchanged. */
 export function shownVersion(packageVersion: string): string {
   return digitsOf(packageVersion) ?? packageVersion;
 }

@@ -8,27 +8,27 @@ export type PastOperation = {
   readonly runId: string;
   readonly action: string;
   readonly title: Text;
-  /** When it ended, by the clock of the console that carried it out. */
+  /** When it ended, by the clock of the console that ran it. */
   readonly at: Instant;
-  /** `done`, `failed`, `unknown`, `cancelled`, as its audit line says it. */
+  /** `done`, `failed`, `unknown` or `cancelled`, as in its audit log entry. */
   readonly result: string;
-  /** Why it did not come to its end; null where it did, or where nobody said. */
+  /** Why it stopped early, or null if it completed or no reason was recorded. */
   readonly stop: Text | null;
   readonly operator: string;
-  /** false: it ended before its first step, or found nothing to do; true also where that is not known. */
+  /** False if it ended before its first step or had nothing to change. It is true if that is unknown. */
   readonly touched: boolean;
-  /** It only collected evidence, or could hurt nobody. */
+  /** Its danger level was `safe`, for example because it only collected evidence. */
   readonly safe: boolean;
-  /** The run that this one says was looked at, or took back; null: none. */
+  /** The run that this operation acknowledged or undid, or null. */
   readonly settles: string | null;
 };
 
-/** Its result is not a good one, and it did something, or may have. */
+/** Whether an operation that was not safe ended unsuccessfully after it changed, or may have changed, something. */
 export function endedBadly({result, touched, safe}: PastOperation): boolean {
   return result !== 'done' && touched && !safe;
 }
 
-/** Somebody has looked at it (acknowledge), or has taken it back (undo). */
+/** Whether a later operation has acknowledged or undone this one. */
 export function isSettled({runId}: PastOperation, past: readonly PastOperation[]): boolean {
   return past.some(({settles, result}) => settles === runId && result === 'done');
 }

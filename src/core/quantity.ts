@@ -1,4 +1,4 @@
-// How amounts, durations and moments are written on a screen: short, with units, never wider than needed.
+// Compact formats for sizes, counts, durations and times.
 
 import type {Instant} from './reading.ts';
 
@@ -7,10 +7,13 @@ const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
 
-/** What came from a controller may be no number at all: that is shown as not known, never as a figure. */
+/** A value from a controller may not be a number at all. It is then shown as unknown. */
 const notANumber = '?';
 
-/** Age of a reading: `<5s`, `12s`, `3m`, `2h`, `4d`. In steps of five seconds, so that an unchanged screen stays unchanged. */
+/**
+ * The age of a reading: `<5s`, `12s`, `3m`, `2h`, `4d`. All ages below five seconds look the same, so that fresh
+ * readings cause no redraw.
+ */
 export function formatAge(ms: number): string {
   if (!Number.isFinite(ms)) return notANumber;
   if (ms < 5 * second) return '<5s';
@@ -20,7 +23,7 @@ export function formatAge(ms: number): string {
   return `${Math.floor(ms / day)}d`;
 }
 
-/** A length of time: `140 ms`, `4.2 s`, `12 s`, `3 m 05 s`, `2 h 10 m`. */
+/** A duration: `140 ms`, `4.2 s`, `12 s`, `3 m 05 s`, `2 h 10 m`. */
 export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return notANumber;
   if (ms < second) return `${Math.round(ms)} ms`;
@@ -30,20 +33,20 @@ export function formatDuration(ms: number): string {
   return `${Math.floor(ms / hour)} h ${twoDigits(Math.floor((ms % hour) / minute))} m`;
 }
 
-/** A length of time that is drawn once a second: `7 s`, never `7.0 s`. */
+/** A duration that is redrawn once a second: `7 s`, never `7.0 s`. */
 export function formatSeconds(ms: number): string {
   const whole = Math.floor(Math.max(0, ms) / second);
   return whole < 60 ? `${whole} s` : formatDuration(whole * second);
 }
 
-/** A moment as local time of day, `12:04:19`. The offset is handed in, so that the result depends on nothing else. */
+/** The local time of day, such as `12:04:19`. The offset is a parameter, so that the function stays pure. */
 export function formatClock(at: Instant, zoneOffsetMinutes: number): string {
   const local = (((at + zoneOffsetMinutes * minute) % day) + day) % day;
   const parts = [Math.floor(local / hour), Math.floor((local % hour) / minute), Math.floor((local % minute) / second)];
   return parts.map(twoDigits).join(':');
 }
 
-/** A moment that may be on another day: the clock on the same local day as `now`, else `11-23 12:04`. */
+/** The time of day if `at` is on the same local day as `now`, and otherwise the form `11-23 12:04`. */
 export function formatMoment(at: Instant, now: Instant, zoneOffsetMinutes: number): string {
   const dayOf = (moment: Instant): number => Math.floor((moment + zoneOffsetMinutes * minute) / day);
   if (dayOf(at) === dayOf(now)) return formatClock(at, zoneOffsetMinutes);
@@ -64,7 +67,7 @@ export function formatBytes(bytes: number): string {
   return `${unit === 0 || value >= 100 ? Math.round(value) : Number(value.toFixed(1))} ${units[unit] ?? 'B'}`;
 }
 
-/** A count with thin groups of thousands: `48 451`. */
+/** A number with spaces between the thousands: `48 451`. */
 export function formatCount(value: number): string {
   if (!Number.isFinite(value)) return notANumber;
   const [whole = '0', fraction] = String(value).split('.');
@@ -82,7 +85,7 @@ export function byteProgress(done: number, total: number): string {
   return `[${'#'.repeat(Math.floor(share * 20)).padEnd(20, '-')}] ${Math.floor(share * 100)}% ${formatBytes(done)} / ${formatBytes(total)}`;
 }
 
-/** `a, b (+3)` */
+/** The first items and the number of the others: `a, b (+3)`. */
 export function fewOf(items: readonly string[], most: number): string {
   return items.slice(0, most).join(', ') + (items.length > most ? ` (+${items.length - most})` : '');
 }

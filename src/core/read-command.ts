@@ -3,28 +3,33 @@
 import type {Argv} from './argv.ts';
 import type {Instant} from './reading.ts';
 
+/** A command that changes nothing. Probes may send only the commands of their fixed catalogue. */
 export type ReadCommand = {
-  /** Name of the pattern in the catalogue, for example `gluster-peers`; sudoers and evidence refer to it. */
+  /**
+   * The name of its pattern in the probes' catalogue, such as `gluster-peers`. The sudoers rules and the evidence of
+   * findings refer to it.
+   */
   readonly name: string;
   readonly argv: Argv;
-  /** Needs root: sent through sudo when the login user is another. */
+  /** The command needs root, so it runs through sudo if the login user is not root. */
   readonly privileged: boolean;
-  /** The remote command is killed after this; the channel a second later. */
+  /** The remote command is killed after this time, and its channel is closed one second later. */
   readonly timeoutMs: number;
-  /** Exit codes that are an answer; others make the reading lost. Default [0]. */
+  /** The accepted exit codes, [0] by default. Any other exit code makes the reading fail. */
   readonly answers?: readonly number[];
 };
 
+/** One command and its output, kept so that the operator can verify a verdict. */
 export type Exchange = {
-  /** Command line, query or Redis command as sent. */
+  /** The command line, SQL query or Redis command as it was sent. */
   readonly command: string;
-  /** Raw output, already free of terminal escapes; of a failure what went wrong. */
+  /** The raw output without terminal escape sequences, or the error message if the command failed. */
   readonly answer: string;
-  /** `failed`: there was no answer. */
+  /** `failed` means that the command produced no usable output. */
   readonly kind: 'answer' | 'failed';
-  /** When it was sent. */
+  /** When the command was sent. */
   readonly at: Instant;
   readonly tookMs: number;
-  /** Characters of the answer that are not kept. */
+  /** The number of characters that were truncated from the output. */
   readonly cut: number;
 };

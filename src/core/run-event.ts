@@ -1,4 +1,4 @@
-// What the Runner writes into its journal, one JSON line an event, and how the progress of a run is folded from it.
+// The events that the Runner writes to the run log, one JSON line per event.
 
 import type {DrillState} from './drill/drill.ts';
 import type {StreamTick} from './drill/live-drill.ts';
@@ -14,10 +14,13 @@ export {endedBadly, isSettled} from './past-operation.ts'; // FORWARD
 export type {RunProgress} from './run-progress.ts'; // FORWARD
 export {countsLine, foldRunEvent, noProgress, runJson, stageOf, stepOf, withEntry} from './run-progress.ts'; // FORWARD
 
-/** How a step ended. `unknown`: it may have happened, it was not seen to hold. `skipped`: never begun. */
+/**
+ * `unknown` means that the change may have been applied but could not be verified. `skipped` means that the step never
+ * started.
+ */
 export type StepResult = 'changed' | 'unchanged' | 'failed' | 'unknown' | 'skipped';
 
-/** How a run ended (exit codes 0, 1, 3, 130). */
+/** These results map to the exit codes 0, 1, 3 and 130. */
 export type RunResult = 'done' | 'failed' | 'unknown' | 'cancelled';
 
 export type RunCounts = {
@@ -28,10 +31,10 @@ export type RunCounts = {
   readonly skipped: number;
 };
 
-/** Who asked for it: local user, the user behind sudo, and the machine of the console. */
+/** Who started a run: the local user, the user who invoked sudo, and the console's host name. */
 export type Actor = {readonly user: string; readonly sudoUser?: string; readonly console: string};
 
-/** Why a run ended before its first step or between two steps: the command line turns `code` into its exit code. */
+/** Why a run ended before its first step or between two steps. The command line maps `code` to its exit code. */
 export type RunStop = {readonly code: ErrorCode; readonly what: Text; readonly hint?: Text};
 
 type At = {readonly at: Instant; readonly seq: number};
@@ -53,21 +56,24 @@ export type RunEvent = At &
     | {readonly type: 'stage-started'; readonly stage: string}
     | {readonly type: 'stage-finished'; readonly stage: string}
     | {readonly type: 'step-started'; readonly step: string}
-    /** What a step waits for and until when; a line of progress. */
+    /** One line of progress, such as what the step is waiting for. */
     | {readonly type: 'step-progress'; readonly step: string; readonly line: Text}
     | {
         readonly type: 'step-finished';
         readonly step: string;
         readonly result: StepResult;
         readonly tookMs: number;
-        /** What changed, secrets masked. */
+        /** What changed, with secrets masked. */
         readonly diff?: string;
-        /** What was seen, above all when it failed: check results, command, exit code, last lines of output. */
+        /**
+         * What was observed, especially on failure: check results, the command, its exit code and its last lines of
+         * output.
+         */
         readonly saw?: Text;
       }
-    /** A drill goes over into another state; milliseconds since it began, on the Runner's monotonic clock. */
+    /** A drill entered another state. `elapsedMs` counts from the drill's start, on the Runner's monotonic clock. */
     | {readonly type: 'drill-state'; readonly step: string; readonly state: DrillState; readonly elapsedMs: number}
-    /** Once a second while canaries write. */
+    /** Emitted once a second while the canaries run. */
     | {
         readonly type: 'drill-tick';
         readonly step: string;
@@ -75,7 +81,7 @@ export type RunEvent = At &
         readonly streams: readonly StreamTick[];
       }
     | {readonly type: 'note'; readonly finding: Finding}
-    /** Every second while the run lives; kept out of the file except every tenth. */
+    /** Emitted every ten seconds while the Runner is alive. */
     | {readonly type: 'heartbeat'}
     | {readonly type: 'cancel-requested'; readonly by: string}
     | {
@@ -83,9 +89,9 @@ export type RunEvent = At &
         readonly result: RunResult;
         readonly counts: RunCounts;
         readonly tookMs: number;
-        /** What is true now, in words, when it did not end in `done`. */
+        /** If the result is not `done`, a summary of the state in which the run left the cluster. */
         readonly account?: Text;
-        /** Set when something other than a step ended it: the lock is held, the plan no longer fits … */
+        /** Set if something other than a step ended the run, such as a held lock or an outdated plan. */
         readonly stop?: RunStop;
       }
   );
@@ -94,5 +100,5 @@ export type RunEventOf<Type extends RunEvent['type']> = Extract<RunEvent, {type:
 
 type WithoutAt<Event> = Event extends unknown ? Omit<Event, keyof At> : never;
 
-/** An event before the journal gives it its number and its time. */
+/** An event before the run log adds its sequence number and time. */
 export type RunEventBody = WithoutAt<RunEvent>;

@@ -10,7 +10,7 @@ export type StepProgress = {
   readonly state: 'waiting' | 'running' | StepResult;
   readonly startedAt: Instant | null;
   readonly tookMs: number | null;
-  /** What it waits for, while it runs. */
+  /** The latest progress line, while the step is running. */
   readonly line: Text | null;
   readonly diff: string | null;
   readonly saw: Text | null;
@@ -46,7 +46,7 @@ export const noProgress: RunProgress = {
   finished: null,
 };
 
-/** One event more. */
+/** Applies one event to the progress. */
 export function foldRunEvent(before: RunProgress, event: RunEvent): RunProgress {
   const now = {...before, lastAt: event.at};
   switch (event.type) {
@@ -77,7 +77,10 @@ export function foldRunEvent(before: RunProgress, event: RunEvent): RunProgress 
   }
 }
 
-/** `3 changed, 40 unchanged, 0 failed`, the last line of every run; what nobody knows is said too. */
+/**
+ * The last line of every run: `3 changed, 40 unchanged, 0 failed`. Unknown and skipped steps are appended if there are
+ * any.
+ */
 export function countsLine(counts: RunCounts): string {
   const rest = [
     ...(counts.unknown === 0 ? [] : [`${counts.unknown} unknown`]),
@@ -92,7 +95,10 @@ export function stepOf(plan: Plan, id: string): Step | undefined {
   return stepsById(plan).get(id);
 }
 
-/** Of a large plan in place: a copy for each event would take hours. */
+/**
+ * Sets one step's entry. For a large plan the record is updated in place, because copying it for every event would take
+ * hours.
+ */
 export function withEntry<T>(
   plan: Plan | null | undefined,
   steps: Readonly<Record<string, T>>,
@@ -128,7 +134,7 @@ function endOf(event: RunEventOf<'run-finished'>): RunProgress['finished'] {
   return {result: event.result, tookMs: event.tookMs, account: event.account ?? null, stop: event.stop ?? null};
 }
 
-/** A finished (or followed) run for other programs. */
+/** The JSON output for a finished or followed run. */
 export function runJson(runId: string, progress: RunProgress, gone: boolean): object {
   const {started, finished, counts, steps} = progress;
   return {

@@ -1,4 +1,4 @@
-// Secret values and references to them: a value prints as ••• everywhere, a reference is what plans and journals hold.
+// Secret values and references to them. A value prints as ••• everywhere. Plans and run logs contain only references.
 
 import {createHash} from 'node:crypto';
 import {tokenKey, tokenSeed} from './token-key.ts';
@@ -7,7 +7,10 @@ export {tokenKey} from './token-key.ts'; // FORWARD
 
 const inspectSymbol = Symbol.for('nodejs.util.inspect.custom');
 
-/** A value that must never reach argv, a remote environment, a journal, a plan's JSON, a recording or a screen. */
+/**
+ * A value that must never appear in command arguments, a remote environment, a log, a plan's JSON or a recording, or on
+ * a screen.
+ */
 export class Secret {
   readonly #value: string;
 
@@ -15,7 +18,9 @@ export class Secret {
     this.#value = value;
   }
 
-  /** The value itself. Call it only where it goes into a file of mode 0600, a protocol or a stdin. */
+  /**
+   * Returns the value. Call it only to write the value to a file of mode 0600, to a protocol connection or to stdin.
+   */
   reveal(): string {
     return this.#value;
   }
@@ -34,21 +39,25 @@ export class Secret {
 }
 
 /**
- * How a secret is written where it is used: as it is, as the hash that a server wants instead, or as the key that is derived
- * from it for a cluster's name (`token-seed/my-cluster`).
+ * The form in which a secret is inserted: as it is, as the hash that a server expects, or as a key derived for a
+ * cluster's name (`token-seed/my-cluster`).
  */
 export type SecretForm = 'plain' | 'mysql-native' | 'sha256' | `token-seed/${string}` | `token-key/${string}`;
 
 /**
- * Names a secret without holding it. `name` is a configuration path (`redis.password`, `database.password`,
- * `environment.DB_SLURM_PASSWORD`) or `generated.NAME` for one that is made once and kept 0600 on the controllers.
+ * Refers to a secret without containing it. `secret` is either a configuration path (`redis.password`,
+ * `environment.DB_SLURM_PASSWORD`), or `generated.NAME` for a secret that is generated once and stored on the
+ * controllers with mode 0600.
  */
 export type SecretRef = {readonly secret: string; readonly form?: SecretForm};
 
-/** Text with holes where secrets go: file contents, SQL statements, stdin. Plain parts are safe to show. */
+/**
+ * Text with references where secrets belong, used for file contents, SQL statements and stdin. Its plain strings are
+ * safe to show.
+ */
 export type Content = readonly (string | SecretRef)[];
 
-/** Values by the names that references use. Lives only in memory and in the pipe to the Runner. */
+/** The secret values by name. They exist only in memory and in the pipe to the Runner. */
 export type SecretValues = ReadonlyMap<string, Secret>;
 
 /** The names of all secrets that a text refers to. */
@@ -56,12 +65,12 @@ export function secretsIn(content: Content): readonly string[] {
   return content.flatMap((part) => (typeof part === 'string' ? [] : [part.secret]));
 }
 
-/** The text as it may be shown: every secret is •••. */
+/** The text for display, with ••• for every secret. */
 export function maskContent(content: Content): string {
   return content.map((part) => (typeof part === 'string' ? part : '•••')).join('');
 }
 
-/** Fills the holes. Throws a plain Error naming the missing secret (never its value). */
+/** Inserts the secret values. If one is missing, it throws a plain Error that names the secret. */
 export function revealContent(content: Content, values: SecretValues): string {
   return content
     .map((part) => {

@@ -1,19 +1,19 @@
-// The services that controllers run, when a unit of theirs does its work, and how many make a majority.
+// The services that run on the controllers, and two definitions that all of them share: a running unit and a majority.
 
 import type {UnitFacts} from './facts/host.ts';
 import type {PerClusterProbe} from './snapshot.ts';
 
-/** What everybody may know of a service. How it is watched: probes/services.ts; how it is operated: actions/services.ts. */
+/** The general properties of a service. Its probes are in probes/services.ts and its actions in actions/services.ts. */
 type Service = {
-  /** Its daemons, as Debian and Ubuntu name them. */
+  /** Its systemd units, as Debian and Ubuntu name them. */
   readonly units: readonly string[];
-  /** Its loss is the cluster's loss. */
+  /** The cluster is unusable without this service, so it counts towards the cluster's fault tolerance. */
   readonly countsForTolerance: boolean;
-  /** What is asked once for all controllers, besides the probe of its own name. */
+  /** A probe that runs once for the whole cluster, in addition to the per-host probe with the service's name. */
   readonly clusterProbe?: PerClusterProbe;
 };
 
-/** In the order in which they start. */
+/** The services in start order. */
 const table = {
   glusterfs: {units: ['glusterd'], countsForTolerance: true, clusterProbe: 'glusterVolume'},
   mariadb: {units: ['mariadb', 'garb'], countsForTolerance: true},
@@ -25,7 +25,7 @@ const table = {
 } satisfies Record<string, Service>;
 
 export type ServiceId = keyof typeof table;
-/** One that a controller may be without. */
+/** A service that can be enabled or disabled per controller. */
 export type ManagedService = Exclude<ServiceId, 'host'>;
 
 export const serviceTable: Readonly<Record<ServiceId, Service>> = table;
@@ -33,20 +33,20 @@ export const services = Object.keys(table) as readonly ServiceId[];
 export const managedServices = services.filter((id) => id !== 'host');
 export const countingServices = services.filter((id) => serviceTable[id].countsForTolerance);
 
-/** One value a service. */
+/** Builds a record with one value per service. */
 export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {
   return Object.fromEntries(services.map((id) => [id, of(id)])) as Record<ServiceId, T>;
 }
 
-/** A controller's or compute node's host name as the configuration writes it. */
+/** The name of a controller or compute node, as written in the configuration. */
 export type HostName = string;
 
-/** The unit runs as systemd sees it. `reloading` still serves; `activating` does not yet. */
+/** A `reloading` unit still serves requests, and an `activating` one does not yet. */
 export function isRunning(unit: Pick<UnitFacts, 'active'> | null | undefined): boolean {
   return unit?.active === 'active' || unit?.active === 'reloading';
 }
 
-/** The least number of `voters` that is more than half of them. */
+/** The smallest number that is more than half of `voters`. */
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }

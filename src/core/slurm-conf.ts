@@ -1,14 +1,14 @@
-// The language of slurm.conf (Slurm, src/common/parse_config.c and hostlist.c): settings, nodes and partitions, lists of hosts.
+// Parses and writes the syntax of slurm.conf: settings, nodes and partitions (Slurm, src/common/parse_config.c).
 
 import {unquoted, withoutComment} from './config-syntax.ts';
 import {expandHosts} from './slurm-hostlist.ts';
 
 export {expandHosts, foldHosts} from './slurm-hostlist.ts'; // FORWARD
 
-/** One line of settings; keys as they are written, though Slurm ignores their case. */
+/** The settings on one line. Keys keep their spelling, although Slurm ignores their case. */
 export type SlurmLine = readonly (readonly [key: string, value: string])[];
 
-/** Comments go first, also within quotes; then lines that end in a backslash are joined. */
+/** Comments are removed first, even inside quotes. Lines that end in a backslash are then joined. */
 export function slurmLines(text: string): readonly SlurmLine[] {
   const bare = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
   return bare
@@ -29,7 +29,7 @@ export function sameKey(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** The last one wins. */
+/** If a key is repeated, the last value wins. */
 export function slurmValue(settings: SlurmLine, key: string): string | undefined {
   return settings.findLast(([name]) => sameKey(name, key))?.[1];
 }
@@ -39,7 +39,7 @@ export function slurmSetting(key: string, value: string): string {
   return /\s/.test(value) ? `${key}="${escaped}"` : `${key}=${escaped}`;
 }
 
-/** Whether the line describes nodes or a partition, and not the whole cluster. */
+/** Whether the line describes nodes or a partition rather than the whole cluster. */
 function isEntity(line: SlurmLine): boolean {
   return /^(NodeName|PartitionName|NodeSet|DownNodes|FrontendName)$/i.test(line[0]?.[0] ?? '');
 }
@@ -50,7 +50,7 @@ export function slurmGlobals(text: string): SlurmLine {
     .flat();
 }
 
-/** Each node or partition by its name, with what the DEFAULT lines before it say. */
+/** The settings of each node or partition by name, including those of the preceding DEFAULT lines. */
 export function slurmEntities(
   text: string,
   kind: 'NodeName' | 'PartitionName' | 'NodeSet',
@@ -73,14 +73,17 @@ export function slurmEntities(
   return found;
 }
 
-/** A slurm.conf that names only the controller of that address; phase 4 writes them where `scontrol ping` waits for all. */
+/**
+ * The path of a slurm.conf that lists only one controller. Phase 4 writes these files for versions in which `scontrol
+ * ping` waits for all controllers.
+ */
 export function pingConfPath(address: string): string {
   return `/usr/local/lib/hpcha/slurm-ping-${address}.conf`;
 }
 
 export type Gpus = {readonly type: string | undefined; readonly count: number};
 
-/** Of a list as slurm.conf and sinfo write it: `gpu:2`, `gpu:a100:4(S:0-1),nic:1`, `gpu:(null):1(IDX:0,2)`. */
+/** Parses a GRES list of slurm.conf or sinfo: `gpu:2`, `gpu:a100:4(S:0-1),nic:1`, `gpu:(null):1(IDX:0,2)`. */
 export function parseGpus(gres: string): readonly Gpus[] {
   return gres
     .replaceAll(/:?\([^()]*\)/g, '')

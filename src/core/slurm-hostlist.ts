@@ -1,6 +1,6 @@
 // Expands and compresses Slurm hostlist expressions such as `n[01-02],gpu1` (Slurm, src/common/hostlist.c).
 
-/** Slurm's own limit for one range (MAX_RANGE); here for the whole list. */
+/** Slurm's limit for one range (MAX_RANGE). Here it applies to the whole list. */
 const mostHosts = 65_536;
 
 /** `n[01-02],gpu1` → n01, n02, gpu1. */
@@ -24,7 +24,7 @@ function numbersOf(range: string): readonly string[] {
   return Array.from({length}, (_, index) => String(Number(from) + index).padStart(from.length, '0'));
 }
 
-/** n01, n02, gpu1 → `n[01-02],gpu1`; the order stays. */
+/** n01, n02, gpu1 → `n[01-02],gpu1`. The order is preserved. */
 export function foldHosts(names: readonly string[]): string {
   const runs: {stem: string; first: string; last: string}[] = [];
   for (const name of names) {

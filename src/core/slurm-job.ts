@@ -1,5 +1,5 @@
-// Slurm's names for jobs: every form of id that squeue, sacct and scontrol print, and what each stands for. Pure.
-// Forms: job_array.html and heterogeneous_jobs.html of Slurm, and its own parser, unfmt_job_id_string (20.11 to 26.05).
+// Parses every form of job ID that squeue, sacct and scontrol print. The sources are Slurm's job_array.html and
+// heterogeneous_jobs.html, and its parser unfmt_job_id_string (20.11 to 26.05).
 
 export {memoryWord, timeWord} from './slurm-units.ts'; // FORWARD
 export type {Usage} from './slurm-usage.ts'; // FORWARD
@@ -8,30 +8,33 @@ export {usageOf} from './slurm-usage.ts'; // FORWARD
 export type TaskRange = {readonly first: number; readonly last: number; readonly step: number};
 
 export type SlurmJobPart =
-  /** `126`: a job, all of an array, all components of a heterogeneous job. */
+  /** `126`: a job, a whole array, or all components of a heterogeneous job. */
   | {readonly kind: 'whole'}
   /** `123_4` */
   | {readonly kind: 'task'; readonly task: number}
   /**
-   * `123_[0-100:10%4]`, `123_[1,3-5]`: tasks that wait, on one line. `isCut`: squeue has left out the rest (`…,1...]`, or no bracket at the
-   * end), so it stands for all tasks that wait, and `ranges` has some of them.
+   * `123_[0-100:10%4]`, `123_[1,3-5]`: pending array tasks on one line. `isCut` means that squeue truncated the list
+   * (`…,1...]`, or no closing bracket). The ID then stands for all pending tasks, and `ranges` has only some of them.
    */
   | {readonly kind: 'tasks'; readonly ranges: readonly TaskRange[]; readonly isCut: boolean}
   /** `126+1` */
   | {readonly kind: 'component'; readonly offset: number};
 
 export type SlurmJobId = {
-  /** The number of the job, of its array, or of the first component; or a SLUID (`s` and 13 characters, since 25.11). */
+  /**
+   * The ID of the job, of its array or of its first component. Since 25.11 it can be a SLUID, which is `s` and 13
+   * characters.
+   */
   readonly job: string;
   readonly part: SlurmJobPart;
-  /** `batch`, `extern`, `interactive`, `0`, `0+1`; null: not a step. */
+  /** `batch`, `extern`, `interactive`, `0` or `0+1`. It is null if the ID does not name a step. */
   readonly step: string | null;
 };
 
 const form =
   /^(?:([1-9]\d{0,9})(?:_(\d{1,7})|_\[([\d,:%.-]*)(\]?)|\+(\d{1,4}))?|(s[0-9A-HJKMNP-TV-Z]{13}))(?:\.(batch|extern|interactive|TBD|\d{1,10}(?:\+\d{1,4})?))?$/;
 
-/** null where Slurm prints no such id. */
+/** Returns null for text that is not a Slurm job ID. */
 export function parseJobId(text: string): SlurmJobId | null {
   const found = form.exec(text);
   if (found === null) return null;
@@ -51,7 +54,7 @@ function parseTasks(list: string, isClosed: boolean): SlurmJobPart | null {
   const isCut = !isClosed || dots >= 0;
   if (dots >= 0 && dots + 3 < tasks.length) return null;
   const entries = (dots >= 0 ? tasks.slice(0, dots) : tasks).split(',');
-  // The last number before the cut may lack digits.
+  // The last number before the truncation may be incomplete.
   if (isCut) entries.pop();
   const ranges = entries.map(parseRange);
   const known = ranges.filter((range) => range !== null);
@@ -67,17 +70,21 @@ function parseRange(entry: string): TaskRange | null {
   return last < first ? null : {first, last, step: Number(found[3] ?? 1)};
 }
 
-/** What `squeue --jobs` and `sacct --jobs` take in every version: neither knows lists of tasks, nor every squeue a component. */
+/**
+ * The ID in a form that `squeue --jobs` and `sacct --jobs` accept in every version. Neither accepts a list of tasks,
+ * and some versions of squeue accept no component.
+ */
 export function jobToQuery({job, part}: SlurmJobId): string {
   return part.kind === 'task' ? `${job}_${part.task}` : job;
 }
 
-/** More would make a long argument. */
+/** More tasks would make the argument too long. */
 const mostNamed = 500;
 
 /**
- * As `jobToQuery`, but of a list only its own tasks, each by its name, where there are few. squeue shows tasks that wait as one row, with the state
- * of the first; and with `--array` it leaves out the last one of a list with a step width (bitstring.c, bitfmt2int, 20.11 to 26.05).
+ * Like `jobToQuery`, but names each task of a short list individually. Otherwise squeue shows pending tasks as one row
+ * with the state of the first, and with `--array` it omits the last task of a range that has a step (bitstring.c,
+ * bitfmt2int, 20.11 to 26.05).
  */
 export function tasksToQuery(id: SlurmJobId): string {
   const {job, part} = id;
@@ -87,8 +94,8 @@ export function tasksToQuery(id: SlurmJobId): string {
 }
 
 /**
- * What scancel and `scontrol hold` take in every version: they know neither the limit of an array nor its step width. null where squeue cut
- * the list of tasks: then Slurm has to be asked which wait.
+ * The ID in a form that scancel and `scontrol hold` accept in every version, that is, without an array's limit or step.
+ * Returns null if squeue truncated the list. The caller must then query Slurm for the pending tasks.
  */
 export function jobToOrder({job, part, step}: SlurmJobId): string | null {
   const suffix = step === null ? '' : `.${step}`;
@@ -104,7 +111,7 @@ export function jobToOrder({job, part, step}: SlurmJobId): string | null {
   }
 }
 
-/** Every task of some ranges, at most so many. */
+/** Lists the tasks of the ranges, up to a limit. */
 function tasksOf(ranges: readonly TaskRange[], most = Number.POSITIVE_INFINITY): readonly number[] {
   const tasks: number[] = [];
   for (const {first, last, step} of ranges) {
@@ -113,7 +120,7 @@ function tasksOf(ranges: readonly TaskRange[], most = Number.POSITIVE_INFINITY):
   return tasks;
 }
 
-/** `1,3-5`: numbers and ranges without a step width. */
+/** Numbers and ranges without a step, such as `1,3-5`. */
 export function plainTasks(ranges: readonly TaskRange[]): string {
   return ranges
     .flatMap(({first, last, step}) => {
@@ -124,7 +131,10 @@ export function plainTasks(ranges: readonly TaskRange[]): string {
     .join(',');
 }
 
-/** Whether a row of squeue or sacct belongs to what an id names: `123_4` to `123`, `123_[1-9]` to `123_4` and the other way round. */
+/**
+ * Whether a row of squeue or sacct overlaps the requested ID. For example, `123_4` matches `123`, and `123_[1-9]` and
+ * `123_4` match each other.
+ */
 export function belongsTo(row: SlurmJobId, asked: SlurmJobId): boolean {
   if (row.job !== asked.job) return false;
   const [a, b] = [row.part, asked.part];
@@ -150,7 +160,7 @@ function overlap(a: TaskRange, b: TaskRange): boolean {
   return false;
 }
 
-/** Whether somebody holds a waiting job, by its reason. squeue joins the reasons of an array's tasks by commas. */
+/** Whether a pending job's reason says that it is held. squeue joins the reasons of an array's tasks with commas. */
 export function isHeld(reason: string | null): boolean {
   return reason?.split(',').some((one) => one === 'JobHeldUser' || one === 'JobHeldAdmin') ?? false;
 }

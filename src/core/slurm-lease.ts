@@ -24,7 +24,7 @@ export const leasePorts = {etcdClient: 5012, etcdPeer: 5013, store: 5014, fence:
 
 export const leaseUnits = {etcd: 'hpcha-etcd.service', store: 'hpcha-slurm-store.service'} as const;
 
-/** The first word of the executable's commands that only systemd and plans run. */
+/** The name of the internal command that only systemd and plans run. */
 export const supervisorCommand = 'slurm-ha';
 
 /** Half of `slurm.controller_timeout` goes to the lease. The rest is for an election in etcd and the start of slurmctld. */

@@ -3,7 +3,7 @@
 
 const units = ['K', 'M', 'G', 'T'] as const;
 
-/** `4GB` → `4G`, `1.5g` → `1536M`. What is no amount of memory stays as it is: whoever checks it says what is expected. */
+/** `4GB` → `4G`, `1.5g` → `1536M`. Text that is not a memory size is returned unchanged, for validation to reject. */
 export function memoryWord(text: string): string {
   const [, amount = '', letter = 'M'] = /^(\d{1,9}(?:\.\d{1,3})?) ?(?:([kmgt])(?:i?b)?)?$/i.exec(text.trim()) ?? [];
   if (amount === '') return text;
@@ -15,13 +15,13 @@ export function memoryWord(text: string): string {
 
 const seconds = {d: 86_400, h: 3600, m: 60, s: 1} as const;
 
-/** By their first letters, as people write them; `일`, `시간`, `분`, `초`. */
+/** Days, hours, minutes and seconds, with English abbreviations or the Korean units `일`, `시간`, `분`, `초`. */
 const parts =
   /^(?:(\d{1,5}(?:\.\d{1,3})?)(?:d|days?|일))?(?:(\d{1,7}(?:\.\d{1,3})?)(?:h|hrs?|hours?|시간))?(?:(\d{1,9}(?:\.\d{1,3})?)(?:m|mins?|minutes?|분))?(?:(\d{1,9})(?:s|secs?|seconds?|초))?$/i;
 
 /**
- * `1h` → `1:00:00`, `2d12h` → `2-12:00:00`, `90 min` → `1:30:00`. What Slurm understands itself (`30` minutes, `1:00:00`, `2-0`) and what
- * nobody does stays as it is; so does nothing at all, which would be no limit to Slurm.
+ * `1h` → `1:00:00`, `2d12h` → `2-12:00:00`, `90 min` → `1:30:00`. Slurm's own formats (`30`, `1:00:00`, `2-0`) and
+ * invalid text are returned unchanged. So is a duration of zero, which Slurm would treat as unlimited.
  */
 export function timeWord(text: string): string {
   const [whole, d = 0, h = 0, m = 0, s = 0] = parts.exec(text.replaceAll(/\s/g, '')) ?? [];

@@ -2,7 +2,7 @@
 
 export type Usage = {readonly user: string; readonly jobs: number; readonly cpus: number; readonly gpus: number};
 
-/** Who uses what, most CPUs first, from the running jobs and squeue's `tres-alloc` of each. */
+/** Sums squeue's `tres-alloc` of the running jobs per user. The user with the most CPUs comes first. */
 export function usageOf(jobs: readonly {readonly user: string; readonly tres: string}[]): readonly Usage[] {
   return [...Map.groupBy(jobs, ({user}) => user)]
     .map(([user, own]) => {

@@ -1,4 +1,5 @@
-// A Snapshot: all readings at a moment. Judges, actions and screens take it; nobody fetches behind its back.
+// A snapshot holds all readings of one moment. Findings, plans and screens are computed from it alone, and never query
+// a host themselves.
 
 import type {GaleraFacts, GaleraRecoveryFacts} from './facts/galera.ts';
 import type {GlusterFacts, GlusterVolumeFacts} from './facts/gluster.ts';
@@ -12,7 +13,7 @@ import type {WebFacts} from './facts/web.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
 import {countingServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 
-/** Probes that are read once a controller (or, for `reach`, `survey`, also once a compute node). */
+/** The probes that run on each controller. `reach` and `survey` also run on compute nodes. */
 export type PerHostFacts = {
   readonly reach: ReachFacts;
   readonly host: HostFacts;
@@ -27,7 +28,7 @@ export type PerHostFacts = {
   readonly inventory: InventoryFacts;
 };
 
-/** Probes that are read once for the cluster, from one elected controller. */
+/** The probes that run once for the whole cluster, on one elected controller. */
 export type PerClusterFacts = {
   readonly glusterVolume: GlusterVolumeFacts;
   readonly slurmCluster: SlurmClusterFacts;
@@ -37,12 +38,12 @@ export type PerHostProbe = keyof PerHostFacts;
 export type PerClusterProbe = keyof PerClusterFacts;
 export type ProbeId = PerHostProbe | PerClusterProbe;
 
-/** What is asked of each controller again and again. */
+/** The probes that monitoring polls on each controller. */
 export const polledProbes = ['reach', 'host', ...managedServices] as const;
-/** With those that only plans ask for. */
+/** All per-host probes, including those that only planning needs. */
 export const hostProbes = [...polledProbes, 'survey', 'galeraRecovery', 'inventory'] as const;
 export const clusterProbes = services.flatMap((id) => serviceTable[id].clusterProbe ?? []);
-/** What a plan that touches every service has to know. */
+/** The probes for a plan that affects every service. */
 export const planningProbes: readonly ProbeId[] = ['reach', 'host', ...countingServices];
 
 export type Snapshot = {
@@ -50,33 +51,33 @@ export type Snapshot = {
   readonly at: Instant;
   readonly hosts: {readonly [P in PerHostProbe]: Readonly<Record<HostName, Reading<PerHostFacts[P]>>>};
   readonly shared: {readonly [P in PerClusterProbe]: Reading<PerClusterFacts[P]>};
-  /** For plans only: the files that the configuration names, by their path on this machine. */
+  /** For planning only: the files that the configuration refers to, keyed by their local path. */
   readonly siteFiles?: Readonly<Record<string, {readonly text?: string; readonly unreadable?: string}>>;
 };
 
-/** A snapshot in which nothing has been asked yet. */
+/** A snapshot in which no probe has run yet. */
 export function emptySnapshot(cluster: string, at: Instant): Snapshot {
   return {cluster, at, hosts: mapColumns(() => ({})), shared: {glusterVolume: notAsked, slurmCluster: notAsked}};
 }
 
-/** The readings by host of every probe, each as `column` makes them. */
+/** Builds `Snapshot.hosts` by calling `column` for each probe. */
 export function mapColumns(
   column: <P extends PerHostProbe>(id: P) => Readonly<Record<HostName, Reading<PerHostFacts[P]>>>,
 ): Snapshot['hosts'] {
   return Object.fromEntries(hostProbes.map((id) => [id, column(id)])) as Snapshot['hosts'];
 }
 
-/** The reading of one probe on one host; what was never asked reads `none`. */
+/** The reading of one probe on one host. Its kind is `none` if the probe did not run. */
 export function readingOf<P extends PerHostProbe>(
   snapshot: Snapshot,
   probe: P,
   host: HostName,
 ): Reading<PerHostFacts[P]> {
-  // A recording of an older build has no column for a probe that came later.
+  // A recording from an older build lacks the probes that were added later.
   return snapshot.hosts[probe]?.[host] ?? notAsked;
 }
 
-/** The snapshot with another reading of that probe on that host. */
+/** A copy of the snapshot with one reading replaced. */
 export function withHostReading<P extends PerHostProbe>(
   snapshot: Snapshot,
   probe: P,

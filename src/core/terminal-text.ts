@@ -1,27 +1,31 @@
-// What a terminal shows of a program's output: progress bars write over themselves instead of growing into one long line. Pure.
+// Renders a program's output as a terminal would show it, so that a progress bar overwrites itself instead of becoming
+// one long line.
 
-/** What moves the cursor or erases: carriage return, backspace, and these control sequences of ECMA-48 (CUU, CUD, CUF, CUB, CHA, ED, EL). */
+/**
+ * What moves the cursor or erases: carriage return, backspace, and the ECMA-48 sequences CUU, CUD, CUF, CUB, CHA, ED
+ * and EL.
+ */
 const motion = /(\r|\x08|\x1b\[\d*[ABCDGJK])/;
-/** The beginning of such a sequence whose end has not been written yet. */
+/** The start of such a sequence, whose end has not arrived yet. */
 const begunMotion = /\x1b(?:\[\d*)?$/;
 
 export function splitMotions(text: string): readonly string[] {
   return text.split(motion);
 }
 
-/** Characters at the end that may be half a sequence. */
+/** The number of trailing characters that may be an incomplete sequence. */
 export function begunLength(text: string): number {
   return begunMotion.exec(text)?.[0].length ?? 0;
 }
 
-/** Takes two cells, as East Asian letters and emoji do. */
+/** Characters that occupy two cells, such as East Asian letters and emoji. */
 const wide =
   /[\p{Script=Hangul}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Emoji_Presentation}\uff01-\uff60]/u;
 const combining = /\p{Mark}/u;
-/** Letters of one cell and one code unit each. */
+/** Whether every character is one cell wide and one code unit long. */
 const isNarrow = (text: string): boolean => /^[\x20-\x7e\u2500-\u25ff]*$/.test(text);
 
-/** The text as it stands on a terminal of endless width after all of it was written. Sequences of other kinds must be gone already. */
+/** The final content of a terminal of unlimited width. All other escape sequences must already have been removed. */
 export function terminalText(text: string): string {
   if (!motion.test(text)) return text;
   const screen = new Screen();
@@ -33,7 +37,7 @@ export function terminalText(text: string): string {
 }
 
 class Screen {
-  /** A line is text until something is written over it: most never are. */
+  /** A line stays a string until something overwrites it, which is rare. It then becomes an array of cells. */
   readonly #lines: (string | string[])[] = [''];
   #row = 0;
   #column = 0;
@@ -76,7 +80,7 @@ class Screen {
         this.#eraseLine(count);
         break;
       case 'J':
-        // Clearing all of the screen would take away what came before, which no log means.
+        // Clearing the whole screen is ignored, because a log should keep its earlier output.
         if (count === 0) {
           this.#eraseLine(0);
           this.#lines.length = this.#row + 1;
@@ -90,7 +94,7 @@ class Screen {
 
   #put(text: string): void {
     const before = this.#lines[this.#row];
-    // Nearly always: a new line, or a bar that is no shorter than the one before it.
+    // The fast path covers a new line, and a progress bar that is at least as long as the previous one.
     const isWhole =
       before === '' || (typeof before === 'string' && isNarrow(before + text) && text.length >= before.length);
     if (isWhole && this.#column === 0) {
@@ -101,7 +105,7 @@ class Screen {
     const cells = this.#cells();
     while (cells.length < this.#column) cells.push(' ');
     const written = cellsOf(text);
-    // Half a wide letter is none.
+    // Overwriting half of a wide character erases all of it.
     if (cells[this.#column] === '') cells[this.#column - 1] = ' ';
     const end = this.#column + written.length;
     if (cells[end] === '') cells[end] = ' ';
@@ -125,10 +129,10 @@ class Screen {
   }
 }
 
-/** No terminal is wider; a program that moves further must not make a line of gigabytes. */
+/** Limits cursor movement, so that a program cannot create a line of gigabytes. No terminal is wider. */
 const widest = 1000;
 
-/** One entry a cell; the second one of a wide letter is empty. */
+/** One entry per cell. The second cell of a wide character is an empty string. */
 function cellsOf(text: string): string[] {
   const cells: string[] = [];
   for (const letter of text) {

@@ -2,5 +2,5 @@
 
 export const themeNames = ['dark', 'light', 'contrast', 'mono'] as const;
 
-/** What each looks like is the screens' business (src/views/kit/theme.ts). */
+/** The colours of each theme are defined in src/views/kit/theme.ts. */
 export type ThemeName = (typeof themeNames)[number];

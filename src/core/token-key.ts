@@ -3,15 +3,18 @@
 
 import {createPrivateKey, createPublicKey, hkdfSync} from 'node:crypto';
 
-/** Begin of a PKCS #8 private key of Ed25519 (RFC 8410 §7); its 32 bytes follow. */
+/** The header of an Ed25519 private key in PKCS #8 (RFC 8410 §7). The 32 bytes of the key follow it. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex');
 
-/** The 32 bytes of the private key, base64url. `secret` is web.jwt_secret, `cluster` the cluster's name (docs/architecture.md#tokens). */
+/**
+ * The 32 bytes of the private key in base64url. `secret` is web.jwt_secret, and `cluster` is the cluster's name
+ * (docs/architecture.md#tokens).
+ */
 export function tokenSeed(secret: string, cluster: string): string {
   return Buffer.from(hkdfSync('sha256', secret, cluster, 'hpcha access token', 32)).toString('base64url');
 }
 
-/** The public key that belongs to it, base64url of its 32 bytes. */
+/** The 32 bytes of the matching public key in base64url. */
 export function tokenKey(secret: string, cluster: string): string {
   const seed = Buffer.from(tokenSeed(secret, cluster), 'base64url');
   const key = createPrivateKey({key: Buffer.concat([pkcs8Head, seed]), format: 'der', type: 'pkcs8'});

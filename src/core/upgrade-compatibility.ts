@@ -2,7 +2,9 @@
 
 import {isAtLeast, shownVersion} from './package-version.ts';
 
-/** Long-term series in their order; only neighbours may be in one Galera cluster (MariaDB's upgrade guides for Galera). */
+/**
+ * The long-term series in order. Only adjacent series may share a Galera cluster (MariaDB's upgrade guides for Galera).
+ */
 const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
 
 export function mayReplicate(one: string, other: string): boolean {
@@ -10,7 +12,10 @@ export function mayReplicate(one: string, other: string): boolean {
   return Math.abs(rank(one) - rank(other)) <= 1;
 }
 
-/** Words of slurm.conf and cgroup.conf that end the daemons from that version on (Slurm's release notes). */
+/**
+ * Keys and values of slurm.conf and cgroup.conf that stop the daemons from starting, by the release that removed them
+ * (Slurm's release notes).
+ */
 const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
   '21.08': ['CacheGroups', 'CheckpointType', 'MemLimitEnforce'],
   '22.05': ['TaskAffinity', 'CgroupReleaseAgentDir'],
@@ -18,7 +23,7 @@ const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
   '23.11': ['select/cons_res', 'ConstrainKmemSpace', 'AllowedKmemSpace', 'MaxKmemPercent', 'MinKmemSpace'],
 };
 
-/** Those among these keys and values that this version no longer takes, each with the release that dropped it. */
+/** Those of the given keys and values that this version no longer accepts, each with the release that removed it. */
 export function goneSlurmKeys(words: readonly string[], version: string): readonly string[] {
   const used = new Set(words.map((word) => word.toLowerCase()));
   return Object.entries(goneFromSlurm).flatMap(([since, gone]) =>
@@ -48,7 +53,10 @@ export function slurmSeries(version: string): string {
   return shownVersion(version).split('.').slice(0, 2).join('.');
 }
 
-/** Releases that read the state and database of this one, itself first: the next two, from 24.11 on three (Slurm's upgrade guide). */
+/**
+ * The releases that can read this release's state and database, starting with itself. These are the next two, or the
+ * next three from 24.11 on (Slurm's upgrade guide).
+ */
 export function slurmSuccessors(version: string): readonly string[] {
   const own = slurmSeries(version);
   const position = slurmReleases.indexOf(own);

@@ -1,4 +1,5 @@
-// Verdicts: what the judges make of a snapshot. The overview, `status` and its JSON are drawn from this alone.
+// A judgement is the evaluated health of a snapshot, with one verdict per service. The overview, `status` and its JSON
+// output are all drawn from it alone.
 
 import type {Finding} from './finding.ts';
 import type {Incident} from './incident.ts';
@@ -10,29 +11,34 @@ import type {HostName, ServiceId} from './service.ts';
 export type {VipLocation} from './vip-location.ts'; // FORWARD
 export {vipLocationOf} from './vip-location.ts'; // FORWARD
 
-/** How one reading went, without its value. */
+/** The kind of a reading, without its value. */
 export type ReadingKind = 'none' | 'seen' | 'lost';
 
 /** One service on one controller. */
 export type Cell = {
   readonly reading: ReadingKind;
   readonly level: CellLevel;
-  /** A few words for the matrix: `Synced`, `master`, `MASTER 100`, `brick mount`. The JSON has the English ones. */
+  /**
+   * The short label in the overview, such as `Synced`, `master` or `MASTER 100`. The JSON output has the English text.
+   */
   readonly word: Message;
-  /** When it was read (seen), or when the last value was seen (lost); null: never. */
+  /** When the value was last read successfully, or null if it never was. */
   readonly at: Instant | null;
-  /** Rows of the service's own pane and of the JSON: flat, stable names. */
+  /** The details for the service page and the JSON output. The names are stable. */
   readonly facts: Readonly<Record<string, string | number | boolean | null>>;
 };
 
 export type ServiceVerdict = {
   readonly level: CellLevel;
-  /** One line: `3 of 3 Synced, Primary`. */
+  /** A one-line summary, such as `3 of 3 Synced, Primary`. */
   readonly line: Message;
-  /** How many more controllers may die abruptly now before this service stops; null where that has no meaning. */
+  /**
+   * The fault tolerance: how many more controllers can fail abruptly without stopping this service. It is null where
+   * that does not apply.
+   */
   readonly tolerance: number | null;
   readonly controllers: Readonly<Record<HostName, Cell>>;
-  /** A few cluster-wide facts for the pane (heal pending, jobs by state …). */
+  /** Cluster-wide details for the service page, such as pending heals or jobs by state. */
   readonly facts: Readonly<Record<string, string | number | boolean | null>>;
 };
 
@@ -40,7 +46,7 @@ export type Judgement = {
   readonly cluster: string;
   readonly at: Instant;
   readonly level: Level;
-  /** Least tolerance of the services that count; null while none is known. */
+  /** The lowest fault tolerance among the essential services, or null if none is known. */
   readonly tolerance: number | null;
   readonly vip: {readonly address: string; readonly owners: readonly HostName[]};
   readonly controllers: Readonly<
@@ -49,6 +55,9 @@ export type Judgement = {
   readonly services: Readonly<Record<ServiceId, ServiceVerdict>>;
   /** Worst first. */
   readonly findings: readonly Finding[];
-  /** Those that go on, and those that ended a moment ago; absent before src/incidents has seen it, and from older recordings. */
+  /**
+   * The open and the recently ended incidents. It is absent until src/incidents has processed the judgement, and in
+   * older recordings.
+   */
   readonly incidents?: readonly Incident[];
 };

@@ -4,8 +4,8 @@ import type {HostName} from './service.ts';
 import type {Judgement} from './verdict.ts';
 
 /**
- * The controllers that hold it, or why there are none: `nowhere` only where everybody was asked or is confirmed to be gone;
- * `unknown` where a controller that nobody could ask may hold it.
+ * The controllers that hold the VIP, or the reason why there are none. `nowhere` requires that every controller was
+ * probed or is confirmed down. `unknown` means that an unreachable controller may hold it.
  */
 export type VipLocation = readonly [HostName, ...HostName[]] | 'nowhere' | 'unknown' | 'unused';
 
@@ -14,7 +14,7 @@ export function vipLocationOf({vip, services}: Judgement): VipLocation {
   if (first !== undefined) return [first, ...others];
   const {level, controllers} = services.keepalived;
   if (level === 'none') return 'unused';
-  // The judge calls a silent controller unknown, and one that its peers confirm to be gone a warning.
+  // An unreachable controller has the level `unknown`. One whose peers confirm that it is down has the level `warning`.
   const unseen = Object.values(controllers).some((cell) => cell.reading === 'lost' && cell.level === 'unknown');
   return unseen || level === 'unknown' ? 'unknown' : 'nowhere';
 }

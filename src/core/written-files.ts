@@ -1,4 +1,5 @@
-// The configuration files that people edit by hand, and where a machine keeps what this program last wrote into them.
+// The deployed configuration files that administrators may edit by hand, and the directory where each host keeps the
+// version that hpcha-tui last wrote.
 
 export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
 export const nginxSiteFile = '/etc/nginx/conf.d/hpcha-site.conf';
@@ -16,10 +17,10 @@ export function editableFiles(slurmPrefix: string | undefined): readonly string[
   ];
 }
 
-/** One empty file for each part that is done of an upgrade or a restore of several runs. */
+/** Holds one marker file for each completed part of an upgrade or restore that takes several runs. */
 export const underWayFolder = '/var/lib/hpcha/under-way';
 
-/** Of a file of `slurm.include`: under a name of its own, so that it can be none of Slurm's other files. */
+/** The deployed path of a file from `slurm.include`. The prefix keeps it from overwriting one of Slurm's own files. */
 export function includedPath({slurm}: {readonly slurm: {readonly prefix?: string | undefined}}, local: string): string {
   return `${slurmFolder(slurm.prefix)}/site-${local.replace(/.*\//s, '').replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
 }

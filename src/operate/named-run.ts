@@ -7,7 +7,7 @@ import {systemClock} from '../runner/clock.ts';
 import {followJournal} from '../runner/record/follow-journal.ts';
 import {readMeta, runState} from '../runner/record/run-meta.ts';
 
-/** Empty where the input names none, or none that can be read here. */
+/** The result is empty if the input names no run, or if that run's log is not on this host. */
 export async function namedRun(
   input: ActionInput,
   state: string,
@@ -16,10 +16,10 @@ export async function namedRun(
   if (typeof id !== 'string' || !/^[0-9a-f]{4,16}$/.test(id)) return {};
   let run = noProgress;
   try {
-    // Asked first: what a Runner that is gone has written is all there.
+    // The state is read before the log. If the Runner has already ended, the log that is read next is then complete.
     const meta = await readMeta(state, id);
     const runIsOver = meta !== null && (await runState(meta)) !== 'running';
-    // Aborted from the start: it yields what is there and does not wait for more.
+    // With an aborted signal, the generator yields the existing events and does not wait for more.
     for await (const followed of followJournal(state, id, systemClock, AbortSignal.abort())) {
       if (followed.kind === 'event') run = foldRunEvent(run, followed.event);
     }

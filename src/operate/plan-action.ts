@@ -1,4 +1,5 @@
-// Asks an action with fresh evidence: the same for the command line, the console, and the Runner that asks it again.
+// Probes the cluster and plans an action. The command line, the console and the Runner, which plans again under the
+// lock, all use this code.
 
 import {type ActionContext, knownHosts} from '../actions/action.ts';
 import {plannerOf} from '../actions/registry.ts';
@@ -17,12 +18,17 @@ import {namedRun} from './named-run.ts';
 
 export {namedRun} from './named-run.ts'; // FORWARD
 
-/** A machine that is there answers in the end, as do its services; one that may be there gets the time of a slow login. */
+/**
+ * How long to keep probing before a refusal that rests on failed probes is accepted. A host that is up will respond
+ * eventually, as will its services. A host whose state is unknown gets the time of a slow login.
+ */
 const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
 
 /**
- * Milliseconds from the first look; 0: one look more, whatever it takes. A controller that did not answer us in time but answers the
- * pings of its peers is busy, not gone. Where nobody was reached there is nobody to hear it: a busy network looks the same.
+ * The retry time in milliseconds, counted from the first probe. With 0, there is still one retry.
+ *
+ * A controller that timed out but responds to its peers' pings is busy, not down. If no controller was reached, there
+ * are no pings to go by, and a congested network looks the same as an outage.
  */
 export function patienceFor(snapshot: Snapshot): number {
   const reach = Object.entries(snapshot.hosts.reach);
@@ -40,37 +46,40 @@ export function patienceFor(snapshot: Snapshot): number {
 
 export type {ActionRequest} from '../core/action-form.ts';
 
-/** What the action said, and the evidence that it said it about. */
+/** The plan or refusal, and the snapshot that it is based on. */
 export type Asked = {readonly answer: PlanResult; readonly snapshot: Snapshot};
 
 export type AskDeps = {
   readonly config: ClusterConfig;
   readonly transport: Transport;
-  /** Where the journals of this machine's runs lie: an action may be about one of them. */
+  /** The state directory with this host's run logs, which an action may refer to. */
   readonly state: string;
   readonly progress?: CollectDeps['progress'];
 };
 
-/** What was given up on a busy machine still runs there and is not asked again until it ends: a look at once would see nothing new. */
+/**
+ * A probe that timed out on a busy host keeps running there and is not repeated until it ends, so an immediate retry
+ * would learn nothing.
+ */
 const pauseMs = 1_500;
 
-/** A controller that does not answer has nothing to tell that the others do not know. */
+/** The limit for reading the audit log. An unresponsive controller has no entries that the others lack. */
 const pastMs = 5_000;
 
-/** Collects fresh evidence and asks the action. */
+/** Probes the cluster and returns the action's plan or refusal. */
 export async function askAction(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<PlanResult> {
   return (await askWithEvidence(request, deps, signal)).answer;
 }
 
 /**
- * The same, with the evidence. A refusal on evidence with holes is asked again: one look that came too late on a busy machine
- * is no reason to send somebody away (a first bad sample is looked at again).
+ * Also returns the snapshot. If the action refuses while some probes have failed, the cluster is probed again, because
+ * one slow probe on a busy host should not block an operation.
  */
 export async function askWithEvidence(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<Asked> {
   const since = performance.now();
   const {transport, state, config} = deps;
   const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
-  // Beside the looks, and no longer than they take on a cluster that has lost a controller.
+  // The audit log is read concurrently with the probes, and takes no longer than they do when a controller is down.
   const soon = AbortSignal.any([signal, AbortSignal.timeout(pastMs)]);
   const remembered = pastOperations(state, config.cluster.name, controllers, soon);
   const run = await namedRun(request.input, state);
@@ -95,7 +104,7 @@ function read(request: ActionRequest, {config, transport, progress}: AskDeps, si
   );
 }
 
-/** With `setup --nodes` the other compute nodes are not looked at, and so are in no plan. */
+/** With `setup --nodes`, the other compute nodes are not probed and so appear in no plan. */
 export function narrowed(config: ClusterConfig, {action, input}: ActionRequest): ClusterConfig {
   if (action !== 'phases' || input['nodes'] === undefined) return config;
   const wanted = new Set(knownHosts(config, String(input['nodes']), 'setup'));

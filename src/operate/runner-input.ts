@@ -12,16 +12,16 @@ import type {ActionRequest} from './plan-action.ts';
 
 const key = '$secret';
 
-/** Text that only ever goes into the stdin of our own child. */
+/** Serialises a value including its secrets. The result may only be written to the Runner's stdin. */
 export function packSecrets(value: object): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, name: string, plain: unknown) {
-    // `plain` has been through Secret.toJSON already and is dots; the holder still has the Secret itself.
+    // `plain` has already passed through Secret.toJSON and is masked. The parent object still has the Secret itself.
     const original = this[name];
     return original instanceof Secret ? {[key]: original.reveal()} : withKorean(plain);
   });
 }
 
-/** The reverse. What comes out is as trustworthy as the process that wrote it: our own parent. */
+/** The inverse of `packSecrets`. The result is not validated, because it comes from the parent process. */
 export function unpackSecrets<T>(text: string): T {
   return JSON.parse(text, (_name: string, value: unknown) => {
     if (typeof value !== 'object' || value === null || !(key in value)) return withPhrases(value);
@@ -35,15 +35,19 @@ export type RunnerInput = {
   readonly state: string;
   readonly config: ClusterConfig;
   readonly secrets: readonly (readonly [string, Secret])[];
-  /** Prompts that were answered while the plan was made (sudo, key passphrase), so that nobody is asked twice. */
+  /**
+   * The answers to prompts during planning (sudo password, key passphrase), so that the operator is not prompted twice.
+   */
   readonly answers: readonly (readonly [string, Secret])[];
   readonly request: ActionRequest;
-  /** First contact: how to log in where no key does yet. */
+  /** The password login for hosts that accept no SSH key yet. */
   readonly login?: PasswordLogin;
   readonly plan: Plan;
   readonly planHash: string;
   readonly actor: Actor;
   readonly reason?: string;
-  /** Started by a helper for a web user: the other controllers are reached through their helpers. */
+  /**
+   * Set if a helper started the run for a portal user. The other controllers are then reached through their helpers.
+   */
   readonly peers?: PeerAccess;
 };

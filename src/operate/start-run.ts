@@ -1,4 +1,4 @@
-// Hands a confirmed plan to a Runner of its own. The console and the commands start runs through this one door.
+// Starts a Runner process for a confirmed plan. The console and all commands start their runs here.
 
 import type {LoadedConfig} from '../config/load.ts';
 import {type Plan, packPlan, planHash} from '../core/plan.ts';
@@ -21,7 +21,7 @@ export type RunStart = {
   readonly request: ActionRequest;
   readonly plan: Plan;
   readonly reason?: string;
-  /** Somebody else than the user of this process: a web user. */
+  /** Set if the run is for a portal user instead of the user of this process. */
   readonly actor?: Actor;
   readonly peers?: RunnerInput['peers'];
   readonly login?: PasswordLogin;
@@ -30,11 +30,11 @@ export type RunStart = {
 
 export type StartedRun = {
   readonly runId: string;
-  /** What was made for this run alone and is known to nobody else: to be told to whoever started it. */
+  /** The one-time passwords of this run. They exist nowhere else, so the caller must show them to the operator. */
   readonly once: SecretValues;
 };
 
-/** Resolves to the run's id once its journal exists; from then on the run does not need us. */
+/** Resolves once the run log exists. From then on, the run is independent of this process. */
 export async function startRun(start: RunStart): Promise<StartedRun> {
   const {login} = start;
   const runId = newRunId();
@@ -44,7 +44,8 @@ export async function startRun(start: RunStart): Promise<StartedRun> {
     runId,
     state,
     config: start.loaded.config,
-    // Among the secrets, so that no journal shows it, whatever a program may print.
+    // The login password is listed among the secrets so that it is redacted from the run log, whatever a program
+    // prints.
     secrets: [...start.loaded.secrets, ...once, ...(login === undefined ? [] : [['login', login.password] as const])],
     answers: [...start.answers],
     request: start.request,

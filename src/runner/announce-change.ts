@@ -12,8 +12,8 @@ import {commandFailed} from './operations/contract.ts';
 const announceScript = 'mkdir -p "$1" && : >"$1/$2.$3" && find "$1" -name "$2.*" ! -name "$2.$3" -delete';
 
 /**
- * Leaves each order once a controller. Resolves with what went wrong, or null: an order that is missing costs a needless alarm, which
- * must not stop a repair.
+ * The returned function announces each change once per controller. It returns an error message instead of throwing,
+ * because a missing announcement only causes a false alert and must not stop a repair.
  */
 export function announcer(
   plan: Plan,

@@ -1,11 +1,11 @@
-// The clock that the Runner is handed, so that tests do not wait.
+// The Runner's clock. It is injected, so that tests need not wait.
 
 import type {Instant} from '../core/reading.ts';
 import {pauseUnlessAborted} from '../transport/errors.ts';
 
 export type Clock = {
   now(): Instant;
-  /** Resolves after that many milliseconds, or at once when the signal aborts. */
+  /** Resolves after the given time, or immediately when the signal aborts. */
   sleep(ms: number, signal: AbortSignal): Promise<void>;
 };
 

@@ -1,4 +1,5 @@
-// Carries a plan out: stages in order, hosts side by side or one at a time, and a stop at the first thing that fails.
+// Executes a plan. Stages run in order, and the hosts of a stage run concurrently or one at a time. The first failure
+// stops the steps that have not started yet.
 
 import {fewAtATime, hostsAtOnce} from '../core/concurrency.ts';
 import type {Text} from '../core/message.ts';
@@ -17,20 +18,23 @@ export type Execution = {
   readonly result: RunResult;
   readonly counts: RunCounts;
   readonly results: ReadonlyMap<string, StepResult>;
-  /** Steps that failed or ended unknown, in the order in which they did, with what was seen. */
+  /** The steps that failed or have an unknown outcome, in the order in which they ended. */
   readonly bad: readonly {readonly step: Step; readonly result: StepResult; readonly saw: Text}[];
-  /** What `stopRequested` said, when that ended it. */
+  /** The reason from `stopRequested`, if that ended the run. */
   readonly stoppedBy: Text | null;
 };
 
-/** Resolves when every step has ended or was skipped; never rejects because of a step. */
+/** Resolves when every step has finished or been skipped. A failed step never makes it reject. */
 export async function executePlan(plan: Plan, deps: ExecuteDeps, signal: AbortSignal): Promise<Execution> {
   const run = new PlanRun(plan, deps, signal);
   for (const lanes of laneGroups(plan.stages)) await Promise.all(lanes.map((lane) => run.lane(lane)));
   return run.execution();
 }
 
-/** Runs of neighbouring stages that have lanes, split by lane; every other stage is alone. */
+/**
+ * Groups consecutive stages that have a lane, and splits each group by lane. The lanes of a group run concurrently.
+ * Every other stage is a group of its own.
+ */
 export function laneGroups(stages: readonly Stage[]): readonly (readonly (readonly Stage[])[])[] {
   const groups: Stage[][] = [];
   for (const stage of stages) {
@@ -84,7 +88,10 @@ class PlanRun {
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
-  /** Done whatever happened before, except under another operation's lock; one step that fails does not keep the others from being tried. */
+  /**
+   * A cleanup stage runs regardless of earlier failures, unless another operation has taken the lock. A failed step
+   * does not stop the others.
+   */
   private async wayBack(stage: Stage, steps: readonly Step[]): Promise<void> {
     this.deps.emit({type: 'stage-started', stage: stage.id});
     const queues = [...Map.groupBy(steps, (step) => step.on).values()];
@@ -99,7 +106,7 @@ class PlanRun {
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
-  /** Nobody waits for a node that was given up. */
+  /** Removes the nodes that have already failed from the step's checks, so that it does not wait for them. */
   private withoutGivenUp(step: Step): Step {
     if (this.givenUp.size === 0) return step;
     return {
@@ -173,7 +180,7 @@ export function countResults(results: Iterable<StepResult>): RunCounts {
   return counts;
 }
 
-/** Hosts that a plan touches, in the order of its steps. */
+/** The hosts that a plan affects, in the order of its steps. */
 export function hostsOfPlan(plan: Plan): readonly HostName[] {
   return [...new Set(plan.steps.map((step) => step.on))];
 }

@@ -1,4 +1,5 @@
-// One step: look, ask what must hold before, make the difference, and see that it holds. Exit code 0 is not success.
+// Executes one step: inspect the host, check the preconditions, apply the change and verify it. Exit code 0 alone never
+// counts as success.
 
 import type {DrillSpec} from '../core/drill/drill.ts';
 import {type HpchaError, toHpchaError} from '../core/error.ts';
@@ -21,13 +22,13 @@ export type StepDeps = CheckDeps & {
   readonly secrets: SecretValues;
   readonly permit: Permit;
   connection(host: HostName): HostConnection;
-  /** A reason not to begin another step, nor to wait for what this one leads to; null: go on. */
+  /** A reason to start no further step and to stop waiting for this step's checks, or null to continue. */
   stopRequested(): Text | null;
-  /** What a `program` operation sends, when the Runner was given it. */
+  /** The executable that a `program` operation uploads, if the Runner has one. */
   readonly program?: ProgramSource;
-  /** Called before a step changes anything; resolves with what went wrong in it, or null. */
+  /** Called before a step changes anything. Returns an error message, or null on success. */
   readonly announce?: (step: Step, signal: AbortSignal) => Promise<Text | null>;
-  /** What carries out drills, when the Runner was given what that takes. */
+  /** Runs a drill. It is absent if the Runner has no drill support. */
   readonly drill?: (
     step: Step,
     spec: DrillSpec,
@@ -37,20 +38,22 @@ export type StepDeps = CheckDeps & {
 };
 
 export type StepOutcome = {
-  /** `skipped`: only a wait, which was ended by a request to stop. */
+  /** `skipped` means that the step was only waiting, and a request to stop ended the wait. */
   readonly result: StepResult;
   readonly diff?: string;
   readonly saw?: Text;
 };
 
-/** After the connection broke in the middle of a change: how long to wait for the host before calling it unknown. */
+/**
+ * If the connection breaks during a change, the host has this long to respond again before the outcome is `unknown`.
+ */
 const returnTimeoutMs = 30_000;
-/** A state that follows its command a little later (a peer that connects) is waited for this long. */
+/** Some changes take effect shortly after their command, such as a peer connecting. They are awaited for this long. */
 const settleTimeoutMs = 20_000;
 
 type Progress = (line: Text) => void;
 
-/** Never throws: whatever happens is an outcome that says what was seen. */
+/** Never throws. Every error becomes an outcome that describes what was observed. */
 export async function executeStep(
   step: Step,
   deps: StepDeps,
@@ -82,7 +85,8 @@ class StepRun {
 
   async go(): Promise<StepOutcome> {
     const {step, deps, signal} = this;
-    // What proves by doing (verify) may act on what an earlier step has just made visible elsewhere: nothing is cached.
+    // The inspection is never cached, because a step may depend on what an earlier step has just changed on another
+    // host.
     const inspection = await inspectOperation(step.operation, this.looking(), signal);
     if (!inspection.needed) return this.settled('unchanged', {});
     if (step.before.length > 0) {
@@ -128,7 +132,10 @@ class StepRun {
     }
   }
 
-  /** A refused or failed command is a failure. A broken connection says nothing: look again before saying anything. */
+  /**
+   * A command that was refused or failed is a failure. A broken connection proves nothing, so the host is inspected
+   * again first.
+   */
   private async afterBreak(error: HpchaError): Promise<StepOutcome> {
     const inTheDark = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
     if (!inTheDark) return {result: 'failed', saw: errorText(error)};
@@ -163,7 +170,7 @@ class StepRun {
     };
   }
 
-  /** Success has to be seen: the step's checks, or where it has none the operation's own look. */
+  /** Success must be observed, through the step's checks or, if it has none, by inspecting the operation again. */
   private async settled(result: 'changed' | 'unchanged', applied: Applied): Promise<StepOutcome> {
     const saw = applied.saw === undefined || applied.saw === '' ? {} : {saw: applied.saw};
     if (this.step.after.length > 0) {
@@ -223,7 +230,10 @@ class StepRun {
   }
 }
 
-/** A restart is proved by its checks alone (its mark is removed after them); a reload leaves nothing to look at. */
+/**
+ * Whether a second inspection can confirm the change. It cannot for a restart, whose marker is removed only after the
+ * checks, or for a reload, which leaves no trace.
+ */
 function provesItself({operation}: Step): boolean {
   return !(
     operation.kind === 'restart' ||
@@ -233,7 +243,7 @@ function provesItself({operation}: Step): boolean {
   );
 }
 
-/** What proves or rehearses something takes it back itself, and is never looked at for what it left. */
+/** A verification or a drill undoes its own effects, so the host is not inspected afterwards. */
 function leavesAsItWas({operation}: Step): boolean {
   return operation.kind === 'verify' || operation.kind === 'drill';
 }
@@ -246,7 +256,7 @@ function errorText({where, what, text, hint}: HpchaError): Text {
   return joined(where === '' ? what : text, hint && t('do: {hint}', {hint}));
 }
 
-/** One below the other. */
+/** Joins the non-empty texts with newlines. */
 function joined(...lines: readonly (Text | undefined)[]): Text {
   return joinTexts(
     lines.flatMap((line) => line || []),

@@ -1,4 +1,5 @@
-// Secrets that nobody has to think up: made once under the lock, kept 0600 on every controller, adopted ever after.
+// Generated secrets are created once, under the cluster lock, and stored with mode 0600 on every controller. All later
+// runs reuse them.
 
 import {randomBytes} from 'node:crypto';
 import {HpchaError, isHpchaError} from '../core/error.ts';
@@ -17,30 +18,33 @@ export {secretNames} from './secret-names.ts'; // FORWARD
 const directory = '/etc/hpcha/secrets';
 const prefix = 'generated.';
 
-/** A munge key is 32 to 1024 bytes (munge.key(5)); 96 random bytes are 128 characters of base64url. */
+/** A munge key has 32 to 1024 bytes (munge.key(5)). 96 random bytes give 128 characters of base64url. */
 const lengths: Readonly<Record<string, number>> = {munge: 96};
 const defaultLength = 32;
-/** Not random text but a key with its certificate (PEM), which every controller's own server certificate is signed with. */
+/**
+ * These secrets are not random text but a CA's key and certificate in PEM, which sign each controller's server
+ * certificate.
+ */
 const authorityNames = ['generated.web_ca', 'generated.slurm_ca'];
 
 export type GeneratedSeen = {
-  /** What the controllers keep, by full name (`generated.vrrp`). */
+  /** The values that are stored on the controllers, by full name, such as `generated.vrrp`. */
   readonly found: ReadonlyMap<string, Secret>;
-  /** Which reachable controllers lack which names. */
+  /** The secrets that are missing on each reachable controller. */
   readonly lacking: readonly {readonly host: HostName; readonly name: string}[];
-  /** Names that no reachable controller keeps. */
+  /** The secrets that no reachable controller has. */
   readonly absent: readonly string[];
 };
 
-/** All `generated.NAME` that a plan's operations refer to. */
+/** Every `generated.NAME` that the plan's operations refer to. */
 export function generatedNames(plan: Plan): readonly string[] {
   const names = plan.steps.flatMap(({operation}) => secretNames(operation));
   return [...new Set(names)].filter((name) => name.startsWith(prefix)).sort();
 }
 
 /**
- * Reads what the controllers keep; those that do not answer have no say (they get the value when they are back).
- * Rejects with `refused` where two controllers keep different values: nothing here can know which one is in use.
+ * Reads the stored secrets. Unreachable controllers are ignored, and receive the values in a later run. Rejects with
+ * `refused` if two controllers have different values, because the one in use cannot be determined.
  */
 export async function seeGenerated(
   names: readonly string[],
@@ -64,7 +68,10 @@ export async function seeGenerated(
   return {found, lacking, absent: names.filter((name) => !found.has(name))};
 }
 
-/** The plan's generated secrets with values: kept ones adopted, absent ones made, and written wherever they lack. */
+/**
+ * Returns the values of the given secrets. Stored ones are reused, absent ones are generated, and each is written to
+ * the controllers that lack it.
+ */
 export async function provideGenerated(
   names: readonly string[],
   controllers: readonly HostConnection[],
@@ -89,7 +96,7 @@ export async function provideGenerated(
   return values;
 }
 
-/** A fresh random value; a dry run uses one as a stand-in, which is forgotten with it. */
+/** Generates a new value. A dry run uses one as a stand-in and then discards it. */
 export async function makeSecret(name: string): Promise<Secret> {
   if (authorityNames.includes(name)) return new Secret((await makeAuthority(Date.now())).trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;

@@ -7,12 +7,12 @@ import {Secret, type SecretValues} from '../core/secret.ts';
 import {secretNames} from './secret-names.ts';
 
 const oncePrefix = 'once.';
-/** Without those that look like another: it is read off a screen and typed. */
+/** Easily confused characters are left out, because the password is read from a screen and typed. */
 const letters = 'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789';
 const groups = 4;
 const groupLength = 5;
 
-/** A value for each `once.NAME` that the plan refers to: 20 letters of 56, which is 116 bits. */
+/** Generates a password for each `once.NAME` in the plan. Its 20 characters from an alphabet of 56 give 116 bits. */
 export function onceSecrets(plan: Plan): SecretValues {
   const names = plan.steps
     .flatMap(({operation}) => secretNames(operation))

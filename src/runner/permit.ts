@@ -1,8 +1,8 @@
-// The only place where a Permit is made: whoever does not come through the Runner cannot change anything.
+// The only place that creates a Permit. Code outside the Runner therefore cannot change a host.
 
 import {Permit} from '../core/permit.ts';
 
-/** The capability to carry out exactly one confirmed plan. */
+/** The capability to execute exactly one confirmed plan. */
 export function makePermit(runId: string, planHash: string): Permit {
   return new Permit(runId, planHash);
 }

@@ -1,4 +1,4 @@
-// The log that an administrator finds on every controller: /var/log/multihead_cluster/phaseN_<name>.log, plain text.
+// Writes a plain-text log of each phase to every controller, as /var/log/multihead_cluster/phaseN_<name>.log.
 
 import {programText} from '../assets.ts';
 import {script} from '../core/argv.ts';
@@ -11,7 +11,7 @@ import type {HostConnection} from '../transport/host.ts';
 const directory = '/var/log/multihead_cluster';
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'] as const;
 
-/** Most of one phase of one run that is copied, in characters; the journal keeps the rest. */
+/** The maximum number of characters per phase and run. The run log keeps the rest. */
 const longest = 256 * 1024;
 
 const append = programText('runner/append-log.sh');
@@ -20,7 +20,7 @@ export function phaseLogName(phase: number): string {
   return `phase${phase}_${phaseNames[phase] ?? 'other'}.log`;
 }
 
-/** What happened in one phase, a line a step, from events that hold no secrets. */
+/** One line for each step of the phase. The events have already been redacted. */
 export function phaseLogText(plan: Plan, phase: number, events: readonly RunEvent[]): string {
   const stages = new Set(plan.stages.filter((stage) => stage.phase === phase).map((stage) => stage.id));
   const steps = new Map(plan.steps.filter((step) => stages.has(step.stage)).map((step) => [step.id, step]));
@@ -37,7 +37,7 @@ export function phaseLogText(plan: Plan, phase: number, events: readonly RunEven
   return text.length <= longest ? text : `${text.slice(0, longest)}\n… truncated; the run log has the rest\n`;
 }
 
-/** Copies the log of a phase to every controller that answers; resolves to those that did not take it. */
+/** Appends the text to the phase's log on every controller. Returns the controllers on which that failed. */
 export async function copyPhaseLog(
   phase: number,
   text: string,
@@ -72,13 +72,12 @@ function indented(text: string): string {
     .join('\n');
 }
 
-/** Lines of a log carry the time of the console in UTC, so that logs of machines in different zones can be laid side by side. */
+/** Log lines use the console's time in UTC, so that logs from different time zones can be compared. */
 function time(at: number): string {
   return new Date(at).toISOString();
 }
 
-// Copies each phase's log to the controllers as soon as the phase's last stage has ended, while the next one runs.
-
+/** Writes each phase's log as soon as its last stage has finished, while the next phase runs. */
 export class PhaseLogs {
   private readonly plan: Plan;
   private readonly controllers: readonly HostConnection[];
@@ -104,7 +103,10 @@ export class PhaseLogs {
     if (!more) this.copy(phase);
   }
 
-  /** Also the phase in which a run stopped has something to tell. Resolves to the logs that could not be copied. */
+  /**
+   * Also writes the log of the phase in which the run stopped. Returns a finding for each log that could not be
+   * written.
+   */
   async finish(): Promise<readonly Finding[]> {
     for (const phase of this.begun) if (!this.copies.has(phase)) this.copy(phase);
     const missing = [...this.copies].map(async ([phase, copy]) =>

@@ -18,22 +18,25 @@ export type CheckDeps = {
 };
 
 export type ChecksSeen = {
-  /** `yes`: all hold. `no`: at least one was seen not to. `unknown`: none was refuted, at least one could not be asked. */
+  /**
+   * `yes` if all checks pass, `no` if at least one fails, and `unknown` if none fails but at least one could not be
+   * evaluated.
+   */
   readonly holds: CheckResult['holds'];
-  /** One line a check that does not hold; all of them when all do. */
+  /** One line for each check that does not pass, or for every check if all pass. */
   readonly saw: Text;
-  /** Names of those that do not hold. */
+  /** The names of the checks that do not pass. */
   readonly waitingFor: string;
 };
 
-/** One question may not eat the time of the others. */
+/** Limits one evaluation, so that a hanging check cannot use up the time of the others. */
 export const askTimeoutMs = 15_000;
 const firstPauseMs = 150;
 const longestPauseMs = 1_000;
-/** How often a wait says that it still waits. */
+/** How often a waiting step reports progress. */
 const progressEveryMs = 5_000;
 
-/** Asks every check once, side by side. */
+/** Evaluates all checks once, concurrently. */
 export async function askChecks(
   checks: readonly Check[],
   home: HostName,
@@ -58,11 +61,14 @@ export async function askChecks(
 export type WaitOptions = {
   readonly timeoutMs: number;
   readonly progress: (line: Text) => void;
-  /** Whether somebody no longer wants to wait. */
+  /** Whether the run was asked to stop, so that waiting should end. */
   readonly isEnough: () => boolean;
 };
 
-/** Polls until all hold, `timeoutMs` is over or it is enough; the last answers decide. Always asks at least once. */
+/**
+ * Polls until all checks pass, the timeout expires or the run is asked to stop. It evaluates them at least once and
+ * returns the last result.
+ */
 export async function waitForChecks(
   checks: readonly Check[],
   home: HostName,

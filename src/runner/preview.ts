@@ -1,4 +1,5 @@
-// The dry run: every operation looks, nothing acts. It holds no permit and no writer, so it cannot change anything.
+// The dry run inspects every operation and applies none. It has neither a permit nor a writer, so it cannot change
+// anything.
 
 import {fewAtATime} from '../core/concurrency.ts';
 import {toHpchaError} from '../core/error.ts';
@@ -15,15 +16,15 @@ import {short} from './record/journal.ts';
 import {redactor} from './record/redact.ts';
 import type {ProgramSource} from './send-file.ts';
 
-/** `later`: an earlier step has to be done before this one's need can be seen; it is counted as a change. */
+/** `later` means that the step cannot be inspected until an earlier step has run. It is counted as a change. */
 export type Would = 'change' | 'later' | 'nothing' | 'fail';
 
 export type StepPreview = {
   readonly step: Step;
   readonly would: Would;
-  /** What would change, secrets as •••. */
+  /** What would change, with secrets masked. */
   readonly diff?: string;
-  /** Why it would fail or cannot be seen yet. */
+  /** Why the step would fail or cannot be inspected yet. */
   readonly why?: Text;
 };
 
@@ -34,7 +35,7 @@ export type PreviewDeps = {
   inspector(host: HostName): HostInspector;
 };
 
-/** Looks at every step, hosts side by side; answers in the plan's order. */
+/** Inspects the hosts concurrently, and returns the steps in plan order. */
 export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<readonly StepPreview[]> {
   const secrets = await withGenerated(plan, deps, signal);
   const redact = redactor(secrets);
@@ -67,7 +68,10 @@ function programOf({program}: PreviewDeps): Pick<InspectContext, 'program'> {
   return program === undefined ? {} : {program};
 }
 
-/** Steps of one host in order; the marks that its changes would leave make its restarts needed, as they would in the run. */
+/**
+ * Inspects one host's steps in order. It simulates their restart markers, so that the restarts appear as they would in
+ * a real run.
+ */
 async function previewHost(
   steps: readonly Step[],
   context: HostContext,
@@ -97,7 +101,7 @@ async function previewStep(
   signal: AbortSignal,
 ): Promise<StepPreview> {
   const {operation} = step;
-  // It proves by doing; a dry run can only name it.
+  // A verification has to act, so a dry run can only list it.
   if (operation.kind === 'verify') return {step, would: 'nothing'};
   if (operation.kind === 'restart' && marks.has(operation.mark)) {
     return {step, would: 'change', diff: `${operation.unit}: ${operation.how} (its configuration would change)\n`};
@@ -112,7 +116,10 @@ async function previewStep(
   }
 }
 
-/** What cannot be looked at while another host still has to act (SQL on a server that joins later) is not a failure. */
+/**
+ * An inspection that fails while an earlier stage still has work is not a failure. An example is SQL on a server that
+ * joins later.
+ */
 function afterOthers(preview: StepPreview, plan: Plan, acting: ReadonlySet<string>): StepPreview {
   if (preview.would !== 'fail') return preview;
   const before = plan.stages.findIndex((stage) => stage.id === preview.step.stage);

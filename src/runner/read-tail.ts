@@ -2,7 +2,7 @@
 
 import {open} from 'node:fs/promises';
 
-/** At most `bytes` bytes from the end; '' where there is no file or nothing in it. */
+/** The last `bytes` bytes of the file, or '' if it is missing or empty. */
 export async function readTail(path: string, bytes: number): Promise<string> {
   try {
     const file = await open(path, 'r');

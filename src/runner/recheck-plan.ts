@@ -9,7 +9,7 @@ import {t} from '../text/phrases.ts';
 
 const shown = 5;
 
-/** Facts that decided them first, then the steps; at most a handful. */
+/** Lists the first few differences between two plans: the deciding facts first, then the steps. */
 function planDifference(before: Plan, now: Plan): Text {
   const keys = [...new Set([...Object.keys(before.decidedBy), ...Object.keys(now.decidedBy)])];
   const facts = keys
@@ -37,7 +37,7 @@ function stepDifferences(before: readonly Step[], now: readonly Step[]): readonl
   ];
 }
 
-/** Rejects with `refused`, saying what is different, unless the action answers with the very plan that was confirmed. */
+/** Rejects with `refused` and the differences, unless the new plan is identical to the confirmed one. */
 export function mustStillFit(confirmed: Plan, hash: string, fresh: PlanResult): void {
   if (fresh.kind !== 'refusal' && planHash(fresh.plan) === hash) return;
   const now =

@@ -1,4 +1,4 @@
-// What is true now, in words, when a run did not come to its end: what was done, what was not, what to do next.
+// Summarises a run that did not complete: what was done, what was not, and what to do next.
 
 import {isHpchaError} from '../core/error.ts';
 import {concat, joinTexts, mapText, type Text} from '../core/message.ts';
@@ -8,10 +8,10 @@ import {t} from '../text/phrases.ts';
 import type {HostInspector} from '../transport/host.ts';
 import type {Execution} from './execute-plan.ts';
 
-/** Restarts that are still owed, by host; `null` for a host that does not answer. */
+/** The pending restarts by host. The value is null for a host that does not respond. */
 export type Pending = ReadonlyMap<string, readonly string[] | null>;
 
-/** Looks at the restart marks of all hosts of a plan. */
+/** Reads the restart markers on the given hosts. */
 export async function seePending(inspectors: readonly HostInspector[], signal: AbortSignal): Promise<Pending> {
   const seen = await Promise.all(
     inspectors.map(async (inspector) => {
@@ -28,10 +28,10 @@ export async function seePending(inspectors: readonly HostInspector[], signal: A
   return new Map(seen);
 }
 
-/** A few lines for a person: each is a sentence about the cluster, not about this program. */
+/** The summary for the operator. Each line describes the state of the cluster. */
 export function accountOf(plan: Plan, execution: Execution, pending: Pending): Text {
   const {counts, bad, results, stoppedBy} = execution;
-  // One cause once, with all its machines.
+  // Identical failures are listed once, with all their hosts.
   const causes = bad.map(({step, result, saw}) => {
     const how = result === 'unknown' ? t('outcome unknown') : t('failed');
     const here = `${step.on}: `;
@@ -67,7 +67,7 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
   return joinTexts(lines, '\n');
 }
 
-/** The first few by name: what comes after them is known from the plan. */
+/** Names only the first few stages, because the rest can be read in the plan. */
 function few(titles: readonly Text[]): Text {
   const rest = titles.length <= 4 ? [] : [t('and {count} later stages', {count: titles.length - 4})];
   return joinTexts([...titles.slice(0, 4), ...rest], '; ');

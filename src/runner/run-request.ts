@@ -1,4 +1,4 @@
-// What a Runner is given: which confirmed plan, by whom, and what it needs to carry it out.
+// The Runner's input: the confirmed plan, who confirmed it, and the dependencies for executing it.
 
 import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
@@ -20,7 +20,7 @@ export type RunRequest = {
   readonly state: string;
   readonly cluster: string;
   readonly plan: Plan;
-  /** The hash that was shown and confirmed. */
+  /** The hash of the plan that was shown and confirmed. */
   readonly planHash: string;
   readonly actor: Actor;
   readonly reason?: string;
@@ -31,17 +31,17 @@ export type RunnerDeps = {
   readonly checks: CheckRegistry;
   readonly secrets: SecretValues;
   readonly clock: Clock;
-  /** All controllers in inventory order. */
+  /** All controllers in configuration order. */
   readonly controllers: readonly HostName[];
-  /** Collects fresh evidence and asks the action again. */
+  /** Probes the cluster and plans the action again. */
   replan(signal: AbortSignal): Promise<PlanResult>;
-  /** The single executable of this build, for plans that bring it to controllers. */
+  /** This build's single executable, for plans that install it on controllers. */
   readonly program?: ProgramSource;
-  /** What drills take; absent: a plan with a drill in it fails. */
+  /** Without drill support, a plan that contains a drill fails. */
   readonly drill?: DrillSupport;
 };
 
-/** What the lock says about this run on every controller. */
+/** The record that describes this run in the lock on every controller. */
 export function lockRecord(request: RunRequest, startedAt: number): Omit<OpRecord, 'epoch'> {
   const {runId, plan, actor, reason} = request;
   return {
@@ -57,7 +57,7 @@ export function lockRecord(request: RunRequest, startedAt: number): Omit<OpRecor
   };
 }
 
-/** What whoever finds the cluster locked reads: `stage 3 of 14: install packages`. */
+/** The status that other operators see in the lock, such as `stage 3 of 14: install packages`. */
 export function stageText({plan: {stages}}: RunRequest, id: string): Text {
   const index = stages.findIndex((stage) => stage.id === id);
   return t('stage {number} of {count}: {title}', {

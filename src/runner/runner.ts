@@ -1,4 +1,5 @@
-// The Runner: takes the lock, compares the plan with fresh evidence, carries it out, writes it down, lets go.
+// The Runner executes one plan. It acquires the cluster lock, checks that the plan is still current, executes the
+// steps, writes the audit log and releases the lock.
 
 import {toHpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
@@ -29,8 +30,9 @@ import {lockRecord, type RunnerDeps, type RunRequest, stageText} from './run-req
 import {StopReasons} from './stop-reasons.ts';
 
 /**
- * Carries out one confirmed plan from lock to release. The run's directory must exist. Never rejects because of the cluster: how it
- * went is in the journal and in the result. `signal` asks it to stop after the current steps (shutdown of the machine).
+ * Executes one confirmed plan. The run's directory must exist. A failure in the cluster never makes it reject, but
+ * shows in the result and in the run log. `signal` asks the run to stop after its current steps, as when the host shuts
+ * down.
  */
 export async function runRunner(request: RunRequest, deps: RunnerDeps, signal: AbortSignal): Promise<RunResult> {
   const runner = new Runner(request, deps, signal);
@@ -38,14 +40,14 @@ export async function runRunner(request: RunRequest, deps: RunnerDeps, signal: A
   return runner.carryOut();
 }
 
-/** Either the steps were begun, or something kept them from it. */
+/** Either the steps were started, or something prevented that. */
 type Ended = {readonly execution: Execution; readonly stop: null} | {readonly execution: null; readonly stop: RunStop};
 
 class Runner {
   private readonly request: RunRequest;
   private readonly deps: RunnerDeps;
   private readonly signal: AbortSignal;
-  /** Generated secrets are added once they are known, so that the redaction knows them too. */
+  /** Generated secrets are added once they are loaded, so that they are redacted too. */
   private readonly secrets: Map<string, Secret>;
   private readonly journal: Journal;
   private readonly stops: StopReasons;
@@ -134,7 +136,7 @@ class Runner {
     const execution = await executePlan(
       this.request.plan,
       drill === undefined ? steps : {...steps, drill: drillStep(this.request, drill, {...steps, provide})},
-      // Steps are not torn in the middle: a request to stop takes effect between two of them.
+      // Steps are never interrupted midway. A request to stop takes effect between two steps.
       new AbortController().signal,
     );
     for (const finding of await logs.finish()) this.journal.emit({type: 'note', finding});
@@ -171,7 +173,10 @@ class Runner {
     };
   }
 
-  /** While the lock is held, so that nobody appends to the copies beside us. What cannot be written is said, and fails nothing. */
+  /**
+   * This runs under the lock, so that no other run appends concurrently. A replica that cannot be written is noted and
+   * does not fail the run.
+   */
   private async audit(ended: Ended, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
     const {counts, stop, result} = this.outcome(ended);
     this.doing = t('writing the audit log');

@@ -3,7 +3,7 @@
 import type {Operation} from '../core/operation.ts';
 import {type Content, secretsIn} from '../core/secret.ts';
 
-/** Names of every secret that an operation refers to. */
+/** The names of all secrets that an operation refers to. */
 export function secretNames(operation: Operation): readonly string[] {
   switch (operation.kind) {
     case 'file':
@@ -19,7 +19,7 @@ export function secretNames(operation: Operation): readonly string[] {
         .flatMap((word) => (typeof word === 'object' && 'secret' in word ? [word.secret] : []));
     case 'exec':
       return secretsIn(operation.stdin ?? ([] satisfies Content));
-    // Named one by one: a kind that carries texts must not be able to slip through.
+    // There is no default case, so that the compiler flags a new kind of operation that might carry secrets.
     case 'line':
     case 'directory':
     case 'user':

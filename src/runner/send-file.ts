@@ -1,4 +1,4 @@
-// Large files on their way to a machine: their digest, and the copying in bounded pieces over the connection that is there.
+// Sends large files to a host in bounded chunks over the existing connection, and verifies them by their SHA-256.
 
 import {createHash} from 'node:crypto';
 import {createReadStream} from 'node:fs';
@@ -13,13 +13,13 @@ import {byteProgress} from '../core/quantity.ts';
 import type {HostWriter} from '../transport/host.ts';
 import {type ApplyContext, commandFailed, inspectTimeoutMs, mustRun} from './operations/contract.ts';
 
-/** Where the executable of this very build lies on this machine; null: there is none, and why. From the composition root. */
+/** Provides the local path of this build's executable, or the reason why there is none. */
 export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;
 
 /**
- * Pieces of the packed program; as base64 they are a third longer. The connection's sign of life waits behind a piece that is under way: on
- * a machine that was busy with other things, six mebibytes took longer than a connection is given (seen in the lab). But each piece
- * starts programs over there, so they grow while they go quickly: 57 of the smallest took nearly twice the time of 15 of the largest.
+ * The limits of the chunk size, before base64 adds a third. SSH keepalives queue behind a chunk in flight, and on a
+ * busy host in the lab, 6 MiB took longer than the connection's timeout. But every chunk starts remote processes, so 57
+ * of the smallest took nearly twice as long as 15 of the largest. The size therefore grows while chunks are fast.
  */
 const mebibyte = 1024 * 1024;
 const pieceBytes = {least: mebibyte, most: 4 * mebibyte} as const;
@@ -32,7 +32,7 @@ const unpack = programText('runner/unpack.sh');
 const digests = new Map<string, Promise<string>>();
 const packs = new Map<string, Promise<Buffer>>();
 
-/** sha256 of the file in hex, read once a process: a build does not change under a run. */
+/** The file's SHA-256 in hex. It is computed once per process, because a build does not change during a run. */
 export function digestOf(path: string): Promise<string> {
   return once(digests, path, async () => {
     const hash = createHash('sha256');
@@ -41,12 +41,18 @@ export function digestOf(path: string): Promise<string> {
   });
 }
 
-/** Prints the sha256 of a large file first. openssl uses the processor's instructions for it and takes a fifth of the time. */
+/**
+ * A command whose output starts with the file's SHA-256. openssl uses the CPU's SHA instructions, and takes a fifth of
+ * the time of sha256sum.
+ */
 export function digestCommand(path: string): Argv {
   return script('hpcha-digest', 'openssl dgst -sha256 -r "$1" 2>/dev/null || sha256sum "$1"', path);
 }
 
-/** Copies the file to `to`, 0755 root. It is in place whole and proven by its digest, or not at all. Rejects with HpchaError. */
+/**
+ * Installs the executable as root with mode 0755. It is renamed into place only when it is complete and its digest
+ * matches. Rejects with an HpchaError.
+ */
 export async function sendProgram(
   local: string,
   to: {readonly writer: HostWriter; readonly path: string; readonly part: string},
@@ -72,7 +78,10 @@ export async function sendProgram(
   await must(script('hpcha-program-unpack', unpack, part, to.path, await digestOf(local)));
 }
 
-/** Copies a file as it is, and goes on where an earlier run stopped. `sent` gets the bytes that are over there. Rejects with HpchaError. */
+/**
+ * Sends a file uncompressed, resuming where an earlier run stopped. `sent` receives the number of bytes that have
+ * arrived. Rejects with an HpchaError.
+ */
 export async function sendFile(
   local: string,
   {path, mode}: {readonly path: string; readonly mode: string},
@@ -116,7 +125,7 @@ export async function sendFile(
   }
 }
 
-/** Tells how far a copy of `total` bytes is, at most every five seconds. */
+/** Returns a function that reports the progress of an upload of `total` bytes, at most every five seconds. */
 export function copyProgress(total: number, {progress}: ApplyContext): (done: number) => void {
   let reportedAt = performance.now();
   return (done) => {
@@ -126,7 +135,7 @@ export function copyProgress(total: number, {progress}: ApplyContext): (done: nu
   };
 }
 
-/** Twice as much after a piece that went quickly, half after one that was slow; `tookMs` in milliseconds. */
+/** Doubles the chunk size after a fast chunk and halves it after a slow one. */
 export function nextPieceBytes(size: number, tookMs: number): number {
   if (tookMs < quickMs) return Math.min(size * 2, pieceBytes.most);
   return tookMs > slowMs ? Math.max(size / 2, pieceBytes.least) : size;
@@ -137,7 +146,7 @@ function once<T>(known: Map<string, Promise<T>>, key: string, make: () => Promis
   if (there !== undefined) return there;
   const made = make();
   known.set(key, made);
-  // A failure is not remembered: the file may be there the next time.
+  // A failure is not cached, because the file may exist next time.
   made.catch(() => known.delete(key));
   return made;
 }

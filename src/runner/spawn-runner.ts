@@ -1,4 +1,5 @@
-// Starts the Runner as a process of its own: it survives its console, a lost ssh and a closed terminal.
+// Starts the Runner as a detached process, so that it survives a closed console, a closed terminal and a lost SSH
+// session.
 
 import {type ChildProcess, spawn} from 'node:child_process';
 import {closeSync, openSync} from 'node:fs';
@@ -11,18 +12,20 @@ import {t} from '../text/phrases.ts';
 import {readTail} from './read-tail.ts';
 import {makeRunDirectory} from './record/run-directory.ts';
 
-/** The word on the command line that makes this program a Runner. Not for people: its input comes through a pipe. */
+/** The internal command that makes this program act as a Runner. Its input arrives on stdin. */
 export const runnerWord = '__runner';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Passwords may stand in our environment (`DB_PASSWORD=… hpcha-tui setup`): the Runner gets only what it needs. */
+/**
+ * The environment may contain passwords (`DB_PASSWORD=… hpcha-tui setup`), so the Runner inherits only these variables.
+ */
 const passedOn = [
   ...['PATH', 'HOME', 'USER', 'LOGNAME', 'SHELL', 'LANG', 'LC_ALL', 'TZ', 'TMPDIR', 'SSH_AUTH_SOCK', 'SUDO_USER'],
   ...['XDG_STATE_HOME', 'XDG_CONFIG_HOME', 'XDG_RUNTIME_DIR', 'NODE_EXTRA_CA_CERTS', 'HPCHA_LAB_DIR'],
 ];
 
-/** How this very program is started again: the single executable is the program, otherwise it is node with our main file. */
+/** The command that starts this same program: either the single executable, or node with the main file. */
 export function ownCommand(): readonly [string, ...string[]] {
   if (isSea()) return [process.execPath];
   const main = process.argv[1];
@@ -34,13 +37,15 @@ export function ownCommand(): readonly [string, ...string[]] {
 
 export type SpawnedRunner = {readonly pid: number; readonly directory: string};
 
-/** A machine with a load of a hundred needs more than twenty seconds to start a program. */
+/** On a host with a load of 100, starting a program takes more than twenty seconds. */
 const startTimeoutMs = 60_000;
 
 /**
- * Starts a Runner for that run with `input` on its stdin and resolves when its journal can be read. The child leads a session
- * of its own, ignores our terminal, and writes what must not happen to `runner.log` beside its journal. Rejects only when there
- * is no Runner any more: one that was called not started must not carry the plan out a moment later.
+ * Starts a Runner with `input` on its stdin, and resolves when its run log exists. The child has its own session,
+ * ignores the terminal, and writes unexpected output to `runner.log`.
+ *
+ * This rejects only after the child has exited. A Runner that was reported as not started must never execute the plan a
+ * moment later.
  */
 export async function spawnRunner(
   state: string,
@@ -62,14 +67,15 @@ export async function spawnRunner(
       settle(code === null ? t('it was killed by a signal') : t('it exited with code {code}', {code})),
     );
   });
-  // A child that dies before it has read all breaks the pipe; its exit says more than the pipe does.
+  // A child that dies before reading its input breaks the pipe. Its exit status is the more useful error.
   child.stdin?.once('error', () => undefined);
   child.stdin?.end(input);
   if (!(await journalAppears(directory, () => ended !== null, timeoutMs))) {
     const why = ended ?? t('it wrote no run log within {seconds} s', {seconds: timeoutMs / 1000});
     child.kill('SIGKILL');
     await end;
-    // One that had just begun is a run that was cut off: its journal tells that better than we do.
+    // If the child began its log just before it was killed, it counts as an interrupted run, which its log describes
+    // better.
     if (!(await hasJournal(directory))) throw notStarted(directory, why);
   }
   child.removeAllListeners('exit');
@@ -92,7 +98,7 @@ function startChild(runId: string, directory: string, env: Environment): ChildPr
   }
 }
 
-/** Resolves to false where the child ended, or the time was over, before it wrote anything. */
+/** Returns false if the child exited or the time ran out before the log appeared. */
 async function journalAppears(directory: string, hasEnded: () => boolean, timeoutMs: number): Promise<boolean> {
   const deadline = performance.now() + timeoutMs;
   while (performance.now() < deadline && !hasEnded()) {

@@ -1,4 +1,4 @@
-// Everything that may end a run between two steps: a request, a lost lock, a journal on a full disk, a machine going down.
+// Everything that can stop a run between two steps: a cancel request, a lost lock, an unwritable run log or a shutdown.
 
 import type {Text} from '../core/message.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
@@ -8,7 +8,7 @@ import {cancelRequestedBy} from './record/cancel-request.ts';
 import type {Journal} from './record/journal.ts';
 
 const pollMs = 500;
-/** A sign of life in the journal every ten seconds, for whoever follows it through a quiet step. */
+/** Every 20 polls, or ten seconds, a heartbeat event shows followers of a quiet step that the run is alive. */
 const heartbeatEvery = 20;
 
 export class StopReasons {
@@ -24,7 +24,7 @@ export class StopReasons {
     this.askedBy = () => cancelRequestedBy(run.state, run.runId);
   }
 
-  /** Looks for a request to cancel until `until` aborts. */
+  /** Polls for a cancel request until `until` aborts. */
   async watch(clock: Clock, until: AbortSignal): Promise<void> {
     for (let turn = 1; !until.aborted; turn += 1) {
       if (this.cancelledBy === null) {
@@ -40,7 +40,7 @@ export class StopReasons {
     this.lost = why;
   }
 
-  /** Why no further step may begin; null: go on. */
+  /** Why no further step may start, or null to continue. */
   reason(): Text | null {
     return this.stop()?.what ?? null;
   }
@@ -56,7 +56,7 @@ export class StopReasons {
       : {code: 'cancelled', what: t('cancelled by {who}', {who: this.cancelledBy})};
   }
 
-  /** Steps that were left out because of a wish are a cancel; because of anything else they are a failure. */
+  /** Skipped steps mean `cancelled` only if the stop was requested. For any other reason they mean `failed`. */
   resultOf(result: RunResult): RunResult {
     return result === 'cancelled' && this.stop()?.code !== 'cancelled' ? 'failed' : result;
   }

@@ -1,9 +1,10 @@
-// A drill in words: the texts of its lists, and its report as Markdown.
+// The texts of the drill commands, and a drill's report as Markdown.
 
 import type {Moments} from '../core/drill/measure.ts';
 import type {DrillReport, ServiceReport} from '../core/drill/report.ts';
 import type {SliceKind, Timeline} from '../core/drill/timeline.ts';
-import {defineTexts, type Language, type Messages, translate} from '../core/message.ts';
+import {type Language, type Messages, translate} from '../core/message.ts';
+import {defineTexts} from '../core/message-catalogue.ts';
 import {levelText, runText} from './commands.ts';
 import {findingText} from './findings.ts';
 
@@ -95,12 +96,12 @@ const koreanNames: Readonly<Record<string, string>> = {
   bystander: 'VIP가 없는 컨트롤러',
 };
 
-/** A state or a role, which English calls by its id. */
+/** The display name of a drill state or a target role. In English, a state is shown by its ID. */
 export function drillName(language: Language, id: string): string {
   return (language === 'ko' ? koreanNames : englishNames)[id] ?? id;
 }
 
-/** Complete Markdown, ending in a newline. */
+/** The complete report as Markdown, ending in a newline. */
 export function reportMarkdown(report: DrillReport, language: Language = 'en'): string {
   const parts = [head(report, language), table(report, language), picture(report, language)];
   return `${[...parts.flatMap((part) => [...part, '']), ...details(report, language)].join('\n')}\n`;
@@ -179,7 +180,10 @@ function details(
   ];
 }
 
-/** The time line as lines of text with one column a slice, a row of marks (F fault, R restore, G green), and what they mean. */
+/**
+ * Draws one line per stream with one column per slice, followed by the marks (F fault, R fault undone, G healthy) and a
+ * legend.
+ */
 export function drawTimeline(timeline: Timeline, moments: Moments, language: Language = 'en'): readonly string[] {
   const width = Math.max(...timeline.rows.map(({stream}) => stream.length), 6);
   const columns = timeline.rows[0]?.slices.length ?? 0;

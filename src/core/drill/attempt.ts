@@ -1,15 +1,16 @@
 // One write or request by a canary during a drill.
 
+/** Jepsen's terms: `ok` was acknowledged, `fail` was certainly not applied, and `info` has an unknown outcome. */
 export type AttemptResult = 'ok' | 'fail' | 'info';
 
-/** Times in milliseconds on the console's monotonic clock, 0 at the drill's begin. */
+/** Times are milliseconds since the start of the drill, on the Runner's monotonic clock. */
 export type Attempt = {
   readonly stream: string;
   readonly seq: number;
   readonly from: number;
   readonly to: number;
   readonly result: AttemptResult;
-  /** Kind of failure: refused, timeout, READONLY, 1047 … */
+  /** The kind of failure, such as refused, timeout, READONLY or 1047. */
   readonly why?: string;
 };
 

@@ -1,50 +1,59 @@
-// What a drill is, as data: which fault, on which controller, watched through which streams, and what is expected of it.
+// The specification of a drill: the fault, its target, the canary streams that measure it and the expected results. A
+// canary is a small client that writes to a service many times a second, and a stream is the series of its attempts.
 
 import type {Text} from '../message.ts';
 import type {HostName} from '../service.ts';
 
-/** P safe in production within a window; W brief outage expected, explicit confirmation; L lab only. */
+/**
+ * P is safe in production during a maintenance window. W causes a brief outage and needs explicit confirmation. L is
+ * for labs only.
+ */
 export type DrillClass = 'P' | 'W' | 'L';
 
-/** What canaries write to and watch. */
+/** The services that canaries can measure. */
 export const canaryServices = ['keepalived', 'mariadb', 'redis', 'glusterfs', 'slurm', 'web'] as const;
 export type CanaryService = (typeof canaryServices)[number];
 
-/** How a canary reaches its service. Console streams go through its connections, controller streams straight over the network. */
+/**
+ * How a canary reaches its service. The console's streams use its connections to the controllers. The streams of the
+ * observer on a controller connect directly.
+ */
 export type CanaryWay =
-  /** Connections to a closed port of the virtual address: the owner's kernel refuses them at once, and that is its answer. */
+  /** Connects to a closed port on the VIP. The owner's kernel refuses immediately, which proves that the VIP is up. */
   | {readonly kind: 'knock'}
-  /** Questions to the web services through the virtual address and nginx. */
+  /** Sends HTTPS requests to the web services through the VIP and nginx. */
   | {readonly kind: 'web'}
-  /** INSERTs on one node's own server, through its socket. */
+  /** Runs INSERTs on one node's own server, through its Unix socket. */
   | {readonly kind: 'sql'; readonly host: HostName}
-  /** INSERTs through the virtual address, as an application does. */
+  /** Runs INSERTs through the VIP, as an application does. */
   | {readonly kind: 'sql-vip'}
-  /** SETs on whichever instance is the master now. */
+  /** Runs SETs on the current master. */
   | {readonly kind: 'redis'}
-  /** A new file for each write, fsynced with its directory, through one controller's mount. */
+  /** Creates one file per write through one controller's mount, and fsyncs the file and its directory. */
   | {readonly kind: 'file'; readonly host: HostName}
-  /** Held jobs, submitted through one controller's client. */
+  /** Submits held jobs with one controller's sbatch. */
   | {readonly kind: 'job'; readonly host: HostName};
 
 export type StreamSpec = {
-  /** Unique within the drill: `console mariadb@server2`. */
+  /** Unique within the drill, for example `console mariadb@server2`. */
   readonly id: string;
   readonly service: CanaryService;
   readonly vantage: 'console' | 'controller';
   readonly way: CanaryWay;
-  /** Milliseconds from one attempt's begin to the next. */
+  /** The interval between the starts of two attempts. */
   readonly periodMs: number;
-  /** After which an attempt counts as indeterminate. */
+  /** An attempt that takes longer has an indeterminate result. */
   readonly timeoutMs: number;
 };
 
-/** Done to one host. A script prints `injecting` immediately before it takes effect; that moment is t = 0. */
+/**
+ * A fault on one host. A script prints `injecting` immediately before the fault takes effect, and that moment is t = 0.
+ */
 export type Injection =
   | {readonly via: 'script'; readonly on: HostName; readonly script: string}
   | {readonly via: 'power'; readonly on: HostName};
 
-/** What an operator calls expected, in milliseconds; null: no prediction is possible or none is needed. */
+/** Recovery times in milliseconds. null means that no prediction is possible or needed. */
 export type Predictions = Readonly<Partial<Record<CanaryService, number | null>>>;
 
 export type DrillSpec = {
@@ -52,15 +61,21 @@ export type DrillSpec = {
   readonly class: DrillClass;
   readonly title: Text;
   readonly target: HostName;
-  /** The controller of the second vantage, never the target. */
+  /** The controller that runs the second observer. It is never the target. */
   readonly vantage: HostName | null;
   readonly injections: readonly Injection[];
-  /** Idempotent plain shell, run on every host with a scripted injection, by us or by its dead-man timer. '' where nothing is to be undone. */
+  /**
+   * An idempotent shell script that undoes the fault, or '' if there is nothing to undo. The Runner or the dead-man
+   * timer runs it on every host that has a scripted injection.
+   */
   readonly restore: string;
   readonly streams: readonly StreamSpec[];
-  /** Services that are there for no canary, and why, in words for the report. */
+  /** The services that no canary measures, each with the reason for the report. */
   readonly unwatched?: Readonly<Partial<Record<CanaryService, Text>>>;
-  /** Milliseconds. `preflight`: how long everything must be green before; `observe` at least and at most; `heal` at most. */
+  /**
+   * The cluster must be healthy for `preflightMs` first. The fault is observed for at least `observeMs` and at most
+   * `mostMs`. Recovery may take up to `healMs`.
+   */
   readonly waits: {
     readonly preflightMs: number;
     readonly baselineMs: number;
@@ -68,22 +83,25 @@ export type DrillSpec = {
     readonly mostMs: number;
     readonly healMs: number;
   };
-  /** Seconds after which the dead-man restores. */
+  /** The dead-man timer undoes the fault after this many seconds. */
   readonly ttlSeconds: number;
   readonly predicted: Predictions;
-  /** Declared aims, in milliseconds. */
+  /** The recovery time targets. */
   readonly aims: Predictions;
-  /** Services of which no acknowledged write may be lost. */
+  /** The services that must not lose an acknowledged write. */
   readonly lossless: readonly CanaryService[];
-  /** Actions that bring the cluster back where no script on one host can: planned and carried out under the same lock. */
+  /**
+   * Actions that recover the cluster where a script on one host cannot. They are planned and run under the drill's
+   * lock.
+   */
   readonly recover: readonly string[];
-  /** Findings that must be seen while the fault lasts. */
+  /** The finding codes that must appear while the fault is active. */
   readonly mustSee: readonly string[];
-  /** Actions that must be refused while the fault lasts, as `action:host`. */
+  /** The actions that must be refused while the fault is active, as `action:host`. */
   readonly mustRefuse: readonly string[];
 };
 
-/** The states as a drill goes through them. */
+/** The states of a drill, in order. */
 export const drillStates = [
   'preflight',
   'baseline',
@@ -97,7 +115,7 @@ export const drillStates = [
 ] as const;
 export type DrillState = (typeof drillStates)[number];
 
-/** Those of src/actions/drills/catalogue.ts. */
+/** The drills of src/actions/drills/catalogue.ts. */
 export const drillIds = [
   'D01',
   'D02',

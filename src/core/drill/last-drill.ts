@@ -5,12 +5,12 @@ import {type Finding, sortFindings} from '../finding.ts';
 import type {Judgement} from '../verdict.ts';
 import type {DrillReport} from './report.ts';
 
-/** What is remembered of the newest drill of a kind that was measured to its end. */
+/** The stored summary of the latest completed drill of one kind. */
 export type LastDrill = Pick<DrillReport, 'drill' | 'runId' | 'startedAt' | 'target' | 'findings'>;
 
 /**
- * As `info`: it says something of the predictions, nothing of the cluster as it is now. As a warning it would also keep every
- * further drill from beginning (preflight wants all green), and so the one that could agree.
+ * The level is `info`, because these findings concern the predictions and not the current state of the cluster. A
+ * warning would also fail the preflight check of every later drill, including the one that could clear it.
  */
 export function historyFindings(last: readonly LastDrill[]): readonly Finding[] {
   const findings = last.flatMap(({drill, runId, startedAt, target, findings}) =>
@@ -33,7 +33,7 @@ export function historyFindings(last: readonly LastDrill[]): readonly Finding[] 
   return sortFindings(findings);
 }
 
-/** The same judgement with what drills have left standing among its findings; its level stays. */
+/** Adds the findings of earlier drills to a judgement without changing its level. */
 export function withHistory(judgement: Judgement, status: readonly Finding[]): Judgement {
   return status.length === 0 ? judgement : {...judgement, findings: sortFindings([...judgement.findings, ...status])};
 }

@@ -4,13 +4,13 @@
 import type {RunEvent} from '../run-event.ts';
 import type {DrillSpec, DrillState} from './drill.ts';
 
-/** How one stream stands at a tick: acknowledgements and failures since the tick before. */
+/** One stream's acknowledgements and failures since the previous tick. */
 export type StreamTick = {
   readonly id: string;
   readonly acks: number;
   readonly fails: number;
   readonly sinceAckMs: number;
-  /** Longest time between two acknowledgements of which the later came since the tick before; absent in old journals. */
+  /** The longest gap between two acknowledgements that ended since the previous tick. It is absent in old run logs. */
   readonly longestMs?: number;
 };
 
@@ -19,16 +19,16 @@ export type DrillTick = {readonly at: number; readonly streams: readonly StreamT
 export type LiveDrill = {
   readonly spec: DrillSpec;
   readonly state: DrillState | null;
-  /** Milliseconds since the drill began. */
+  /** `at` is in milliseconds since the start of the drill. */
   readonly states: readonly {readonly state: DrillState; readonly at: number}[];
-  /** One a second; the newest `keptTicks`. */
+  /** One tick per second. Only the latest `retainedTicks` are kept. */
   readonly ticks: readonly DrillTick[];
 };
 
-/** Ten minutes of a time line. */
+/** Ten minutes of ticks. */
 export const retainedTicks = 600;
 
-/** null until a run with a drill has begun. */
+/** Applies one event. The result is null until a run that contains a drill has started. */
 export function foldDrill(before: LiveDrill | null, event: RunEvent): LiveDrill | null {
   if (event.type === 'run-started') {
     const operation = event.plan.steps.map((step) => step.operation).find((each) => each.kind === 'drill');

@@ -7,14 +7,16 @@ import type {SliceKind} from './timeline.ts';
 
 export type LiveRow = {
   readonly service: CanaryService;
-  /** The controller, the address or the master that it goes through; null: several. */
+  /**
+   * The controller, `vip` or `master` that the stream goes through. It is null for a row that combines several streams.
+   */
   readonly through: string | null;
-  /** null: from both vantages. */
+  /** null for a row that combines both observers. */
   readonly vantage: StreamSpec['vantage'] | null;
   readonly slices: readonly SliceKind[];
-  /** Milliseconds without an acknowledgement, where that is longer than usual; null: it is being acknowledged. */
+  /** The time since the last acknowledgement if the stream is interrupted now, and null otherwise. */
   readonly silentMs: number | null;
-  /** Longest time without one since the fault, where that was an interruption; 0: none. null before the fault. */
+  /** The longest interruption since the fault. It is 0 if there was none, and null before the fault. */
   readonly longestMs: number | null;
 };
 
@@ -26,12 +28,12 @@ export type LiveTimeline = {
   readonly secondsPerColumn: number;
 };
 
-/** A stream that is slower than this was interrupted: three periods, and what a loaded machine takes anyway. */
+/** A longer gap is an interruption. The minimum allows for the delays of a loaded host. */
 function patienceOf({periodMs}: StreamSpec): number {
   return Math.max(1_500, 3 * periodMs);
 }
 
-/** `columns`: how many moments fit beside each other; older ones are drawn closer together, never left out. */
+/** If the drill has more seconds than `columns`, each column covers several seconds, so nothing is left out. */
 export function liveTimeline(drill: LiveDrill, columns: number, by: 'stream' | 'service'): LiveTimeline {
   const {ticks} = drill;
   const from = (ticks[0]?.at ?? 0) - 1_000;
@@ -58,7 +60,7 @@ function streamRow(drill: LiveDrill, stream: StreamSpec, count: number, columnOf
     const tick = streams.find(({id}) => id === stream.id);
     if (tick === undefined) continue;
     began ||= tick.acks > 0 || tick.fails > 0;
-    // One that has never sung is not watched (a firewall between): it has no line of its own.
+    // A stream that has made no attempt yet is not being measured, for example because of a firewall, and gets no row.
     if (!began) continue;
     const column = columnOf(at);
     slices[column] = together(slices[column] ?? 'idle', kindOf(tick, patience));
@@ -98,7 +100,7 @@ function throughOf({way}: StreamSpec): string {
   }
 }
 
-/** All streams of a service as one: its worst figures. */
+/** Combines all streams of a service into one row with their worst values. */
 function serviceRows(rows: readonly LiveRow[]): readonly LiveRow[] {
   return [...Map.groupBy(rows, ({service}) => service)].map(([service, list]): LiveRow => {
     const [first] = list;

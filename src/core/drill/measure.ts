@@ -1,10 +1,10 @@
-// From attempts to figures: interruptions, recovery time, what failed how, and which acknowledged writes were lost.
+// Computes a stream's interruptions, recovery time and error counts from its attempts.
 
 import type {Attempt} from './attempt.ts';
 
 export type Interval = {readonly from: number; readonly to: number};
 
-/** Moments of a drill on the same clock as its attempts; null: it did not come so far. */
+/** The key moments of a drill, on the same clock as its attempts. A moment is null if the drill did not reach it. */
 export type Moments = {
   readonly injectAt: number | null;
   readonly restoreAt: number | null;
@@ -16,26 +16,26 @@ export type StreamMeasure = {
   readonly acked: number;
   readonly failed: number;
   readonly indeterminate: number;
-  /** 0: the fault did not interrupt it. null: it was interrupted and did not come back while it was watched. */
+  /** The recovery time. It is 0 if the stream was not interrupted, and null if it did not recover during the drill. */
   readonly rtoMs: number | null;
-  /** Longest time between two acknowledgements after the fault. */
+  /** The longest time between two acknowledgements after the fault. */
   readonly longestGapMs: number;
   readonly unavailableMs: number;
-  /** Between fault and restore. */
+  /** The interruptions that began while the fault was active. */
   readonly interruptions: readonly Interval[];
-  /** After restore: second interruptions, when the node returns. */
+  /** The interruptions after the fault was undone, which a returning node can cause. */
   readonly failbacks: readonly Interval[];
   readonly errors: Readonly<Record<string, number>>;
 };
 
-/** A recovery is stable once so many attempts in a row succeeded over so long a time. */
+/** A stream is stable after this many consecutive successes over this length of time. */
 const stable = {acks: 10, spanMs: 5_000};
-/** Shorter pauses are this machine's own business, not the cluster's. */
+/** Shorter gaps can be caused by the measuring host and are not counted against the cluster. */
 const leastInterruptionMs = 300;
 
 /**
- * Recovery time is from the fault to the first acknowledgement of the first stable stretch after the interruption. An
- * attempt that hangs and then succeeds is an interruption too: what counts is when acknowledgements come.
+ * The recovery time runs from the fault to the first acknowledgement of the first stable period after the interruption.
+ * Only the times of acknowledgements count, so an attempt that hangs and then succeeds is an interruption too.
  */
 export function measureStream(attempts: readonly Attempt[], periodMs: number, moments: Moments): StreamMeasure {
   const ordered = attempts.toSorted((a, b) => a.to - b.to);
@@ -65,14 +65,19 @@ export function measureStream(attempts: readonly Attempt[], periodMs: number, mo
   };
 }
 
-/** Between neighbouring acknowledgements; the first begins no earlier than the fault, the last ends with the watching. */
+/**
+ * The gaps between consecutive acknowledgements. The first starts at the fault, and the last ends with the measurement.
+ */
 function gapsAfter(ordered: readonly Attempt[], injectAt: number, endAt: number): readonly Interval[] {
   const acks = ordered.filter(({result, to}) => result === 'ok' && to > injectAt && to <= endAt).map(({to}) => to);
   const points = [injectAt, ...acks, endAt];
   return points.slice(1).map((to, index) => ({from: points[index] ?? injectAt, to}));
 }
 
-/** Three periods and the slowest ordinary answer, or half as much again as the longest pause before the fault. */
+/**
+ * A gap is an interruption if it exceeds both three periods plus the 98th percentile of the baseline latency, and 1.5
+ * times the longest gap before the fault.
+ */
 function interruptionLimit(ordered: readonly Attempt[], injectAt: number, periodMs: number): number {
   const before = ordered.filter(({result, to}) => result === 'ok' && to <= injectAt);
   const latencies = before.map(({from, to}) => to - from).sort((a, b) => a - b);
@@ -88,8 +93,8 @@ function hasFailure(ordered: readonly Attempt[], gap: Interval): boolean {
 }
 
 /**
- * An interruption that begins only after a stable stretch (an address that moves when its check has failed three times) did not
- * begin with the fault: there the longest one counts by its own length.
+ * An interruption can begin after a stable period, for example when the VIP moves only after its check has failed three
+ * times. The recovery time is then the length of the longest interruption, not the time since the fault.
  */
 function recovery(
   ordered: readonly Attempt[],
@@ -120,7 +125,7 @@ function countErrors(ordered: readonly Attempt[]): Readonly<Record<string, numbe
   return counts;
 }
 
-/** Whether the newest attempts are a stable stretch: ten or more successes in a row over five seconds, until now. */
+/** Whether the latest attempts, up to now, are at least ten consecutive successes over five seconds. */
 export function isStable(attempts: readonly Attempt[], now: number, periodMs: number): boolean {
   const run: Attempt[] = [];
   for (const attempt of attempts.toReversed()) {

@@ -1,4 +1,4 @@
-// The report of a drill as data (JSON) from which the Markdown is made, and what it still says until a newer drill agrees.
+// The report of a drill as it is stored in JSON, and the findings that follow from its measurements.
 
 import type {Finding} from '../finding.ts';
 import type {Params, Text} from '../message.ts';
@@ -15,11 +15,13 @@ export type StreamReport = StreamSpec & {readonly measure: StreamMeasure};
 
 export type ServiceReport = {
   readonly service: CanaryService;
-  /** Worst stream of each vantage; 0 not interrupted, null did not come back; absent: not watched from there. */
+  /**
+   * The worst recovery time per observer: 0 if not interrupted, null if not recovered, absent if not measured there.
+   */
   readonly rtoMs: {readonly console?: number | null; readonly controller?: number | null};
   readonly predictedMs: number | null;
   readonly aimMs: number | null;
-  /** null: this service's canary writes nothing (the address), or nothing could be read at the end. */
+  /** null if the service's canary writes nothing, as for the VIP, or if no node could be read at the end. */
   readonly loss: {
     readonly acked: number;
     readonly lost: number;
@@ -28,7 +30,7 @@ export type ServiceReport = {
     readonly differ: boolean;
     readonly firstLost: readonly string[];
   } | null;
-  /** Writes were acknowledged and no node could be read at the end: whether they are there is not known. */
+  /** Writes were acknowledged, but no node could be read at the end, so it is unknown whether they survived. */
   readonly unread?: true;
   readonly failbacks: number;
 };
@@ -41,7 +43,7 @@ export type DrillReport = {
   readonly title: Text;
   readonly cluster: string;
   readonly target: HostName;
-  /** null: only this machine watched, and `vantageWhy` says why. */
+  /** The controller of the second observer. It is null if there was none, and `vantageWhy` then gives the reason. */
   readonly vantage: HostName | null;
   readonly vantageWhy: Text | null;
   readonly startedAt: string;
@@ -50,18 +52,18 @@ export type DrillReport = {
   readonly result: 'passed' | 'failed' | 'aborted';
   readonly states: readonly {readonly state: DrillState; readonly at: number}[];
   readonly moments: Moments;
-  /** From restore, and from the fault, until everything was green. */
+  /** The time until the cluster was healthy again: `healMs` from undoing the fault, `outageMs` from injecting it. */
   readonly healMs: number | null;
   readonly outageMs: number | null;
   readonly services: readonly ServiceReport[];
   readonly streams: readonly StreamReport[];
   readonly findings: readonly Finding[];
-  /** Of the incidents, as a console would have told them. */
+  /** The causes of the incidents during the drill, as the console would have reported them. */
   readonly causes?: readonly Finding[];
-  /** What was seen from the fault until all was green: codes of findings, when first. */
+  /** The finding codes between the fault and the recovery, each with the time of its first appearance. */
   readonly seen: readonly {readonly code: string; readonly where: string; readonly at: number}[];
   readonly timeline: Timeline;
-  /** What else was true of the measuring: load of this machine, clock mapping of the second vantage. */
+  /** The conditions of the measurement, such as the load of the measuring host and the alignment of the clocks. */
   readonly conditions: Params;
 };
 
@@ -112,13 +114,16 @@ function lossCounts({acked, lost, unexpected, recovered, differ}: Loss): Service
   return {...counts, differ, firstLost: lost.slice(0, 10)};
 }
 
-/** The worst recovery time of a service over its vantages. */
+/** The worst recovery time of a service across both observers. */
 export function worstRto({rtoMs}: ServiceReport): number | null {
   const values = Object.values(rtoMs);
   return values.includes(null) ? null : Math.max(0, ...values.map((value) => value ?? 0));
 }
 
-/** What the figures mean: disagreement with the prediction, aims missed, writes lost (docs/services.md#failover-times). */
+/**
+ * Reports recovery times that contradict the prediction or miss the target, and lost writes
+ * (docs/services.md#failover-times).
+ */
 export function reportFindings(spec: DrillSpec, services: readonly ServiceReport[]): readonly Finding[] {
   return services.flatMap((service) => [...rtoFindings(spec, service), ...lossFindings(spec, service)]);
 }
@@ -178,7 +183,9 @@ function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(ms < 1000 ? 2 : 1)} s`;
 }
 
-/** Passed is what came back in time, lost nothing that must not be lost, and is known to have lost nothing. */
+/**
+ * A drill passes only if every service recovered in time, and the lossless services were verified to have lost nothing.
+ */
 export function isFailed({lossless}: DrillSpec, findings: readonly Finding[]): boolean {
   return findings.some(
     ({level, code, service}) =>
@@ -188,7 +195,7 @@ export function isFailed({lossless}: DrillSpec, findings: readonly Finding[]): b
   );
 }
 
-/** From five seconds before the fault to the last canary. */
+/** The timeline runs from five seconds before the fault until the canaries stopped. */
 export function reportTimeline(streams: readonly string[], attempts: readonly Attempt[], moments: Moments): Timeline {
   const from = Math.max(0, (moments.injectAt ?? 0) - 5_000);
   const to = moments.endAt;

@@ -1,4 +1,4 @@
-// The time line of a drill, while it happens and afterwards: per stream, when it was acknowledged and when not.
+// The timeline in a drill's report, which shows for each stream when its attempts were acknowledged.
 
 import type {Attempt} from './attempt.ts';
 
@@ -7,19 +7,21 @@ export {foldDrill} from './live-drill.ts'; // FORWARD
 export type {LiveRow, LiveTimeline} from './live-timeline.ts'; // FORWARD
 export {liveTimeline} from './live-timeline.ts'; // FORWARD
 
-/** How a slice of time went: all acknowledged, some of it, none, or nothing was tried. */
+/**
+ * The attempts in one time slice were all acknowledged, partly acknowledged or not acknowledged, or there were none.
+ */
 export type SliceKind = 'ok' | 'some' | 'none' | 'idle';
 
 export type TimelineRow = {readonly stream: string; readonly slices: readonly SliceKind[]};
 
 export type Timeline = {
-  /** Milliseconds of one slice; slice 0 begins at `from`. */
+  /** Slice 0 begins at `from`. Both values are in milliseconds. */
   readonly from: number;
   readonly sliceMs: number;
   readonly rows: readonly TimelineRow[];
 };
 
-/** At most `columns` slices between `from` and `to`, of whole tenths of a second. */
+/** Divides the range into at most `columns` slices, each a multiple of 100 ms. */
 export function timelineOf(
   streams: readonly string[],
   attempts: readonly Attempt[],
@@ -36,7 +38,9 @@ export function timelineOf(
   return {from: range.from, sliceMs, rows};
 }
 
-/** An attempt without acknowledgement covers every slice that it hung in; an acknowledgement lights the slice in which it came. */
+/**
+ * An attempt marks every slice in which it hung as bad. An acknowledgement marks the slice in which it arrived as good.
+ */
 function slicesOf(attempts: readonly Attempt[], from: number, sliceMs: number, count: number): readonly SliceKind[] {
   const good = new Set<number>();
   const bad = new Set<number>();

@@ -3,22 +3,22 @@
 
 import {type Attempt, keyOf} from './attempt.ts';
 
-/** Keys are `stream#seq`. `nodes`: what each of them has at the end; a node that could not be read is absent. */
+/** The keys (`stream#seq`) that each node holds after the drill. A node that could not be read is absent. */
 export type FinalReads = Readonly<Record<string, readonly string[]>>;
 
 export type Loss = {
   readonly acked: number;
-  /** Acknowledged, and missing on at least one node. */
+  /** Writes that were acknowledged but are missing on at least one node. */
   readonly lost: readonly string[];
-  /** There, though nobody ever tried to write it. */
+  /** Keys that exist although no canary tried to write them. */
   readonly unexpected: readonly string[];
-  /** Not acknowledged, and there all the same. */
+  /** Writes that were stored although they were not acknowledged. */
   readonly recovered: readonly string[];
-  /** Nodes whose final reads are not the same. */
+  /** True if the nodes do not all hold the same keys. */
   readonly differ: boolean;
 };
 
-/** null: nothing was read at the end, so nothing is known. */
+/** Returns null if no node could be read, because nothing is then known about losses. */
 export function compareReads(attempts: readonly Attempt[], reads: FinalReads): Loss | null {
   const nodes = Object.values(reads).map((keys) => new Set(keys));
   if (nodes.length === 0) return null;

@@ -13,60 +13,77 @@ export type GrastateFacts = {
 export type GaleraFacts = {
   readonly unit: UnitFacts;
   readonly process: 'none' | 'running' | 'sst' | 'unknown';
-  /** `SHOW GLOBAL STATUS LIKE 'wsrep_%'` and the variables asked with it, as text; null when SQL did not answer. */
+  /**
+   * The results of `SHOW GLOBAL STATUS LIKE 'wsrep_%'` and of the variables query. They are null if the SQL query
+   * failed.
+   */
   readonly status: Readonly<Record<string, string>> | null;
   readonly variables: Readonly<Record<string, string>> | null;
-  /** Why SQL did not answer. */
+  /** Why the SQL query failed. */
   readonly sqlError: Text | null;
-  /** null: no such file. 'malformed': there, but not readable as one. */
+  /** grastate.dat. It is null if the file does not exist, and 'malformed' if it cannot be parsed. */
   readonly grastate: GrastateFacts | 'malformed' | null;
   readonly gvwstate: 'none' | 'empty' | 'present';
-  /** `wsrep_cluster_address` as the files say it, for a stopped server too; null when no file sets it. */
+  /**
+   * `wsrep_cluster_address` from the option files, so it is also known for a stopped server. It is null if no file sets
+   * it.
+   */
   readonly configuredAddress: string | null;
   readonly configuredName: string | null;
-  /** The option file that has the last word on `configuredAddress`. */
+  /** The option file whose value of `configuredAddress` takes effect. */
   readonly addressFile?: string;
-  /** Where the option files put the data, if not in /var/lib/mysql: the facts of its files then say nothing. */
+  /** The datadir if it is not /var/lib/mysql. The facts that are read from the data files are then meaningless. */
   readonly otherDatadir?: string;
-  /** Leftovers that would make a start a bootstrap (docs/services.md#galera-facts). */
+  /** Leftovers that would turn the next start into a bootstrap (docs/services.md#galera-facts). */
   readonly bootstrapLeftovers: readonly string[];
-  /** 'absent': no directory; 'fresh': only system databases and never joined; 'data': anything else. */
+  /**
+   * 'absent' means that there is no datadir, 'fresh' that it has only system databases and never joined a cluster, and
+   * 'data' anything else.
+   */
   readonly datadir: 'absent' | 'fresh' | 'data';
-  /** Databases of its own (not mysql, sys, information_schema, performance_schema). */
+  /** All databases except mysql, sys, information_schema and performance_schema. */
   readonly databases: readonly string[] | null;
-  /** The arbitrator on a controller without a server. */
+  /** The arbitrator (garbd), on a controller without a MariaDB server. */
   readonly arbitrator: UnitFacts | null;
 };
 
-/** What only a recovery of Galera needs to know of a controller; read on demand, for planning only, never polled. */
+/**
+ * What only a Galera recovery needs to know about a controller. It is read on demand for planning and is never polled.
+ */
 export type GaleraRecoveryFacts = {
   /**
-   * What `mariadbd --wsrep-recover` told when this program last ran it there, if nothing has touched the data since. `error`:
-   * it could not tell; the position of this node is then unknown.
+   * The result of the last `mariadbd --wsrep-recover` that hpcha-tui ran here, if the data has not changed since. With
+   * `error`, the node's seqno is unknown.
    */
   readonly recovered:
     | {readonly kind: 'position'; readonly uuid: string; readonly seqno: bigint}
     | {readonly kind: 'error'; readonly why: Text}
     | null;
-  /** The saved view (gvwstate.dat): its id and its members; null: no such file, or none that can be read. */
+  /** The ID and the members of the view in gvwstate.dat. It is null if the file is missing or unreadable. */
   readonly savedView: {readonly id: string; readonly members: readonly string[]} | null;
-  /** The saved view with which all nodes were started together without becoming Primary; null: never. */
+  /** The saved view with which all nodes were already started together without becoming Primary, or null. */
   readonly viewTried: string | null;
-  /** Whom the orderly stop recorded as the last node out; null: no record. */
+  /** The node that the last orderly shutdown recorded as stopping last, or null if there is no record. */
   readonly lastOut: HostName | null;
-  /** The component that stayed non-Primary through a whole wait, and how long ago that wait ended (this host's clock). */
+  /**
+   * The component that remained non-Primary for a whole waiting period, and the time since that period ended, by this
+   * host's clock.
+   */
   readonly waited: {readonly component: string; readonly agoSeconds: number} | null;
-  /** Whether the other controllers' database ports answer from here: true means that a server runs there, whoever reaches it by ssh. */
+  /**
+   * Whether each other controller's database port responds from this host. If it does, a server is running there, even
+   * if SSH cannot reach that controller.
+   */
   readonly answers: Readonly<Record<HostName, boolean | null>>;
-  /** Age of the server process. Absent where none runs, or where the process table was not read. */
+  /** The age of the server process. It is absent if no server runs or the process table was not read. */
   readonly serverAgeSeconds?: number;
-  /** What the automatic recovery has to respect on this host. Absent where it was not read. */
+  /** The state that the automatic recovery must respect on this host. It is absent if it was not read. */
   readonly automatic?: {
     /** The automatic recovery itself stopped or masked the server, so that state is not an operator's decision. */
     readonly isHeld: boolean;
-    /** The candidate of an automatic bootstrap since which this server has not started. */
+    /** The candidate of an automatic bootstrap, if this server has not started since that bootstrap began. */
     readonly candidate: HostName | null;
-    /** An upgrade or a restore of several runs has begun and is not finished. */
+    /** An upgrade or a restore that takes several runs has begun and is not finished. */
     readonly hasUnfinishedWork: boolean;
   };
 };

@@ -12,14 +12,14 @@ export type GlusterPeerFacts = {
   readonly state: string;
 };
 
-/** One controller's own view of Gluster. */
+/** One controller's own view of GlusterFS. */
 export type GlusterFacts = {
   readonly unit: UnitFacts;
   readonly version: string | null;
-  /** Its own uuid and every other member of the pool as it sees them. */
+  /** Its own UUID. `peers` lists the other members of the pool as this controller sees them. */
   readonly uuid: string | null;
   readonly peers: readonly GlusterPeerFacts[];
-  /** The mount as the kernel has it; null when nothing is mounted there. */
+  /** The kernel's entry for the mount point, or null if nothing is mounted there. */
   readonly mount: {
     readonly path: string;
     readonly source: string;
@@ -27,52 +27,67 @@ export type GlusterFacts = {
     readonly options: string;
   } | null;
   readonly mountInFstab: boolean;
-  /** Options of that line; absent where there is none. */
+  /** The options of the fstab line, if there is one. */
   readonly fstabOptions?: string;
-  /** statfs on the mount answered as a FUSE filesystem; false: it failed or hung (why in mountError); null: nothing mounted. */
+  /**
+   * True if statfs on the mount reported a FUSE file system. False if it failed or hung, with the reason in
+   * `mountError`. null if nothing is mounted.
+   */
   readonly mountAnswers: boolean | null;
   readonly mountError: Text | null;
-  /** Brick paths whose processes run here, and whether a self-heal daemon does: no lock, no glusterd needed. */
+  /**
+   * The paths of the bricks whose processes run here. Reading this and `selfHealProcess` needs neither glusterd nor its
+   * lock.
+   */
   readonly brickProcesses: readonly string[];
   readonly selfHealProcess: boolean;
   /**
-   * Whether the brick's own index lists anything to heal: `empty` is the proof that nothing is pending on it; `writes` are files
-   * being written, or left by a writer that died; `entries` is what another brick has missed; null where there is no such brick or
-   * it could not be read.
+   * The state of the brick's own heal index. `empty` proves that no heal is pending on it. `writes` means files that
+   * are being written, or whose writer died. `entries` means changes that another brick has missed. It is null if there
+   * is no brick or the index could not be read.
    */
   readonly brickIndex: {readonly path: string; readonly pending: 'empty' | 'writes' | 'entries'} | null;
-  /** The mount's own connections, one for each brick in the volume's order; null where nothing is mounted or it did not say. */
+  /**
+   * Whether the mount is connected to each brick, in the volume's order. It is null if nothing is mounted or the client
+   * did not report it.
+   */
   readonly brickLinks: readonly boolean[] | null;
-  /** Age of the last success of the write check that a timer on the controller makes; null where there is none. */
+  /** The time since the controller's periodic write check last succeeded, or null if it has no result. */
   readonly writeCheckAgeSeconds: number | null;
-  /** The last report of the automatic repair; absent where it is not installed or has not run since the boot. */
+  /** The last report of the automatic repair. It is absent if the repair is not installed or has not run since boot. */
   readonly repair?: GlusterRepairFacts;
 };
 
-/** `skipped`: the mount or glusterd was not available, which has findings of its own. */
+/** `skipped` means that the mount or glusterd was unavailable, which other findings report. */
 export type GlusterRepairFacts =
   | {readonly result: 'skipped'}
   | {readonly result: 'failed'}
   | {
       readonly result: 'checked';
       readonly ageSeconds: number;
-      /** Entries that answer EIO or differ between the bricks, and were not repaired. */
+      /** Entries that return EIO or differ between the bricks, and were not repaired. */
       readonly unreadable: number;
       /** Entries that have waited for five minutes, with all bricks connected, while nothing was healed. */
       readonly stalled: number;
-      /** Versions that a repair replaced and kept. */
+      /** File versions that a repair replaced and saved. */
       readonly kept: number;
     };
 
 export type GlusterBrickFacts = {
   readonly host: HostName;
   readonly path: string;
-  /** The name it has in the volume, where that is not `host:path`: bricks may be registered by address or full name. */
+  /** The brick's name in the volume if it is not `host:path`. Bricks can be registered by IP address or by FQDN. */
   readonly registeredAs?: string;
   readonly online: boolean;
-  /** true: the vantage had no row for it, because its pool does not reach that controller; `online` is then no fact. */
+  /**
+   * The queried controller reported nothing about this brick, because it cannot reach the brick's host. `online` is
+   * then meaningless.
+   */
   readonly untold?: boolean;
-  /** false: glusterd calls it online, yet a real client (glfsheal) could not connect to it; absent where that is not known. */
+  /**
+   * False if glusterd reports the brick as online but a real client (glfsheal) could not connect. It is absent if
+   * unknown.
+   */
   readonly clientsConnect?: boolean;
   readonly pid: number | null;
   readonly sizeBytes: number | null;
@@ -81,24 +96,30 @@ export type GlusterBrickFacts = {
   readonly splitBrain: number | null;
 };
 
-/** The volume as one elected controller tells it (pool-wide locks, never asked of all at once, docs/services.md#principles). */
+/**
+ * The volume as one elected controller reports it. These queries take pool-wide locks, so they are never sent to
+ * several controllers concurrently (docs/services.md#principles).
+ */
 export type GlusterVolumeFacts = {
-  /** When it was last seen that nothing is pending, by empty indexes or by glfsheal; absent while something is, or nobody knows. */
+  /**
+   * When empty heal indexes or glfsheal last showed that no heal is pending. It is absent while a heal is pending or
+   * that is unknown.
+   */
   readonly nothingPendingAt?: Instant;
   readonly askedOf: HostName;
-  /** null: the pool has no volume of that name. */
+  /** null if the pool has no volume of the configured name. */
   readonly volume: {
     readonly name: string;
     readonly type: string;
     readonly started: boolean;
     readonly replicaCount: number;
     readonly arbiterCount: number;
-    /** Of a dispersed volume: bricks of a set, and how many of them may be missing. */
+    /** For a dispersed volume, the number of bricks in a set and how many of them may be missing. */
     readonly disperse?: {readonly count: number; readonly redundancy: number};
     readonly bricks: readonly GlusterBrickFacts[];
     readonly options: Readonly<Record<string, string>>;
     readonly selfHealDaemons: Readonly<Record<HostName, boolean>>;
   } | null;
-  /** All volumes of the pool by name. */
+  /** The names of all volumes in the pool. */
   readonly volumes: readonly string[];
 };

@@ -1,4 +1,4 @@
-// What a machine tells of itself: the login, its system, its units, its log; and what is on it before and between phases.
+// What the probes read about a host itself: its reachability, its operating system, its disks and its systemd units.
 
 import type {Order} from '../order.ts';
 import type {HostName} from '../service.ts';
@@ -9,12 +9,12 @@ export type {LogLine} from './log-line.ts'; // FORWARD
 export {priorityNames} from './log-line.ts'; // FORWARD
 export type {AccountNumbers, GrafanaStatus, SurveyFacts} from './survey.ts'; // FORWARD
 
-/** What the login itself tells: who we are there and how far away it is. */
+/** The result of logging in to a host: the user and the round-trip time. */
 export type ReachFacts = {
   readonly user: string;
   readonly root: boolean;
   readonly rttMs: number;
-  /** Whether it gets an answer to ping from controllers that we could not reach in time; asked only of those. */
+  /** Whether this host can ping other controllers. It is tested only for those whose login timed out. */
   readonly hears?: Readonly<Record<HostName, boolean>>;
 };
 
@@ -28,12 +28,12 @@ export type DiskFacts = {
 
 export type UnitFacts = {
   readonly unit: string;
-  /** systemd's ActiveState: active, inactive, failed, activating …; `not-found` where the unit does not exist. */
+  /** systemd's ActiveState (active, inactive, failed, activating …), or `not-found` if the unit does not exist. */
   readonly active: string;
   readonly sub: string;
   readonly mainPid: number;
   readonly restarts: number;
-  /** UnitFileState: enabled, disabled, masked, masked-runtime … or '' */
+  /** systemd's UnitFileState (enabled, disabled, masked, masked-runtime …), or ''. */
   readonly enabled: string;
 };
 
@@ -46,21 +46,24 @@ export type HostFacts = {
   readonly memory: {readonly totalBytes: number; readonly availableBytes: number};
   readonly uptimeSeconds: number;
   readonly disks: readonly DiskFacts[];
-  /** Remote clock minus ours, corrected by half the round trip; null where it could not be measured. */
+  /** The remote clock minus the local one, corrected by half the round trip. It is null if it could not be measured. */
   readonly clockOffsetMs: number | null;
   readonly timeSynchronised: boolean | null;
   readonly failedUnits: readonly string[];
   readonly units: readonly UnitFacts[];
-  /** Names under /var/lib/hpcha/pending. */
+  /** The restart markers in /var/lib/hpcha/pending. */
   readonly pendingRestarts: readonly string[];
-  /** Drill and maintenance leftovers (docs/services.md#hosts). */
+  /** Leftovers of drills and of maintenance (docs/services.md#hosts). */
   readonly leftovers: readonly string[];
-  /** The operation lock is held here, by a Runner or by one that is gone. */
+  /** The cluster lock is held on this host, either by a live Runner or as an orphan. */
   readonly locked: boolean;
-  /** What a run is changing here, or `stop` has stopped; absent where there is nothing. */
+  /** The services that a run is changing here, or that `stop` has stopped. It is absent if there are none. */
   readonly orders?: readonly Order[];
-  /** Names of the copies of its databases (UTC, 20261218T023000Z); absent from what older versions recorded. */
+  /**
+   * The names of the database backups on this host, as UTC times like 20261218T023000Z. It is absent in older
+   * recordings.
+   */
   readonly backups?: readonly string[];
-  /** Our firewall's unit is active, and its table is not loaded. */
+  /** The unit of hpcha-tui's firewall is active, but its nftables table is not loaded. */
   readonly firewallFlushed?: true;
 };

@@ -2,11 +2,11 @@
 // contains a password.
 
 export type InventoryFacts = {
-  /** Regular files in the folders where other tools leave theirs. */
+  /** The regular files in the directories where other deployment tools leave their files. */
   readonly files: readonly string[];
-  /** Units that run or start at boot, without `.service`: the words of their command. */
+  /** The command line of each unit that is running or enabled, keyed by the unit's name without `.service`. */
   readonly units: Readonly<Record<string, readonly string[]>>;
-  /** `conf` with its includes in their places. */
+  /** In `conf`, the included files are already expanded. */
   readonly slurm: {readonly prefix: string | null; readonly conf: string; readonly accountingConf: string};
   readonly vrrp: readonly {
     readonly instance: string;
@@ -17,25 +17,29 @@ export type InventoryFacts = {
   }[];
   readonly redis: RedisFile | null;
   readonly sentinel: RedisFile | null;
-  readonly listening: readonly {readonly port: number /** Its unit, where it has one. */; readonly unit: string}[];
+  /** The listening ports, each with its systemd unit if it has one. */
+  readonly listening: readonly {readonly port: number; readonly unit: string}[];
   readonly connections: readonly {readonly port: number; readonly peer: string; readonly peerPort: number}[];
-  /** null: no database server answered. */
+  /** null if no database server responded. */
   readonly accounts: readonly {readonly user: string; readonly host: string}[] | null;
-  /** Lines of /etc/hosts: an address and its names. */
+  /** The lines of /etc/hosts, each as an address followed by its names. */
   readonly hosts: readonly (readonly string[])[];
 };
 
-/** Of a directive that holds a password only the name is kept. */
+/** For a directive that contains a password, only the directive's name is kept. */
 export type RedisFile = {
   readonly unit: string;
   readonly path: string;
   readonly directives: readonly (readonly string[])[];
 };
 
-/** On each machine: its settings from before a takeover, and one empty file for each part of it that is done. */
+/**
+ * On each host, this directory holds the settings from before `adopt` and one marker file for each completed part of
+ * it.
+ */
 export const takeoverFolder = '/var/lib/hpcha/adopt';
 
-/** The words after the last directive that begins with `name`. */
+/** The arguments of the last directive that begins with `name`. */
 export function redisDirective(
   file: RedisFile | null | undefined,
   ...name: readonly string[]

@@ -2,50 +2,55 @@
 
 import type {UnitFacts} from './host.ts';
 
-/** What keepalived.conf says about moving the address; never its password. */
+/** The failover settings in keepalived.conf. The password is never included. */
 export type KeepalivedSetup = {
-  /** `state` of the instance that has the address: MASTER or BACKUP; null in older recordings where it is not said. */
+  /**
+   * The `state` of the VIP's instance, MASTER or BACKUP. It is null in older recordings if the file does not set it.
+   */
   readonly state: string | null;
   readonly nopreempt: boolean;
-  /** Commands of its vrrp_scripts. */
+  /** The commands of its vrrp_scripts. */
   readonly scripts: readonly string[];
-  /** Checks that change the priority instead of putting the instance into FAULT, as `NAME WEIGHT`. */
+  /** The checks that change the priority instead of putting the instance into FAULT, as `NAME WEIGHT`. */
   readonly weighted: readonly string[];
-  /** Scripts that only ask whether a process or unit is there. */
+  /** The scripts that test only whether a process or a unit exists. */
   readonly shallow: readonly string[];
-  /** The rest is absent from what older versions recorded. */
+  /** This field and the following ones are absent in older recordings. */
   readonly instance?: string;
   readonly priority?: number;
-  /** Addresses that adverts are sent to; none: multicast. */
+  /** The addresses that advertisements are sent to. An empty list means multicast. */
   readonly unicastPeers?: readonly string[];
-  /** `use_vmac`: the MAC moves with the address. */
+  /** With `use_vmac`, the MAC address moves together with the VIP. */
   readonly virtualMac?: boolean;
 };
 
 export type KeepalivedFacts = {
   readonly unit: UnitFacts;
-  /** The kernel's word: is the VIP on an interface here, and on which. */
+  /** The interface that has the VIP according to the kernel, or null if this host does not hold it. */
   readonly vipOn: string | null;
-  /** MAC of that interface, or of the one that holds the controller's own address. */
+  /** The MAC address of that interface, or else of the interface with the controller's own address. */
   readonly mac: string | null;
-  /** MAC that this machine believes to hold the VIP; null when it has no entry. */
+  /** The MAC address for the VIP in this host's ARP cache, or null if there is no entry. */
   readonly neighbourMac: string | null;
-  /** The kernel's state of that entry: REACHABLE, STALE, FAILED …; null when it has none. */
+  /** The state of that ARP entry (REACHABLE, STALE, FAILED …), or null if there is no entry. */
   readonly neighbourState: string | null;
-  /** VRRP state from the event log that notify writes: MASTER, BACKUP, FAULT, STOP; null when there is none. */
+  /** The VRRP state (MASTER, BACKUP, FAULT, STOP) from the event log of the notify script, or null if there is none. */
   readonly vrrpState: string | null;
-  /** Epoch milliseconds, this host's clock. */
+  /** Milliseconds since 1970, by this host's clock. */
   readonly lastTransitionAt: number | null;
-  /** How often it became MASTER in the last ten minutes; null without an event log. */
+  /** How often it became MASTER in the last ten minutes, or null without an event log. */
   readonly transitions10min: number | null;
-  /** The last changes of state by the event log, newest first, at most eight; [] without an event log. `at` on this host's clock. */
+  /** Up to eight state changes from the event log, newest first. `at` is by this host's clock. */
   readonly transitions: readonly {readonly at: number; readonly state: string}[];
-  /** `since` in epoch milliseconds, this host's clock; 0 when the flag does not say. */
+  /** `since` is in milliseconds since 1970, by this host's clock. It is 0 if the maintenance flag has no time. */
   readonly maintenance: {readonly owner: string; readonly reason: string; readonly since: number} | null;
-  /** How keepalived.conf lets the address move; absent where it could not be read. */
+  /** It is absent if keepalived.conf could not be read. */
   readonly setup?: KeepalivedSetup;
-  /** Results of the functional checks as their files say them: name → passing. */
+  /** Whether each health check passes, according to its result file. */
   readonly checks: Readonly<Record<string, boolean>>;
-  /** This host's clock when it was asked, epoch milliseconds: ages of what is above. */
+  /**
+   * This host's clock at the time of the probe, in milliseconds since 1970. The ages of the times above are computed
+   * from it.
+   */
   readonly now: number;
 };

@@ -6,13 +6,16 @@ import type {UnitFacts} from './host.ts';
 export type RedisInstanceFacts = {
   readonly port: number;
   readonly unit: UnitFacts | null;
-  /** INFO as key → value; null when it did not answer. */
+  /** The fields of INFO, or null if the instance did not respond. */
   readonly info: Readonly<Record<string, string>> | null;
-  /** A few settings that decide what a failure costs (never passwords); null when they could not be read. */
+  /**
+   * The settings that decide how much a failure can lose, never including passwords. It is null if they could not be
+   * read.
+   */
   readonly config: Readonly<Record<string, string>> | null;
-  /** Why it did not answer; null when it did. */
+  /** Why the instance did not respond, or null if it did. */
   readonly error: Text | null;
-  /** CLUSTER INFO and CLUSTER NODES (cluster mode); null in sentinel mode and when it did not answer. */
+  /** CLUSTER INFO and CLUSTER NODES. They are null in Sentinel mode and if the instance did not respond. */
   readonly clusterInfo: Readonly<Record<string, string>> | null;
   readonly clusterNodes: readonly RedisClusterNodeFacts[] | null;
 };
@@ -25,32 +28,32 @@ export type RedisClusterNodeFacts = {
   readonly masterId: string | null;
   readonly linkState: string;
   readonly epoch: number;
-  /** Number of slots it owns. */
+  /** The number of hash slots that it owns. */
   readonly slots: number;
-  /** The same as ranges, `0-5460,6000`, so that two nodes' opinions can be compared; '' without slots. */
+  /** The same slots as ranges, such as `0-5460,6000`, for comparing the views of two nodes. It is '' without slots. */
   readonly slotRanges: string;
 };
 
-/** A sentinel or a replica as one sentinel sees it. */
+/** Another Sentinel or a replica, as one Sentinel sees it. */
 export type SentinelPeerFacts = {
   readonly ip: string;
   readonly port: number;
   /** `sentinel`, `slave`, `s_down`, `o_down`, `disconnected` … */
   readonly flags: readonly string[];
-  /** How old the last valid PING reply is, in milliseconds; null when it does not say. */
+  /** The age of the last valid PING reply, or null if it is not reported. */
   readonly lastOkPingMs: number | null;
 };
 
 export type SentinelFacts = {
   readonly unit: UnitFacts;
-  /** SENTINEL MASTER name; null when it did not answer or does not know the master. */
+  /** The reply to SENTINEL MASTER, or null if the Sentinel did not respond or does not know the master. */
   readonly master: Readonly<Record<string, string>> | null;
-  /** The other sentinels and the replicas that it knows, dead ones too; null when it did not say. */
+  /** The other Sentinels and the replicas that it knows, including dead ones. They are null if it did not respond. */
   readonly sentinels: readonly SentinelPeerFacts[] | null;
   readonly replicas: readonly SentinelPeerFacts[] | null;
-  /** SENTINEL CKQUORUM's answer, `OK 3 usable Sentinels…` or `NOQUORUM …`; null when it did not say. */
+  /** The reply to SENTINEL CKQUORUM (`OK 3 usable Sentinels…` or `NOQUORUM …`), or null if it did not respond. */
   readonly quorumCheck: string | null;
-  /** It distrusts its own clock and does not act (TILT); null when it did not say. */
+  /** In TILT mode, a Sentinel distrusts its clock and takes no action. It is null if the Sentinel did not respond. */
   readonly tilt: boolean | null;
   readonly error: Text | null;
 };

@@ -38,7 +38,7 @@ export type LostJobsReport = {
   readonly host: string;
   readonly directory: string;
   readonly count: number;
-  /** The first of them; `directory` has all. */
+  /** The first few jobs. `directory` has all of them. */
   readonly jobs: readonly LostJob[];
 };
 

@@ -7,47 +7,53 @@ import type {Usage} from '../slurm-usage.ts';
 import type {UnitFacts} from './host.ts';
 import type {SlurmLeaseFacts} from './slurm-lease.ts';
 
-/** What slurm.conf says about failing over; paths and names as written there. */
+/** The failover settings in slurm.conf, with paths and names as they are written there. */
 export type SlurmConfFacts = {
   readonly clusterName: string | null;
-  /** SlurmctldHost in order of succession; index 0 is the heartbeat's index 0. */
+  /** The SlurmctldHost entries in order. The index in the heartbeat file refers to this list. */
   readonly controllers: readonly HostName[];
-  /** `SlurmctldHost=a,b(address)`: one slurmctld that another program moves between these hosts; the first stands for it in `controllers`. */
+  /**
+   * For `SlurmctldHost=a,b(address)`, the hosts between which another program moves one slurmctld. Only the first
+   * appears in `controllers`.
+   */
   readonly movedBetween?: readonly HostName[];
   readonly stateSaveLocation: string | null;
-  /** SlurmctldTimeout; slurmctld's own default (120) where the file does not say. */
+  /** SlurmctldTimeout, or Slurm's default of 120 if it is not set. */
   readonly controllerTimeoutSeconds: number;
   readonly accountingHost: HostName | null;
   readonly accountingBackupHost: HostName | null;
-  /** MaxDBDMsgs and MaxJobCount where the file says them: how many accounting messages slurmctld keeps. */
+  /** MaxDBDMsgs and MaxJobCount, if set. They limit how many accounting messages slurmctld queues. */
   readonly maxDbdMessages: number | null;
   readonly maxJobCount: number | null;
-  /** It has a RebootProgram. */
+  /** RebootProgram is set. */
   readonly reboots?: true;
-  /** `AuthType=auth/slurm`: `mungeKeyDigest` is then that of Slurm's own key. */
+  /** `AuthType=auth/slurm` is set. `mungeKeyDigest` is then the digest of Slurm's own key. */
   readonly withoutMunge?: true;
 };
 
-/** One controller's own view of Slurm. Each part has been asked for on its own: null says that this part did not answer. */
+/** One controller's own view of Slurm. Each field is queried separately, and null means that its query failed. */
 export type SlurmFacts = {
   readonly slurmctld: UnitFacts;
   readonly slurmdbd: UnitFacts;
   readonly munge: UnitFacts;
-  /** Why a slurmctld that has failed gave up, in its own words. */
+  /** The fatal error that a failed slurmctld logged. */
   readonly fatal?: string;
   readonly version: string | null;
-  /** sha256 of munge.key and slurm.conf; digests only. */
+  /** The SHA-256 digests of munge.key and slurm.conf. */
   readonly mungeKeyDigest: string | null;
   readonly configDigest: string | null;
-  /** null: slurm.conf is not there or cannot be read. */
+  /** null if slurm.conf is missing or unreadable. */
   readonly conf: SlurmConfFacts | null;
-  /** The file system that holds StateSaveLocation, from the mount table (never by touching the mount). */
+  /**
+   * The file system of StateSaveLocation. It comes from the mount table, because accessing a hung mount would block.
+   */
   readonly stateLocation: {readonly path: string; readonly fstype: string} | null;
-  /** Paths and mounts that slurmctld's unit waits for; absent where its files could not be read. */
+  /** The paths and mounts that slurmctld's unit waits for. It is absent if the unit files could not be read. */
   readonly waitsForMounts?: readonly string[];
   /**
-   * heartbeat file: index of the controller in control (0 = first SlurmctldHost), when that one wrote it (epoch seconds, its
-   * clock) and its age here (this clock); digest is the file's 16 bytes in hex.
+   * Slurm's heartbeat file. `index` identifies the active controller, with 0 for the first SlurmctldHost. `writtenAt`
+   * is in seconds since 1970 by that controller's clock, and `ageSeconds` is by this host's clock. `digest` is the
+   * file's 16 bytes in hex.
    */
   readonly heartbeat: {
     readonly index: number;
@@ -55,43 +61,55 @@ export type SlurmFacts = {
     readonly ageSeconds: number;
     readonly digest: string;
   } | null;
-  /** Why there is no heartbeat: the file system did not answer, refused, or gave less than 16 bytes. null with a null heartbeat: no such file. */
+  /**
+   * Why the heartbeat could not be read: the file system hung, returned an error or returned fewer than 16 bytes. If
+   * both this and `heartbeat` are null, the file does not exist.
+   */
   readonly heartbeatError: Text | null;
-  /** The heartbeat was missing, but the directory holds a state: slurmctld was just replacing the file. */
+  /**
+   * The heartbeat file was missing although the directory contains saved state, because slurmctld was just replacing
+   * it.
+   */
   readonly hasState?: true;
-  /** Only where slurm.conf puts the state under the lease. There is no heartbeat then. */
+  /** Present only if slurm.conf keeps the state under the lease. There is no heartbeat file in that case. */
   readonly lease?: SlurmLeaseFacts;
-  /** `scontrol ping` as this controller sees it; null when it did not answer. */
+  /** The result of `scontrol ping` on this controller, or null if it failed. */
   readonly ping: readonly {readonly role: string; readonly host: HostName; readonly up: boolean}[] | null;
-  /** What else went wrong while asking, part by part, for the pane. */
+  /** The errors of the individual queries, for the service page. */
   readonly problems: readonly Text[];
 };
 
-/** The cluster as slurmctld tells it: summaries only, never one question a node. */
+/** The cluster as slurmctld reports it. Only summaries are queried, never one query per node. */
 export type SlurmClusterFacts = {
   readonly askedOf: HostName;
-  /** Base states as sinfo writes them, flags cut off: idle, allocated, down, drained … */
+  /** The number of nodes in each of sinfo's base states (idle, allocated, down, drained …), without flags. */
   readonly nodesByState: Readonly<Record<string, number>>;
   readonly nodesTotal: number;
-  /** Nodes that slurmctld cannot reach now (`*`), whatever their state. */
+  /** Nodes that slurmctld cannot reach (`*`), in any state. */
   readonly nodesNotResponding: number;
-  /** Nodes that cannot work now: down, or not responding. */
+  /** Nodes that cannot run jobs because they are down or not responding. */
   readonly nodesDown: number;
-  /** Nodes that are down, drained or failing, with slurmctld's reason; at most 50 groups, `node` may be a list `c[1-9]`. */
+  /**
+   * Up to 50 groups of nodes that are down, drained or failing, with the reason. `node` can be a hostlist such as
+   * `c[1-9]`.
+   */
   readonly badNodes: readonly {
     readonly node: string;
     readonly state: string;
     readonly reason: string;
     readonly count: number;
   }[];
-  /** Groups left out of badNodes. */
+  /** The number of groups that did not fit into `badNodes`. */
   readonly badNodesLeftOut: number;
-  /** Lines of sinfo that were not understood; their nodes are in no count. */
+  /** Lines of sinfo that could not be parsed. Their nodes are not counted. */
   readonly unreadLines?: readonly string[];
   readonly jobsByState: Readonly<Record<string, number>>;
-  /** Where the configuration has any, and sinfo told. */
+  /** Present if the configuration has GPUs and sinfo reported them. */
   readonly gpus?: {readonly used: number; readonly total: number};
-  /** The first of the queue and the largest users; from the second look on, and not of a long queue. `start`: local time there, or ''. */
+  /**
+   * The first pending jobs and the heaviest users. It is absent in the first poll and for a long queue. `start` is in
+   * the controller's local time, or ''.
+   */
   readonly queue?: {
     readonly waiting: readonly {
       readonly id: string;
@@ -102,12 +120,12 @@ export type SlurmClusterFacts = {
     readonly users: readonly Usage[];
   };
   readonly partitions: readonly {readonly name: string; readonly state: string; readonly nodes: number}[];
-  /** Accounting messages that slurmctld keeps for slurmdbd; null: it did not say. */
+  /** The number of accounting messages that slurmctld has queued for slurmdbd, or null if it is not reported. */
   readonly dbdQueue: number | null;
-  /** When slurmdbd last answered; absent where it does not, or nobody asked. */
+  /** When slurmdbd last responded. It is absent if slurmdbd does not respond or was not queried. */
   readonly dbdAnsweredAt?: Instant;
-  /** sacctmgr reached slurmdbd; null: accounting is not configured. */
+  /** Whether sacctmgr reached slurmdbd, or null if accounting is not configured. */
   readonly dbdAnswers: boolean | null;
-  /** The controller that slurmdbd believes to be in control (its address); null: it did not say. */
+  /** The address of the active slurmctld according to slurmdbd, or null if it is not reported. */
   readonly dbdControlHost: string | null;
 };

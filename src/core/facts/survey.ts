@@ -2,9 +2,8 @@
 
 import type {Text} from '../message.ts';
 
-/** What is on a host before and between phases; read on demand, for planning only, never polled. */
 export type SurveyFacts = {
-  /** What the machine calls itself; null where it could not be read. */
+  /** The host's own host name, or null if it could not be read. */
   readonly hostname: string | null;
   readonly os: {readonly id: string; readonly version: string; readonly codename: string};
   readonly architecture: string;
@@ -12,25 +11,28 @@ export type SurveyFacts = {
   readonly memoryBytes: number;
   readonly rootDiskBytes: number;
   readonly virtualisation: string;
-  /** Installed packages among those that the phases know: name → version. */
+  /** The installed version of each package that the phases know. */
   readonly packages: Readonly<Record<string, string>>;
   /**
-   * What its package sources would install: name → version; null where it has not read them. Absent from what older versions recorded, as
-   * `groupWritable` is.
+   * The version that apt would install for each package, or null if the host has no package lists. Like
+   * `groupWritable`, it is absent in older recordings.
    */
   readonly offered?: Readonly<Record<string, string>> | null;
-  /** Directories above our scripts that others than root may write to. */
+  /** Parent directories of the deployed scripts that users other than root can write to. */
   readonly groupWritable?: readonly string[];
-  /** Accounts of services that exist already, by name; absent from what older versions recorded. */
+  /** The service accounts that already exist, by name. It is absent in older recordings. */
   readonly accounts?: Readonly<Record<string, AccountNumbers>>;
-  /** Interfaces with their IPv4 addresses (CIDR); `networkFile` where systemd-networkd has set it up: the file that says how. `leased`: by DHCP. */
+  /**
+   * The interfaces with their IPv4 addresses in CIDR notation. `networkFile` is the file with which systemd-networkd
+   * configured the interface, and `leased` marks an address from DHCP.
+   */
   readonly interfaces: readonly {
     readonly name: string;
     readonly addresses: readonly string[];
     readonly networkFile?: string;
     readonly leased?: true;
   }[];
-  /** Volumes known to the local glusterd, from its files (also when it is stopped). */
+  /** The volumes that the local glusterd knows. They are read from its files, so glusterd need not be running. */
   readonly glusterVolumes: readonly {
     readonly name: string;
     readonly type: string;
@@ -38,39 +40,46 @@ export type SurveyFacts = {
     readonly bricks: readonly string[];
   }[];
   readonly glusterPeers: readonly string[];
-  /** true: the brick path belongs to a volume already (xattr trusted.glusterfs.volume-id). */
+  /** `volume` means that the brick path already belongs to a volume (xattr trusted.glusterfs.volume-id). */
   readonly brick: 'absent' | 'empty' | 'used' | 'volume';
   readonly mungeKeyDigest: string | null;
-  /** `clustername` file of the Slurm state directory. */
+  /** The contents of the file `clustername` in Slurm's state directory. */
   readonly slurmClusterName: string | null;
   readonly slurmPrefixVersion: string | null;
-  /** Redis data present, and the roles that its files and answers tell. */
+  /** Whether Redis has data on this host. */
   readonly redisData: boolean;
   readonly redisClusterEnabled: boolean;
-  /** Control groups of version 2, with the controllers that Slurm needs. */
+  /** The host uses cgroup v2, with the cgroup controllers that Slurm needs. */
   readonly cgroupControllersDelegated: boolean;
   readonly firewallForeignTables: readonly string[];
-  /** Lines of `editableFiles` that differ from what was last written there; without `isCompared` nothing is known of that, and it is all lines. */
+  /**
+   * The lines of `editableFiles` that differ from what hpcha-tui last wrote. If `isCompared` is false, the last written
+   * version is unknown and `text` has all lines.
+   */
   readonly edited?: readonly {readonly path: string; readonly isCompared: boolean; readonly text: string}[];
-  /** `uid:gid` of the users whom the configuration names. */
+  /** The `uid:gid` of each user that the configuration names. */
   readonly users?: Readonly<Record<string, string>>;
   readonly gpuDevices?: readonly string[];
-  /** Names in `underWayFolder`. */
+  /** The marker files in `inProgressDirectory`. */
   readonly underWay?: readonly string[];
   readonly glusterOpVersion?: string;
-  /** The site's own firewall, where one is switched on. */
+  /** The site's own firewall, if one is enabled. */
   readonly firewall?: 'ufw' | 'firewalld';
-  /** With `packages.offline`: what the bundle was made for, whose packages `offered` then lists; or why it cannot be read. */
+  /**
+   * With `packages.offline`, either the system that the bundle was built for or the reason why it cannot be read.
+   * `offered` then lists the bundle's packages.
+   */
   readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: Text};
-  /** null: it was not asked, because the configuration wants no Grafana there. */
+  /** null if it was not checked, because the configuration puts no Grafana on this host. */
   readonly grafana: GrafanaStatus | null;
 };
 
 /**
- * `ours`: deployed by phase 6; `foreign`: it serves and phase 6 has not deployed it; `offered`: the package sources have it (or it lies there
- * unused); `not-offered`: they do not; `unread`: this machine has not read its package sources yet.
+ * `ours` was deployed by phase 6. `foreign` is running but was not deployed by phase 6. `offered` is available from
+ * apt, or installed but unused. `not-offered` is not available from apt. `unread` means that the host has no package
+ * lists yet.
  */
 export type GrafanaStatus = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'unread';
 
-/** `gid`: of the group of the same name; null where there is none. */
+/** `gid` belongs to the group of the same name, and is null if there is no such group. */
 export type AccountNumbers = {readonly uid: number; readonly gid: number | null};

@@ -3,33 +3,33 @@
 import type {Text} from '../message.ts';
 import type {UnitFacts} from './host.ts';
 
-/** One web service on one controller: what systemd says of its unit, and what it says of itself at its port. */
+/** One web service on one controller: the state of its unit and the response of its health endpoint. */
 export type WebServiceFacts = {
   readonly unit: UnitFacts;
-  /** HTTP status of its `/healthz`; null: no answer, `error` says why. */
+  /** The HTTP status of `/healthz`. It is null if there was no response, and `error` then gives the reason. */
   readonly http: number | null;
   readonly latencyMs: number | null;
   readonly error: Text | null;
-  /** Its own word; null where it did not say one. */
+  /** The status that the service reports, or null if it reported none. */
   readonly status: 'ok' | 'degraded' | 'failed' | null;
   readonly version: string | null;
-  /** Names of its checks that do not hold. */
+  /** The names of its failing checks. */
   readonly failing: readonly string[];
 };
 
-/** A certificate as browsers see it; times in milliseconds since 1970. */
+/** The certificate that browsers are shown. Times are in milliseconds since 1970. */
 export type CertificateFacts = {
   readonly subject: string;
   readonly issuer: string;
   readonly notBefore: number;
   readonly notAfter: number;
   readonly names: string;
-  /** Begin of its SHA-256, to tell certificates apart. */
+  /** A prefix of its SHA-256, long enough to distinguish certificates. */
   readonly fingerprint: string;
 };
 
 export type WebFacts = {
-  /** By the service's name, in the order of the ports. */
+  /** Keyed by service name, in port order. */
   readonly services: Readonly<Record<string, WebServiceFacts>>;
   readonly proxy: {
     readonly unit: UnitFacts;
@@ -37,6 +37,6 @@ export type WebFacts = {
     readonly latencyMs: number | null;
     readonly error: Text | null;
   };
-  /** null: there is none, or it cannot be read. */
+  /** null if the certificate is missing or unreadable. */
   readonly certificate: CertificateFacts | null;
 };

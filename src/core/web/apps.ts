@@ -3,7 +3,7 @@
 
 export const builtInApps = ['desktop', 'jupyter', 'shell', 'terminal'] as const;
 
-/** On every machine that runs sessions. */
+/** The packages for every host that runs sessions. */
 export const sessionPackages: readonly string[] = ['python3'];
 
 export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly string[]>> = {
@@ -25,7 +25,7 @@ export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly
   terminal: [],
 };
 
-/** On the shared volume. */
+/** The directories for apps and templates on the shared volume. */
 export function appFolders(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
   const root = `${mount}/hpcha-web`;
   return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
@@ -33,13 +33,16 @@ export function appFolders(mount: string): Readonly<Record<'root' | 'apps' | 'te
 
 export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const;
 
-/** A session's socket says something at least so often in both directions: a controller without power says no goodbye. */
+/**
+ * Both ends of a session's socket send a message at least this often, because a controller that loses power does not
+ * close its connections.
+ */
 export const heartbeatMs = 1000;
 
-/** Why a session is over, as programs/apps/session.py tells it. */
+/** Why a session ended, as programs/apps/session.py reports it. */
 export const sessionEnds = ['ended', 'idle', 'failed'] as const;
 
-/** `unknown`: Slurm does not answer. */
+/** `unknown` means that Slurm does not respond. */
 export const sessionStates = ['waiting', 'starting', 'running', 'unknown', ...sessionEnds] as const;
 
 export type SessionState = (typeof sessionStates)[number];

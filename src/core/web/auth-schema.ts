@@ -2,9 +2,12 @@
 // idempotent.
 
 /**
- * Galera (docs/services.md#galera-facts): InnoDB, a primary key in every table, keys that every node can give out. `admin_guard` is one row that
- * every change of an administrator writes, so that two nodes cannot each take away "the other" administrator: certification sees only
- * rows that both wrote.
+ * Galera needs InnoDB, a primary key in every table, and keys that any node can generate
+ * (docs/services.md#galera-facts).
+ *
+ * Every change to an administrator also writes the single row of `admin_guard`. Galera's certification detects
+ * conflicts only on rows that both transactions wrote, so without that row two nodes could each remove "the other"
+ * administrator.
  */
 export const authSchema: readonly string[] = [
   `CREATE TABLE IF NOT EXISTS users (
@@ -31,5 +34,5 @@ export const authSchema: readonly string[] = [
   'INSERT IGNORE INTO admin_guard (id, changes) VALUES (1, 0)',
 ];
 
-/** Names of the tables, sorted: what `SHOW TABLES` says once the schema is there. */
+/** The sorted table names, as `SHOW TABLES` lists them once the schema exists. */
 export const authTables: readonly string[] = ['admin_guard', 'users'];

@@ -1,4 +1,4 @@
-// The eight web services with their ports and paths, and the apps that come with them.
+// The eight web services with their ports, paths, body limits and credentials.
 
 export type {SessionState} from './apps.ts'; // FORWARD
 export {
@@ -18,9 +18,9 @@ export type WebServiceName = 'auth' | 'jobs' | 'files' | 'metrics' | 'realtime' 
 export type WebService = {
   readonly name: WebServiceName;
   readonly port: number;
-  /** Path behind nginx, without a slash at its end; the dashboard's is empty, because it is the site's front. */
+  /** The path behind nginx, without a trailing slash. It is empty for the dashboard, which is the site's front page. */
   readonly path: string;
-  /** `api` answers JSON, `socket` speaks WebSocket, `pages` serves a built front end. */
+  /** `api` serves JSON, `socket` serves WebSocket connections, and `pages` serves a built front end. */
   readonly kind: 'api' | 'socket' | 'pages';
 };
 
@@ -37,20 +37,25 @@ export const webServices: readonly WebService[] = [
 
 const ordinaryBytes = 64 * 1024;
 
-/** A job's script is text that people wrote: slurmctld takes 4 MiB of it (max_script_size), and there are options beside it. */
+/** slurmctld accepts job scripts of up to 4 MiB (max_script_size), and the request also carries the job's options. */
 const jobsBytes = 4 * 1024 * 1024 + 256 * 1024;
 
-/** Bytes of a body that is parsed; an upload is none, and has a limit of its own in the settings. */
+/**
+ * The size limit for a parsed request body. nginx enforces it too, because the service's own refusal would be lost when
+ * the connection closes. Uploads have a separate limit in the settings.
+ */
 export function bodyBytesOf(service: WebServiceName): number {
   return service === 'jobs' ? jobsBytes : ordinaryBytes;
 }
 
-/** The same by name, for a template. */
+/** The same limits by service name, for the nginx template. */
 export function bodyBytesByName(): Readonly<Record<string, number>> {
   return Object.fromEntries(webServices.map(({name}) => [name, bodyBytesOf(name)]));
 }
 
-/** Secrets that systemd hands to a service. `alert_N`: address or password of the channel at that place. */
+/**
+ * The credentials that systemd passes to a service. `alert_N` is the URL or password of the alert channel at index N.
+ */
 export type CredentialName =
   | 'jwt_seed'
   | 'session_key'
@@ -60,5 +65,8 @@ export type CredentialName =
   | 'oidc_secret'
   | `alert_${number}`;
 
-/** One empty file for each controller that no alert is sent about, or `all`; its time of change is the end of that. */
+/**
+ * Holds one empty file for each controller whose alerts are silenced, or the file `all`. Its modification time is the
+ * end of the silence.
+ */
 export const silencesFolder = '/var/lib/hpcha/silences';

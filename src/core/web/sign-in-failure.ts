@@ -1,7 +1,7 @@
 // Why a sign-in at an external identity provider failed. The reason is passed as a parameter in the URL to which the
 // browser is redirected.
 
-/** `failed`: the provider was away or said no, or the way back was not this browser's. */
+/** `failed` means that the provider was unreachable or refused, or that the callback did not belong to this browser. */
 export type OutsideReason = 'failed' | 'no-user';
 
 export const outsideReasonKey = 'sign-in';

@@ -11,7 +11,7 @@ import type {Redact} from '../record/redact.ts';
 import type {RunRequest} from '../run-request.ts';
 import type {AuditBody} from './chain.ts';
 
-/** Lines of what was seen that are kept; the run's own journal has all of it. */
+/** Limits the observations in an audit log entry. The run log has all of them. */
 const mostLines = 40;
 const longestLine = 300;
 
@@ -43,7 +43,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
   };
 }
 
-/** What failed and why, and what a proof or a measurement has seen. */
+/** The failures with their causes, and the results of verifications and measurements. */
 function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
   return events
     .flatMap((event): readonly string[] => {

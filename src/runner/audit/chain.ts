@@ -1,4 +1,5 @@
-// One line of the audit journal: who did what, why, on what evidence, and how it ended; chained by hashes to the line before it.
+// The entries of the audit log. Each records who did what, why, on which evidence and with which result, and is chained
+// to the previous entry by a hash.
 
 import {createHash} from 'node:crypto';
 import * as z from 'zod';
@@ -6,7 +7,7 @@ import * as z from 'zod';
 export type {AuditProblem} from './verify.ts'; // FORWARD
 export {mergeAudit, verifyAudit} from './verify.ts'; // FORWARD
 
-/** What every copy holds of an operation; the same words on the console and on every controller. */
+/** The part of an entry that is identical in the console's replica and in every controller's. */
 const bodySchema = z.object({
   schema: z.literal(1),
   at: z.string(),
@@ -25,11 +26,13 @@ const bodySchema = z.object({
   stop: z.string().nullable(),
   counts: z.record(z.string(), z.number()),
   tookMs: z.number(),
-  /** What was measured or proven on the way, one line each. */
+  /** Failures, verifications and measurements, one per line. */
   saw: z.array(z.string()),
-  /** sha256 of the run's own journal on the console up to here: the evidence in full. */
+  /** The SHA-256 of the run log's events up to this point. It ties the entry to the full evidence on the console. */
   journal: z.string(),
-  /** The last hash of every copy, as it was just before this line: so a copy that is rewritten is found out by the others. */
+  /**
+   * The last hash of every replica just before this entry. The other replicas can thus expose one that was rewritten.
+   */
   copies: z.record(z.string(), z.string().nullable()),
 });
 
@@ -37,32 +40,32 @@ export type AuditBody = z.output<typeof bodySchema>;
 
 const lineSchema = bodySchema.extend({prev: z.string(), hash: z.string()});
 
-/** A line as one copy holds it; `prev` is the hash of the line before it in that copy. */
+/** An entry as one replica stores it. `prev` is the hash of the previous entry in that replica. */
 export type AuditLine = z.output<typeof lineSchema>;
 
-/** What the first line of a copy follows. */
+/** The value of `prev` in a replica's first entry. */
 export const genesis = 'genesis';
 
-/** The hash that ties a line to the one before it: over that one's hash and all words of this one, in a fixed order. */
+/** Hashes the previous hash together with this entry's fields in a fixed order. */
 export function auditHash(prev: string, body: AuditBody): string {
   return createHash('sha256')
     .update(`${prev}\n${canonical(body)}`)
     .digest('hex');
 }
 
-/** The line that a copy whose last hash is `prev` gets for this operation. */
+/** Builds the entry for a replica whose last hash is `prev`. */
 export function auditLine(prev: string | null, body: AuditBody): AuditLine {
   const before = prev ?? genesis;
   return {...body, prev: before, hash: auditHash(before, body)};
 }
 
-/** null: it is not a line of an audit journal. */
+/** Returns null if the text is not an audit log entry. */
 export function parseAuditLine(text: string): AuditLine | null {
   try {
     const parsed = lineSchema.safeParse(JSON.parse(text));
     return parsed.success ? parsed.data : null;
   } catch {
-    // Not JSON: whoever verifies says that the copy is damaged there.
+    // The line is not JSON. Verification reports it as damaged.
     return null;
   }
 }

@@ -1,4 +1,4 @@
-// Appends one operation to every copy of the audit journal that can be reached: the console's file, and one on each controller.
+// Reads and appends to the replicas of the audit log: one file on the console's host and one on each controller.
 
 import {randomBytes} from 'node:crypto';
 import {appendFile, mkdir, readFile, writeFile} from 'node:fs/promises';
@@ -16,7 +16,10 @@ export {asPast} from './past-operations.ts'; // FORWARD
 export const auditFile = '/var/log/hpcha/audit.jsonl';
 const timeoutMs = 10_000;
 
-/** The last whole line: a disk that was full leaves half a one, and the chain goes on from the line before it. */
+/**
+ * Prints the last complete entry. A full disk can leave a partial line, and the chain then continues from the entry
+ * before it.
+ */
 const tailScript = `grep -ahs '"hash":"[0-9a-f]*"}$' ${auditFile}.1 ${auditFile} | tail -n 1`;
 const hashAtEnd = /"hash":"([0-9a-f]*)"\}$/gm;
 
@@ -25,12 +28,15 @@ function lastHashIn(text: string): string | null {
 }
 
 /**
- * $1: the hash that the line follows; stdin: the line. Under a lock of the file itself, and only if nobody has written since
- * (75). At 400 kB the file is put aside; the chain goes on in the new one, because the line names what it follows.
+ * Appends the entry on stdin under a file lock. $1 is the expected last hash, and the exit code is 75 if it differs.
+ * The file is rotated at 400 kB, and the chain continues in the new file.
  */
 const appendScript = withConstants(programText('runner/append-audit.sh'), {tailScript, auditFile});
 
-/** Resolves to the names of the copies that did not get it: said in the run's own journal, never a reason to fail the operation. */
+/**
+ * Returns the names of the replicas that could not be written. They are noted in the run log and never fail the
+ * operation.
+ */
 export async function writeAudit(
   body: Omit<AuditBody, 'copies'>,
   state: string,
@@ -90,7 +96,7 @@ async function append(
   }
 }
 
-/** Each console keeps a copy of its own: the name tells them apart, or one operator's copy would be taken for another's. */
+/** Each console has its own replica. A random name keeps the replicas of different operators apart. */
 async function consoleCopyName(state: string): Promise<string> {
   const path = join(state, 'audit', 'console-id');
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
@@ -115,18 +121,18 @@ async function readConsole(state: string, cluster: string): Promise<string> {
   }
 }
 
-/** All copies for showing and verifying; one that cannot be read is null. */
+/** Reads all replicas in full, for display and verification. The text of an unreadable replica is null. */
 export async function readAudit(
   state: string,
   cluster: string,
   controllers: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly AuditCopy[]> {
-  // With the part that was put aside: less than a mebibyte together.
+  // Together with the rotated file, a replica is smaller than 1 MiB.
   return readCopies(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`, state, cluster, controllers, signal);
 }
 
-/** The newest lines of every copy: what was done lately, without a mebibyte over a slow line. */
+/** Reads only the latest entries of each controller's replica, which is fast even on a slow connection. */
 export async function readAuditEnds(
   state: string,
   cluster: string,

@@ -8,8 +8,8 @@ import {readAuditEnds} from './copies.ts';
 import {mergeAudit} from './verify.ts';
 
 /**
- * Oldest first. A copy that cannot be read leaves no hole: every line is written on all controllers that hold the lock, which
- * are a majority, and without reaching a majority nothing can be begun.
+ * The result is oldest first. An unreadable replica leaves no gap, because every entry is written to the majority of
+ * controllers that held the lock, and no operation can start without reaching a majority.
  */
 export async function pastOperations(
   state: string,
@@ -36,7 +36,7 @@ export function asPast(line: AuditLine): PastOperation {
   };
 }
 
-/** An acknowledgement names the run that was looked at; an undo the run that it took back. */
+/** The run that an `acknowledge` or an `undo` refers to. */
 function settledBy({action, decidedBy}: AuditLine): string | null {
   const named = action === 'acknowledge' ? decidedBy['acknowledges'] : action === 'undo' ? decidedBy['run'] : undefined;
   return typeof named === 'string' ? named : null;

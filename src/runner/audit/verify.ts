@@ -5,12 +5,14 @@ import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {type AuditLine, auditHash, genesis, parseAuditLine} from './chain.ts';
 
-/** One copy as it was read: the console's or a controller's; null: it could not be read, which proves nothing about it. */
+/**
+ * The console's or a controller's replica. `text` is null if it could not be read, which is no evidence of tampering.
+ */
 export type AuditCopy = {readonly name: string; readonly text: string | null};
 
 export type AuditProblem = {
   readonly copy: string;
-  /** Line number from 1; 0: the copy as a whole. */
+  /** The line number, starting at 1. It is 0 for a problem of the whole replica. */
   readonly line: number;
   readonly what: Text;
 };
@@ -29,7 +31,7 @@ function linesOf(text: string): readonly (AuditLine | null)[] {
     .map(parseAuditLine);
 }
 
-/** The first line of a copy may follow one that was rotated away; after it every line names the one before it. */
+/** Every entry must refer to the one before it. Only the first may refer to an entry that was rotated away. */
 function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readonly AuditProblem[] {
   return lines.flatMap((line, index): readonly AuditProblem[] => {
     const at = {copy, line: index + 1};
@@ -43,7 +45,10 @@ function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readon
   });
 }
 
-/** Another copy remembers a last line of this one that is no longer there: it was cut off or rewritten from there on. */
+/**
+ * Finds hashes that another replica recorded for this one, but that it no longer contains. It was then truncated or
+ * rewritten.
+ */
 function forgotten(
   copy: string,
   lines: readonly (AuditLine | null)[],
@@ -75,7 +80,7 @@ function forgotten(
   return [...missing.values()];
 }
 
-/** All operations that any copy knows, oldest first, each once. */
+/** The entries of all replicas without duplicates, oldest first. */
 export function mergeAudit(copies: readonly AuditCopy[]): readonly AuditLine[] {
   const byRun = new Map<string, AuditLine>();
   for (const {text} of copies) {

@@ -1,4 +1,5 @@
-// What canaries write and where: names that belong to one run, only in places of our own (docs/services.md#drill-engine).
+// What the canaries write and where. All names are specific to one run and lie in locations reserved for drills
+// (docs/services.md#drill-engine).
 
 import {createHash} from 'node:crypto';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -6,7 +7,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 export const canaryDatabase = 'hpcha_drill';
 export const canaryUser = 'hpcha_drill';
 
-/** The name of a stream on the wire: its place in the drill's list. */
+/** The short name of a stream in the canary data, derived from its index in the drill. */
 export function wireName(index: number): string {
   return `s${index}`;
 }
@@ -20,7 +21,10 @@ export const createSql: readonly string[] = [
   `CREATE TABLE IF NOT EXISTS ${canaryDatabase}.canary (run CHAR(12), stream VARCHAR(8), seq INT, PRIMARY KEY (run, stream, seq)) ENGINE=InnoDB`,
 ];
 
-/** The password travels as its hash (mysql_native_password: SHA1 of SHA1). Insert and select on our own database is all it may. */
+/**
+ * Only the password's hash is sent (mysql_native_password, SHA1 of SHA1). The account may only insert and select in the
+ * canary database.
+ */
 export function accountSql(password: string): readonly string[] {
   const once = createHash('sha1').update(password).digest();
   const hash = `*${createHash('sha1').update(once).digest('hex').toUpperCase()}`;
@@ -36,10 +40,13 @@ export const removeSql: readonly string[] = [
   `DROP DATABASE IF EXISTS ${canaryDatabase}`,
 ];
 
-/** Hash slots over which the keys of a run are spread, so that every master of a cluster has some, and the loss of any is seen. */
+/**
+ * The keys are spread over this many hash slots, so that every master of a Redis Cluster has some and the loss of any
+ * master is noticed.
+ */
 const redisSlots = 24;
 
-/** Which of its hash slots an attempt writes to. */
+/** The index of the hash slot that an attempt writes to. */
 export function redisSlot(seq: number): number {
   return seq % redisSlots;
 }
@@ -48,7 +55,7 @@ export function redisKey(run: string, index: number, seq: number): string {
   return `hpcha:drill:{${run}-${redisSlot(seq)}}:${wireName(index)}#${seq}`;
 }
 
-/** Seconds after which a canary key ends by itself, should nobody take it away. */
+/** Canary keys expire after this time, in case the cleanup never runs. */
 export const redisKeySeconds = 3600;
 
 export function fileDirectory(config: ClusterConfig, run: string): string {
@@ -59,7 +66,7 @@ export function jobName(run: string): string {
   return `hpcha-drill-${run}`;
 }
 
-/** Held for a week ahead: it never runs. The comment names the attempt. */
+/** The job is held and deferred for a week, so it never runs. Its comment identifies the attempt. */
 export function jobArgv(bin: string, run: string, index: number, seq: number): readonly [string, ...string[]] {
   return [
     `${bin}sbatch`,

@@ -1,4 +1,4 @@
-// Makes the places that canaries write to, reads them back at the end on every node, and takes them away.
+// Creates the database and directories that the canaries write to, reads them back on every node, and removes them.
 
 import {randomBytes} from 'node:crypto';
 import {programText} from '../../assets.ts';
@@ -15,7 +15,7 @@ import type {DrillDeps} from './drill-deps.ts';
 import {hostsOf, readEach} from './final-read.ts';
 import {clearRedis, readRedis} from './redis-canary-keys.ts';
 
-/** Resolves to the password of the canary's own database account. */
+/** Returns the password of the canary's database account. */
 export async function makeCanaryStores(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<string> {
   const password = randomBytes(18).toString('base64url');
   const [database] = hostsOf(deps, 'mariadb').filter((host) => host !== spec.target);
@@ -36,7 +36,10 @@ export async function makeCanaryStores(spec: DrillSpec, deps: DrillDeps, signal:
 
 type Reads = Partial<Record<CanaryService, FinalReads>>;
 
-/** Every node's own copy. A node that does not answer has no entry: silence is neither loss nor health. */
+/**
+ * Reads each node's own replica. A node that does not respond has no entry, because that proves neither loss nor
+ * health.
+ */
 export async function readCanaryStores(
   spec: DrillSpec,
   attempts: readonly Attempt[],
@@ -60,7 +63,7 @@ export async function readCanaryStores(
   return {mariadb, glusterfs, redis, slurm};
 }
 
-/** Causality first: what other nodes committed before this moment has been applied here before it answers. */
+/** wsrep_sync_wait makes this node apply everything that the others have committed before it runs the query. */
 async function readRows(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<readonly string[]> {
   const {writer} = deps.connection(host);
   const options = {timeoutMs: 30_000};
@@ -70,7 +73,9 @@ async function readRows(host: HostName, deps: DrillDeps, signal: AbortSignal): P
   return rows.flatMap(({name}) => (name === null || name === undefined ? [] : [name]));
 }
 
-/** Name and content must agree; a file that holds something else is named as what it holds. */
+/**
+ * A file's content must equal its name. Otherwise the content is appended to the key, so that the write counts as lost.
+ */
 async function readFiles(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<readonly string[]> {
   const probeScript =
     'cd "$1" && find . -type f -print0 | xargs -0 -r awk \'FNR==1{n=FILENAME; sub(/^\\.\\//,"",n); split(n,p,"/"); print p[1] "#" p[2] (p[2]==$0?"":"≠" $0)}\'';
@@ -88,13 +93,17 @@ async function readJobs(host: HostName, deps: DrillDeps, signal: AbortSignal): P
 }
 
 /**
- * Also those of a drill that was killed; $1 is where Slurm's programs are. Names are cut after the part that is ours: one of several lines
- * (sbatch takes them) would otherwise have room for a line that names somebody else's job, and root would cancel it.
+ * Cancels all drill jobs, including those of a killed drill. $1 is the directory of Slurm's programs.
+ *
+ * Job names are truncated after the prefix, because sbatch accepts multi-line names. A crafted name could otherwise add
+ * a line with another user's job ID, and root would cancel that job.
  */
 const cancelJobs =
   '"$1"squeue --noheader --format="%i %12j" | awk \'$2 == "hpcha-drill-" {print $1}\' | xargs -r "$1"scancel';
 
-/** Best effort on each, and every failure is told: what is left has a name that says whose it is. */
+/**
+ * Each cleanup is attempted independently, and every failure is reported. Leftovers can be recognised by their names.
+ */
 export async function clearCanaryStores(
   spec: DrillSpec,
   attempts: readonly Attempt[],
@@ -116,8 +125,9 @@ export async function clearCanaryStores(
     ]);
   }
   if (mount !== undefined) {
-    // Only one drill runs at a time (the lock): what lies beside ours was left by one that was killed. The folder itself stays: one
-    // that is removed and made again while a brick is away would be two of the same name.
+    // The lock allows only one drill at a time, so any other data here belongs to a killed drill. The directory itself
+    // is kept. If it were removed and created again while a brick is down, the bricks would have two different
+    // directories of the same name.
     const shared = fileDirectory(config, deps.runId).replace(/\/[^/]+$/, '');
     const argv = ['find', shared, '-mindepth', '1', '-delete'] as const;
     work.push([mount, () => mustRun(mount, argv, deps, signal)]);

@@ -3,8 +3,9 @@
 import type {ObserverLine} from './observer-protocol.ts';
 
 /**
- * Two monotonic clocks have a constant difference. A line cannot arrive before it was sent: the smallest (arrival − sent) over all
- * lines is that difference plus the shortest way, a millisecond or less on one network. Wall clocks are never compared.
+ * Two monotonic clocks differ by a constant. A line cannot arrive before it was sent, so the minimum of (arrival −
+ * sent) over all lines is that constant plus the lowest latency, which is at most a millisecond on one network. Wall
+ * clocks are never compared.
  */
 export class ClockMap {
   offset: number | null = null;

@@ -6,7 +6,7 @@ import {findingPhrase} from '../../text/findings.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillDeps, Judged} from './drill-deps.ts';
 
-/** In a lab an address that earlier drills moved is no reason to wait ten minutes. */
+/** In a lab, VIP moves caused by earlier drills are no reason to wait ten minutes. */
 export function blockers({findings}: Judged, deps: DrillDeps): readonly Finding[] {
   return findings.filter(({level, code}) => level !== 'info' && !(deps.support.config.lab && code === 'VipFlapping'));
 }
@@ -17,8 +17,9 @@ export function isGreen(judged: Judged, deps: DrillDeps): boolean {
 }
 
 /**
- * What stays against green after a fault because nobody but an operator mends it: a Redis cluster leaves its masters where its
- * failovers have put them (and may then lose no further controller). [] where anything else is wrong too, or nothing is.
+ * The findings that remain after a fault because only an operator can fix them. Redis Cluster leaves its masters where
+ * the failovers put them, and may then tolerate no further failure. The result is empty if nothing is wrong, or if
+ * anything else is wrong too.
  */
 export function leftToOperator(judged: Judged, deps: DrillDeps): readonly Finding[] {
   const left = blockers(judged, deps);

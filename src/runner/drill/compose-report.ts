@@ -13,7 +13,7 @@ import type {DrillDeps} from './drill-deps.ts';
 export type ReportInput = {
   readonly spec: DrillSpec;
   readonly deps: DrillDeps;
-  /** This machine, which measures: its processors, and its load averages over 1, 5 and 15 minutes. */
+  /** The CPU count of the measuring host, and its load averages over 1, 5 and 15 minutes. */
   readonly machine: {readonly processors: number; readonly load: readonly number[]};
   readonly moments: Moments;
   readonly attempts: readonly Attempt[];
@@ -23,14 +23,17 @@ export type ReportInput = {
   readonly causes?: readonly Finding[];
   readonly findings: readonly Finding[];
   readonly startedAt: string;
-  /** It was ended before its time, after something was broken. */
+  /** The drill was stopped early, after the fault was injected. */
   readonly aborted: boolean;
   readonly vantageWhy: Text | null;
   readonly clockOffset: number | null;
   readonly dropped: number;
 };
 
-/** Passed: back by itself, nothing lost that must not be (or not known to be there), no aim missed. */
+/**
+ * The drill passes if all services recovered within their targets, and the lossless ones were verified to have lost
+ * nothing.
+ */
 export function composeReport(input: ReportInput): DrillReport {
   const {spec, deps, moments, attempts, vantageWhy} = input;
   const measured = {spec, moments, attempts, reads: input.reads, controllerWatched: vantageWhy === null};
@@ -79,10 +82,10 @@ export function composeReport(input: ReportInput): DrillReport {
   };
 }
 
-/** Processes that wait for each processor of this machine, from which on its canaries are late by themselves. */
+/** From this load per CPU on, the measuring host itself delays the canaries. */
 const busyPerProcessor = 4;
 
-/** Its own canaries, and in a lab everything else too, are then as slow as this machine. */
+/** Notes an overloaded measuring host. It slows the canaries and, in a lab, the whole cluster. */
 function busy({drill, target}: DrillSpec, {processors, load: [load = 0]}: ReportInput['machine']): readonly Finding[] {
   if (load < busyPerProcessor * processors) return [];
   const params = {drill, load: load.toFixed(0), processors};

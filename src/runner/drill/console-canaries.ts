@@ -12,10 +12,10 @@ import {type RedisLocations, redisCanary} from './redis-canary.ts';
 import {type Canary, runStream} from './stream.ts';
 import type {Watch} from './watch.ts';
 
-/** Created with O_EXCL; file and directory are on disk before it is acknowledged. */
+/** The file is created with O_EXCL. The write is acknowledged only after the file and its directory are on disk. */
 const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
 
-/** Begins every stream of this vantage; resolves when `stop` aborts and all have ended. */
+/** Starts all of the console's streams. Resolves after `stop` has aborted and all of them have ended. */
 export async function watchFromConsole(
   watch: Watch,
   locations: RedisLocations,

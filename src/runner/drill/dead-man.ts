@@ -11,8 +11,8 @@ import {commandFailed} from '../operations/contract.ts';
 import type {DrillDeps} from './drill-deps.ts';
 
 /**
- * What the timer runs: gluster refuses while another transaction is in progress, and nobody else may be left to try again. Ten minutes,
- * or until the script is taken away.
+ * The timer retries the restore script for ten minutes, or until the script is removed. Gluster rejects commands while
+ * another transaction is in progress, and the Runner may no longer be there to retry.
  */
 const persist = programText('drill/persist.sh');
 
@@ -22,7 +22,7 @@ const restoreNow = programText('drill/restore.sh');
 
 const clear = programText('drill/clear.sh');
 
-/** Idempotent, logs, and takes its own mark away only when the restoring went through. */
+/** The script is idempotent and keeps a log. It removes the drill's marker file only if it succeeded. */
 export function restoreScript(runId: string, body: string): string {
   return `#!/bin/sh
 # Undoes drill ${runId}. Run by its timer, or by whoever comes first; running it again does no harm.
@@ -36,7 +36,7 @@ exit "$rc"
 `;
 }
 
-/** Rejects where the timer could not be seen running; then nothing may be injected. */
+/** Rejects unless the timer was confirmed to be active. No fault may be injected in that case. */
 export async function armDeadMan(host: HostName, spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
   const argv = script('hpcha-drill-arm', armScript, deps.runId, String(spec.ttlSeconds), persist);
   const {writer} = deps.connection(host);
@@ -45,7 +45,7 @@ export async function armDeadMan(host: HostName, spec: DrillSpec, deps: DrillDep
   if (output.exitCode !== 0 || output.stdout.trim() !== 'armed') throw commandFailed(host, argv, output);
 }
 
-/** Runs the very script that the timer would run. Rejects where it failed: the timer is then still there to try again. */
+/** Runs the same script that the timer would run. If it fails, this rejects and the timer stays active to retry. */
 export async function restoreHost(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<void> {
   const argv = script('hpcha-drill-restore', restoreNow, deps.runId);
   const {writer} = deps.connection(host);
@@ -60,7 +60,7 @@ export async function clearHost(host: HostName, deps: DrillDeps, signal: AbortSi
   if (output.exitCode !== 0) throw commandFailed(host, argv, output);
 }
 
-/** Seconds since the last drill on that controller, by its own clock; null: none is known. */
+/** The seconds since the last drill on this controller, by its own clock, or null if none is recorded. */
 export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<number | null> {
   const probeScript = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
   const output = await deps.connection(host).inspector.inspect(['sh', '-c', probeScript], {timeoutMs: 10_000}, signal);

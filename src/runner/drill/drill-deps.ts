@@ -1,4 +1,5 @@
-// What the drill engine is handed: connections and a permit from the Runner, judgement and power from the composition root.
+// The drill engine's dependencies. The Runner provides the connections and the permit. The Runner's process entry point
+// provides status checks, planning and power control.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -13,12 +14,14 @@ import type {HostName} from '../../core/service.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {Clock} from '../clock.ts';
 
-/** Takes power from a controller and gives it back, where that can be done. */
+/** Powers a controller off and on. */
 export type Power = {
-  /** `onCut` is called in the moment in which the controller has vanished from the network. */
+  /** `onCut` is called at the moment when the controller disappears from the network. */
   off(host: HostName, onCut: () => void): Promise<void>;
   on(host: HostName): Promise<void>;
-  /** Gives the power back after so many seconds although we are gone; resolves to what calls that off. */
+  /**
+   * Powers the host on after the given time even if this process has died. Returns a function that cancels the timer.
+   */
   arm(host: HostName, seconds: number): Promise<() => Promise<void>>;
 };
 
@@ -28,16 +31,16 @@ export type Judged = {
   readonly incidents?: readonly Incident[];
 };
 
-/** From the composition root, because the engine may not know probes, actions or the lab. */
+/** These are injected, because the engine may not import probes, actions or the lab. */
 export type DrillSupport = {
   readonly config: ClusterConfig;
-  /** A whole judged look. */
+  /** Runs all probes and evaluates them. */
   read(signal: AbortSignal): Promise<Judged>;
-  /** null: this cluster's power cannot be controlled from here. */
+  /** null if this cluster's power cannot be controlled from this host. */
   readonly power: Power | null;
-  /** Path of the single executable; null where there is none, with the reason. */
+  /** The path of the single executable, or the reason why there is none. */
   program(): {readonly path: string} | {readonly path: null; readonly why: Text};
-  /** Plans another action on fresh evidence, to be carried out under the same lock. */
+  /** Probes the cluster and plans another action, which will run under the drill's lock. */
   ask(action: string, signal: AbortSignal): Promise<PlanResult>;
 };
 
@@ -56,6 +59,6 @@ export type DrillDeps = {
   emit(event: RunEventBody): void;
   readonly progress: (line: Text) => void;
   stopRequested(): Text | null;
-  /** Carries out a plan's steps under this run's lock; rejects where one fails. */
+  /** Executes a plan under this run's lock. Rejects if a step fails. */
   carryOut(answer: PlanResult, signal: AbortSignal): Promise<void>;
 };

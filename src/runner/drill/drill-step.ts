@@ -1,4 +1,5 @@
-// Gives a Runner's steps the power to carry out drills: the engine with this run's permit, lock, journal and plans.
+// Runs a drill as one step of a run: it connects the engine to the run's permit, lock and log, stores the report and
+// summarises the result in one line.
 
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {type DrillReport, worstRto} from '../../core/drill/report.ts';
@@ -15,9 +16,7 @@ import type {DrillDeps, DrillSupport} from './drill-deps.ts';
 import {writeReport} from './drill-store.ts';
 import {carryOutDrill} from './engine.ts';
 
-// Joins the engine with a Runner's step: carries the drill out, keeps its report, and says in one line how it went.
-
-/** Rejects with `command` for a drill that failed: its report is kept all the same. */
+/** Rejects with `command` if the drill did not pass. The report is stored in either case. */
 export async function runDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Applied> {
   const report = await carryOutDrill(spec, deps, signal);
   await writeReport(deps.state, report);
@@ -46,11 +45,15 @@ function summary({drill, result, services, healMs}: DrillReport): Text {
 type CarryOut = NonNullable<ExecuteDeps['drill']>;
 
 type DrillStepDeps = ExecuteDeps & {
-  /** Adds the generated secrets that a plan names: those of the drill's own plan are not those of the plans that bring the cluster back. */
+  /**
+   * Loads the generated secrets that a plan refers to. A recovery plan needs different ones than the drill's own plan.
+   */
   provide(plan: Plan, signal: AbortSignal): Promise<void>;
 };
 
-/** For `ExecuteDeps.drill`. Plans that bring the cluster back run under this run's own lock, their steps as lines of progress. */
+/**
+ * Builds `ExecuteDeps.drill`. Recovery plans run under this run's lock, and their steps are reported as progress lines.
+ */
 export function drillStep(request: RunRequest, support: DrillSupport, deps: DrillStepDeps): CarryOut {
   return (step: Step, spec: DrillSpec, progress: (line: Text) => void, signal: AbortSignal): Promise<Applied> =>
     runDrill(
@@ -86,7 +89,7 @@ async function carryOut(
       progress(concat`${titles.get(event.step) ?? event.step}: ${event.result}`);
   };
   await deps.provide(plan, signal);
-  // Who asks for the drill to end wants the cluster back: that part is not ended early.
+  // An operator who cancels a drill wants the cluster recovered, so the recovery ignores requests to stop.
   const {result, bad} = await executePlan(plan, {...deps, emit, stopRequested: () => null}, signal);
   if (result === 'done') return;
   const saw = joinTexts(

@@ -1,4 +1,4 @@
-// Where drills are kept on the machine of the console: $XDG_STATE_HOME/hpcha/drills/RUNID, newest two hundred.
+// Stores the latest 200 drill reports on the console's host, in $XDG_STATE_HOME/hpcha/drills/RUNID.
 
 import {mkdir, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
@@ -24,7 +24,7 @@ export function attemptsPath(directory: string): string {
   return join(directory, 'attempts.jsonl');
 }
 
-/** JSON for programs, Markdown for people. */
+/** Writes the report as JSON and as Markdown. */
 export async function writeReport(state: string, report: DrillReport): Promise<string> {
   const directory = await makeDrillDirectory(state, report.runId);
   await writeFile(join(directory, 'report.json'), `${storedJson(report, 1)}\n`, {mode: 0o600});
@@ -34,14 +34,14 @@ export async function writeReport(state: string, report: DrillReport): Promise<s
   return directory;
 }
 
-/** Newest first; a drill that left no report (its Runner was killed) is not among them. */
+/** The result is newest first. A drill whose Runner was killed has no report and is not listed. */
 export async function readReports(state: string): Promise<readonly DrillReport[]> {
   const names = await drillNames(state);
   const reports = await Promise.all(names.map((name) => readReport(state, name)));
   return reports.filter((report) => report !== null).toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
 }
 
-/** null: that drill left none. Our own file, but on a disk: what cannot be parsed is an error that names it. */
+/** Returns null if the drill has no report. A file that cannot be parsed causes an error that names it. */
 export async function readReport(state: string, runId: string): Promise<DrillReport | null> {
   const path = join(state, 'drills', runId, 'report.json');
   try {

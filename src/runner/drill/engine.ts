@@ -1,5 +1,5 @@
-// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify (docs/services.md#drill-engine). Any way out restores
-// first.
+// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify (docs/services.md#drill-engine).
+// However a drill ends, the fault is undone first.
 
 import {availableParallelism, loadavg} from 'node:os';
 import type {DrillSpec, DrillState} from '../../core/drill/drill.ts';
@@ -26,13 +26,17 @@ import {pause} from './stream.ts';
 import {Steady} from './stream-stability.ts';
 import {Watch} from './watch.ts';
 
-/** A look costs the controllers processor time that the measured recovery needs: none before this. */
+/**
+ * Probes use CPU time that the controllers need for the recovery being measured, so the first status check is delayed.
+ */
 const firstReadMs = 8_000;
 const pollMs = 8_000;
-/** How long canaries go on after restore. */
+/** How long the canaries continue after the fault is undone. */
 const returnMs = {least: 12_000, most: 40_000} as const;
 
-/** Rejects when the drill could not be begun or had to be aborted; the fault is then taken back already. */
+/**
+ * Rejects if the drill could not start or could not be completed. Undoing the fault has then already been attempted.
+ */
 export async function carryOutDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<DrillReport> {
   const directory = await makeDrillDirectory(deps.state, deps.runId);
   const drill = new Drill(spec, deps, new Watch(spec.streams, attemptsPath(directory)), signal);
@@ -96,7 +100,10 @@ class Drill {
     this.#deps.progress(t(`{seconds} s: ${state}`, {seconds: (elapsedMs / 1000).toFixed(1)}));
   }
 
-  /** Places, watchers, baseline, then the dead-man: whatever fails here fails before anything is broken. */
+  /**
+   * Creates the canary stores, starts the observers, measures the baseline and arms the dead-man timer. A failure here
+   * happens before any fault is injected.
+   */
   async #begin(): Promise<void> {
     const {waits, vantage} = this.#spec;
     this.#placesMade = true;
@@ -111,7 +118,7 @@ class Drill {
     this.#state('baseline');
     if (this.#vantage.why === null) this.#steady.withController();
     await this.#steady.baseline(() => this.#refuseToGoOn(), this.#signal);
-    // As late as possible: the time until it restores by itself is for the fault alone.
+    // The timer is armed as late as possible, so that its whole duration is available for the fault.
     this.#armed = await arm(this.#spec, this.#deps, this.#signal);
     this.#state('armed');
   }
@@ -139,7 +146,7 @@ class Drill {
     this.#findings.push(...(await checkRefusals(this.#spec, this.#impact.seen, this.#deps, this.#signal)));
   }
 
-  /** Ended early is a drill too, once something was broken: it is restored, healed and reported like any other. */
+  /** Once the fault is injected, an aborted drill is restored, healed and reported like any other. */
   #abort(thrown: unknown): void {
     if (this.#injectAt === null || this.#signal.aborted) throw thrown;
     const why = toHpchaError(thrown, this.#spec.drill).what;
@@ -195,7 +202,7 @@ class Drill {
     for (const action of this.#spec.recover) await this.#recover(action);
   }
 
-  /** Actions that collect evidence first are asked again after it, a few times at most. */
+  /** An action may first return a plan that only collects evidence. It is then planned again, a few times at most. */
   async #recover(action: string): Promise<void> {
     for (let round = 1; round <= 4; round += 1) {
       const answer = await this.#deps.support.ask(action, this.#signal);
@@ -205,7 +212,10 @@ class Drill {
     }
   }
 
-  /** A node that returns may interrupt a second time (a primary slurmctld takes control back): watched until all is steady again. */
+  /**
+   * A returning node can cause a second interruption, for example when the primary slurmctld takes control back. The
+   * canaries therefore continue until they are stable again.
+   */
   async #watchReturn(): Promise<void> {
     this.#state('heal');
     const begun = this.#watch.now();
@@ -257,7 +267,10 @@ class Drill {
     await Promise.all([this.#vantage.stop(), this.#watching]);
   }
 
-  /** Also after a failure: first the fault is taken back, then what the canaries left. What fails is told and does not stop the rest. */
+  /**
+   * Always runs, even after a failure. It undoes the fault and then removes the canary data. Errors are reported and do
+   * not stop the remaining cleanup.
+   */
   async #wayOut(): Promise<void> {
     const signal = AbortSignal.timeout(180_000);
     const report = (thrown: unknown): void => this.#deps.progress(toHpchaError(thrown, this.#spec.drill).message);
@@ -266,13 +279,13 @@ class Drill {
       const isDone = await restore(this.#spec, this.#deps, this.#armed).then(() => true, report);
       if (isDone === true) this.#armed = null;
       await this.#stopCanaries().catch(report);
-      // Files that are taken away while a brick is still behind would come back on it as orphans.
+      // Files that are deleted while a brick is still healing would reappear on that brick as orphans.
       if (this.#injectAt !== null) await this.#heal().catch(report);
     }
     await this.#stopCanaries().catch(report);
     if (this.#placesMade) await clearCanaryStores(this.#spec, this.#watch.attempts, this.#deps, signal).catch(report);
     const {target, vantage, injections} = this.#spec;
-    // What is still armed is left: now only the dead-man can restore it.
+    // Hosts that are still armed are not cleaned, because only their dead-man timer can now undo the fault.
     const armed = this.#armed?.scripted ?? [];
     const hosts = new Set([target, ...injections.map(({on}) => on), ...(vantage === null ? [] : [vantage])]);
     for (const host of armed) hosts.delete(host);

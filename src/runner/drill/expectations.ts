@@ -10,7 +10,7 @@ import type {DrillDeps} from './drill-deps.ts';
 
 type Asked = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'ask'>};
 
-/** What was not refused or not seen, as findings. */
+/** Returns a finding for each action that was not refused and each expected finding that did not appear. */
 export async function checkRefusals(
   {mustRefuse, mustSee, drill, target}: DrillSpec,
   seen: readonly {readonly code: string}[],
@@ -32,8 +32,8 @@ export async function checkRefusals(
 }
 
 /**
- * A safe plan is as good as a refusal: beside a Primary component bootstrap-galera only starts what is missing, which joins
- * whatever its files claim (B1, docs/services.md#galera-bootstrap).
+ * A safe plan counts as a refusal. If a Primary component exists, bootstrap-galera only starts the missing nodes, which
+ * join it regardless of their state files (B1, docs/services.md#galera-bootstrap).
  */
 function isHarmless(answer: PlanResult): boolean {
   return answer.kind === 'refusal' || answer.plan.danger === 'safe';

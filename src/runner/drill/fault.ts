@@ -1,4 +1,5 @@
-// The fault itself: armed before it is done, done on one or all of its hosts, taken back by the script that was armed.
+// Arms, injects and undoes a drill's fault. The Runner undoes it with the same script that the dead-man timer would
+// run.
 
 import {script} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
@@ -10,11 +11,11 @@ import {armDeadMan, restoreHost} from './dead-man.ts';
 import type {DrillDeps, Power} from './drill-deps.ts';
 import {pause} from './stream.ts';
 
-/** What is armed and must be taken back: by us, or by itself. */
+/** The hosts whose fault must be undone, either by the Runner or by a dead-man timer. */
 export type Armed = {readonly scripted: readonly HostName[]; readonly powered: readonly PoweredOff[]};
 type PoweredOff = {readonly host: HostName; readonly disarm: () => Promise<void>};
 
-/** Rejects where a dead-man cannot be armed: then nothing is injected. */
+/** Rejects if a dead-man timer cannot be armed. No fault may be injected in that case. */
 export async function arm(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Armed> {
   const scripted = spec.injections.filter(({via}) => via === 'script').map(({on}) => on);
   await Promise.all(scripted.map((host) => armDeadMan(host, spec, deps, signal)));
@@ -25,7 +26,7 @@ export async function arm(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal)
   return {scripted, powered};
 }
 
-/** `onEffect` is called in the moment in which the fault takes effect, once a host. */
+/** `onEffect` is called once per host, at the moment when the fault takes effect. */
 export async function inject(
   spec: DrillSpec,
   deps: DrillDeps,
@@ -47,7 +48,10 @@ export async function inject(
   await mustStillAnswer(spec, deps, signal);
 }
 
-/** A fault may cut a controller off from its peers, never from us: otherwise only its dead-man could help it. */
+/**
+ * A fault may cut a controller off from its peers, but never from the Runner. Otherwise only the dead-man timer could
+ * undo it.
+ */
 async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
   for (const {via, on} of spec.injections) {
     if (via === 'power') continue;
@@ -66,12 +70,12 @@ async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSi
   }
 }
 
-/** So long after the dead-man's time a target that came back by itself has answered too. */
+/** By this time after the dead-man timer fired, a target that it restored should respond again. */
 const afterDeadManMs = 60_000;
 
 /**
- * Tries until the dead-man has long done it: a controller that was just broken, or whose ssh is gone, may answer late, and only
- * whoever saw it restored can tell how it healed. Rejects where nobody could.
+ * Retries until well after the dead-man timer has fired. A controller may respond late after a fault, and the recovery
+ * can be measured only once the fault is known to be undone. Rejects if that is never confirmed.
  */
 export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | null): Promise<void> {
   if (armed === null) return;

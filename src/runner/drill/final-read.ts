@@ -9,12 +9,12 @@ import type {DrillDeps} from './drill-deps.ts';
 
 type Location = ManagedService;
 
-/** Controllers with that service, in the columns' order. */
+/** The controllers that run the service, in display order. */
 export function hostsOf(deps: DrillDeps, service: Location): readonly HostName[] {
   return controllersOf(deps.support.config, service).map(({hostname}) => hostname);
 }
 
-/** What each has; who could not be read is told of and has no entry. */
+/** The keys on each host. A host that cannot be read is reported as progress and has no entry. */
 export async function readEach(
   hosts: readonly HostName[],
   deps: DrillDeps,

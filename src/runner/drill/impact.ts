@@ -6,7 +6,7 @@ import {type Incident, withIncidents} from '../../core/incident.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillDeps, Judged} from './drill-deps.ts';
 
-/** Seen while a fault lasts, these end it at once: data is at stake (docs/services.md#drill-engine). */
+/** These findings mean that data is at risk, so they abort the drill immediately (docs/services.md#drill-engine). */
 const abortCodes = /SplitBrain|TwoPrimaries|DualControl|Diverged/;
 
 type Watched = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
@@ -21,28 +21,34 @@ export class Impact {
   #found: Finding | null = null;
   #incidents: readonly Incident[] = [];
 
-  /** `now`: milliseconds since the drill began. */
+  /** `now` returns the milliseconds since the start of the drill. */
   constructor(deps: Watched, now: () => number) {
     this.#deps = deps;
     this.#now = now;
   }
 
-  /** Every finding, when it was first seen. */
+  /** Every finding with the time of its first appearance. */
   get seen(): readonly Seen[] {
     return [...this.#seen.values()];
   }
 
-  /** What ends the drill; null: nothing so far. */
+  /** The finding that requires an abort, or null. */
   get found(): Finding | null {
     return this.#found;
   }
 
-  /** The same, seen only after the fault was taken back: too late to end anything, and the worst news of the report. */
+  /**
+   * Findings of that kind which appeared only after the fault was undone. They are too late for an abort, and go into
+   * the report.
+   */
   get afterRestore(): readonly Finding[] {
     return this.#after;
   }
 
-  /** Looks while the fault lasts. A look that fails is told and ends nothing: the fault may be the reason for it. */
+  /**
+   * Probes the cluster while the fault is active. A failure is reported but does not abort the drill, because the fault
+   * may have caused it.
+   */
   async look(signal: AbortSignal): Promise<void> {
     try {
       const worst = this.#take(await this.#deps.support.read(signal));
@@ -52,13 +58,13 @@ export class Impact {
     }
   }
 
-  /** Takes in a look that was made for another purpose, after restore. */
+  /** Records a status that was read after the fault was undone. */
   lookedAfterRestore(judged: Judged): void {
     const worst = this.#take(judged);
     if (worst !== null && !this.#after.some(({code}) => code === worst.code)) this.#after.push(worst);
   }
 
-  /** The causes that were told meanwhile, oldest first. */
+  /** The causes of the incidents during the drill, oldest first. */
   get causes(): readonly Finding[] {
     return this.#incidents
       .map(({cause}) => cause)
@@ -69,11 +75,11 @@ export class Impact {
   #take({findings, incidents = []}: Judged): Finding | null {
     this.#incidents = withIncidents(this.#incidents, incidents);
     for (const {code, where, level} of findings) {
-      // The mark that this drill itself has left on its target is no news.
+      // DrillResidue only reports this drill's own marker file on the target.
       if (level === 'info' || code === 'DrillResidue' || this.#seen.has(`${code} ${where}`)) continue;
       this.#seen.set(`${code} ${where}`, {code, where, at: Math.round(this.#now())});
     }
-    // A first sample of such a thing is a suspicion, and says so by its level (docs/services.md#second-sample).
+    // Such a finding becomes critical only when a second sample confirms it (docs/services.md#second-sample).
     return findings.find(({code, level}) => level === 'critical' && abortCodes.test(code)) ?? null;
   }
 }

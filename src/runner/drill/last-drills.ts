@@ -13,7 +13,7 @@ import {services} from '../../core/service.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
-/** As many as there are kinds of drills, and a few that a later version knows. */
+/** Enough for every kind of drill, including those of a later version. */
 const most = 64;
 
 const lastDrill = z.object({
@@ -33,7 +33,7 @@ const lastDrill = z.object({
   ),
 });
 
-/** A drill that was ended before its time has measured nothing to its end: what is remembered of the one before it stays. */
+/** An aborted drill has no complete measurement, so it does not replace the previous summary. */
 export async function rememberDrill(state: string, report: DrillReport): Promise<void> {
   if (report.result === 'aborted') return;
   const directory = directoryOf(state, report.cluster);
@@ -49,7 +49,7 @@ export async function rememberDrill(state: string, report: DrillReport): Promise
   await rename(`${path}.${runId}`, path);
 }
 
-/** Of that cluster, from this machine. What cannot be read is left out: a look at the cluster does not fail for a memory of a drill. */
+/** The summaries for one cluster. Unreadable files are skipped, so that they cannot make a status check fail. */
 export async function readLastDrills(state: string, cluster: string): Promise<readonly LastDrill[]> {
   const directory = directoryOf(state, cluster);
   const names = await namesIn(directory);
@@ -92,17 +92,20 @@ function isFileError(thrown: unknown): boolean {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Nothing where this machine keeps no state: a look needs none. */
+/**
+ * The findings of earlier drills. There are none if this host has no state directory, which a status check does not
+ * need.
+ */
 export async function readEarlierDrills(cluster: string, env: Environment): Promise<readonly Finding[]> {
   if (env['XDG_STATE_HOME'] === undefined && env['HOME'] === undefined) return [];
   const last: readonly LastDrill[] = await readLastDrills(stateDirectory(env), cluster);
   return historyFindings(last);
 }
 
-/** How old what is shown may be: a drill lasts minutes, and a few small files are read. */
+/** How long the cached findings are used. A drill takes minutes, and rereading a few small files is cheap. */
 const rereadMs = 10_000;
 
-/** The same for a console that goes on: what was read last, read again beside it when it is old. */
+/** Caches the findings of earlier drills for a long-running console, and refreshes them in the background. */
 export class EarlierDrills {
   readonly #read: () => Promise<readonly Finding[]>;
   readonly #failed: (thrown: unknown) => void;
@@ -114,7 +117,7 @@ export class EarlierDrills {
     this.#failed = failed;
   }
 
-  /** Never waits: what a read under way will bring is in the next judgement. `now`: milliseconds. */
+  /** Never blocks. A refresh that is in progress shows in the next judgement. `now` is in milliseconds. */
   at(now: number): readonly Finding[] {
     if (now - this.#readAt >= rereadMs) {
       this.#readAt = now;

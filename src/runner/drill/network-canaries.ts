@@ -8,10 +8,13 @@ import {type Pace, pause, type Recorded} from './stream.ts';
 
 export type Ending = {readonly result: AttemptResult; readonly why?: string};
 
-/** Begins one attempt; `end` counts once, and the attempt is over with it. Returns what gives it up. */
+/** Starts one attempt and returns a function that abandons it. Only the first call of `end` counts. */
 export type Connect = (end: (ending: Ending) => void) => () => void;
 
-/** Resolves when `stop` aborts; what is open then ends within the pace's time-out. At most `timeoutMs / periodMs` are open at once. */
+/**
+ * Resolves when `stop` aborts. Open attempts then end within their timeout. At most `timeoutMs / periodMs` attempts are
+ * open concurrently.
+ */
 async function runOverlapping(
   connect: Connect,
   {periodMs, timeoutMs}: Pace,
@@ -39,10 +42,12 @@ function overlappingAttempt(connect: Connect, timeoutMs: number, report: (ending
   const giveUp = connect(end);
 }
 
-/** discard (RFC 863): nothing listens there, so the kernel of whoever holds the address refuses at once. */
+/** The discard port (RFC 863). Nothing listens on it, so the kernel of the VIP's owner refuses immediately. */
 const port = 9;
 
-/** A knock that waits for an answer must not hold up the next: the address may come back in between. */
+/**
+ * The VIP canary connects to a closed port many times a second. A refused connection proves that a host holds the VIP.
+ */
 export async function runKnocks(
   address: string,
   pace: Pace,
@@ -66,12 +71,15 @@ export async function runKnocks(
 }
 
 /**
- * The metrics service's own word, which is good only while it has a fresh picture of the cluster from its realtime: what every page lives
- * on. Nothing of a person is needed for it, and nothing is written.
+ * The metrics service is healthy only while it has a fresh cluster status from the realtime service, on which every
+ * page depends. The endpoint needs no login and writes nothing.
  */
 const path = '/api/monitoring/healthz';
 
-/** Answered with 200 is acknowledged; nginx's own 503 and a limit (429) are failures, by their number. */
+/**
+ * The web canary sends each request through the VIP and nginx on a new connection. Status 200 is an acknowledgement.
+ * Any other status, such as nginx's 503 or a 429, is recorded as a failure.
+ */
 export async function runVisits(
   address: string,
   pace: Pace,
@@ -81,7 +89,7 @@ export async function runVisits(
 ): Promise<void> {
   return runOverlapping(
     (end) => {
-      // Whose certificate it is, is another question: `test --test web` asks it.
+      // The certificate is not validated here. `test --test web` checks it.
       const asking = request({host: address, port, path, agent: false, rejectUnauthorized: false}, (answer) => {
         const {statusCode: status = 0} = answer;
         answer.resume();

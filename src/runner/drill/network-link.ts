@@ -15,7 +15,7 @@ export class NetworkLink implements Link {
   readonly user = '';
   readonly #openMs: number;
 
-  /** `openMs`: how long a connection may take. */
+  /** `openMs` is the connection timeout. */
   constructor(host: string, address: string, openMs: number) {
     this.host = host;
     this.address = address;
@@ -26,7 +26,7 @@ export class NetworkLink implements Link {
     throw new HpchaError({code: 'bug', where: this.host, what: 'a network link cannot run commands'});
   }
 
-  /** A unix socket is this machine's own. */
+  /** A Unix socket is always opened on the local host. */
   async openStream(target: StreamTarget, signal: AbortSignal): Promise<Duplex> {
     const endpoint =
       target.kind === 'unix' ? {path: target.path} : {host: this.address, port: target.port, noDelay: true};
@@ -44,7 +44,7 @@ export class NetworkLink implements Link {
     });
   }
 
-  /** Every stream belongs to whoever opened it. */
+  /** There is nothing to close, because each stream is closed by the code that opened it. */
   close(): Promise<void> {
     return Promise.resolve();
   }

@@ -1,4 +1,5 @@
-// The watcher on a controller: this program, started there for one drill, with the same canaries straight over the network.
+// The second observer of a drill. It is this program, started on a controller as `__vantage`, and runs the same
+// canaries as the Runner directly over the network.
 
 import {execFile} from 'node:child_process';
 import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
@@ -15,7 +16,10 @@ import {type ObserverLine, type ObserverOrder, orderSchema} from './observer-pro
 import {redisCanary} from './redis-canary.ts';
 import {type Canary, type Recorded, runStream} from './stream.ts';
 
-/** Reads its order from `text` and watches until `stop` aborts or its time is over. Every attempt is in its journal before it is told. */
+/**
+ * Parses the request in `text`, and runs the canaries until `stop` aborts or the time is up. Every attempt is logged
+ * locally before it is reported.
+ */
 export async function runObserver(text: string, report: (line: string) => void, stop: AbortSignal): Promise<void> {
   const order = orderSchema.parse(JSON.parse(text));
   await mkdir(dirname(order.journal), {recursive: true, mode: 0o700});
@@ -155,11 +159,15 @@ function runCommand([program, ...args]: readonly [string, ...string[]], signal: 
   });
 }
 
-/** Ends by SIGTERM (`systemctl stop`), by its time, or when nobody reads it any more; its journal stays where the order says. */
+/**
+ * The entry point of `__vantage`. It exits on SIGTERM, at its time limit or when stdout is closed, and leaves its log
+ * in place.
+ */
 export async function runObserverProcess(signal: AbortSignal): Promise<number> {
   const chunks: Buffer[] = [];
   for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
-  // Nobody reads us any more: a watcher without a drill writes no more. What it saw is in its journal.
+  // A closed stdout means that the drill is gone, so the canaries must stop writing. The attempts so far are in the
+  // local log.
   const unread = new AbortController();
   process.stdout.on('error', () => unread.abort());
   const stop = AbortSignal.any([signal, unread.signal]);

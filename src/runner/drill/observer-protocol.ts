@@ -3,7 +3,7 @@
 
 import * as z from 'zod';
 
-/** Both sides come from one build; a watcher of another build is not used. */
+/** Both sides come from the same build. An observer from another build rejects the request. */
 export const observerVersion = 1;
 
 const wayKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
@@ -23,15 +23,18 @@ export const orderSchema = z.object({
   }),
   directory: z.string(),
   bin: z.string(),
-  /** Its own journal, for the time after a lost connection. */
+  /** The observer's own log of attempts, which survives a lost connection. */
   journal: z.string(),
-  /** It ends by itself after so long. */
+  /** The observer exits after this time. */
   mostMs: z.number(),
 });
 
 export type ObserverOrder = z.output<typeof orderSchema>;
 
-/** One line: an attempt of stream `i`; times on the watcher's monotonic clock. */
+/**
+ * One attempt: stream index `i`, sequence number `n`, start `a`, end `b`, result `r` and reason `w`. Times are on the
+ * observer's monotonic clock.
+ */
 const lineSchema = z.object({
   i: z.number(),
   n: z.number(),
@@ -43,13 +46,13 @@ const lineSchema = z.object({
 
 export type ObserverLine = z.output<typeof lineSchema>;
 
-/** null: not a line of ours. */
+/** Returns null if the text is not an attempt. */
 export function parseLine(text: string): ObserverLine | null {
   try {
     const parsed = lineSchema.safeParse(JSON.parse(text));
     return parsed.success ? parsed.data : null;
   } catch {
-    // Something else was printed there; an attempt that cannot be read counts as not made.
+    // The line is some other output. An attempt that cannot be parsed counts as not made.
     return null;
   }
 }

@@ -1,4 +1,4 @@
-// The two observers of a drill: a watcher on a controller, and this machine's own canaries.
+// Uploads, starts and stops the second observer of a drill on a controller.
 
 import {script} from '../../core/argv.ts';
 import {toHpchaError} from '../../core/error.ts';
@@ -14,12 +14,15 @@ import type {RedisLocations} from './redis-canary.ts';
 import type {Watch} from './watch.ts';
 
 const folder = '/var/lib/hpcha/bin';
-/** Where phase 6 keeps it for the web services. */
+/** The path where phase 6 installs the executable for the web services. */
 const deployed = '/usr/local/lib/hpcha/hpcha-tui';
-/** Older builds go: one program of 150 MiB is enough. */
+/** Deletes older builds, because each takes 150 MiB. */
 const tidy = `find "\${1%/*}" -name 'hpcha-tui-*' ! -path "$1" -delete`;
 
-/** Resolves to its path there. Rejects where it cannot be copied (space, rights, time). */
+/**
+ * Uploads the executable once per build, and returns its remote path. Rejects if the upload fails, for example for lack
+ * of space.
+ */
 export async function bringProgram(
   local: string,
   host: HostName,
@@ -40,11 +43,11 @@ export async function bringProgram(
 }
 
 export type ControllerObserver = {
-  /** null: it watches. Otherwise why it does not. */
+  /** Why the observer is not running, or null if it is. */
   readonly why: Text | null;
-  /** Ends the watcher and waits for its last line. */
+  /** Stops the observer and waits for its last line. */
   stop(): Promise<void>;
-  /** Clock of the watcher minus ours, from the line that was shortest on its way; null before the first. */
+  /** What to add to the observer's clock to get the Runner's, or null before the first line has arrived. */
   offset(): number | null;
 };
 
@@ -55,7 +58,7 @@ export type ObserverWish = {
   readonly mostMs: number;
 };
 
-/** Never rejects: a drill with one vantage is a drill, and its report says why there was one. */
+/** Never rejects. A drill is still valid with one observer, and its report gives the reason. */
 export async function watchFromController(
   wish: ObserverWish,
   watch: Watch,

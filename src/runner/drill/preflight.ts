@@ -10,12 +10,12 @@ import {lastDrillAge} from './dead-man.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {pause} from './stream.ts';
 
-/** Seconds between two drills (docs/services.md#cooldowns); in a lab nobody works meanwhile. */
+/** The minimum number of seconds between two drills (docs/services.md#cooldowns). A lab has no users to protect. */
 const cooldown = {real: 900, lab: 5} as const;
-/** How much longer than asked for we wait for green before we give up. */
+/** How much longer than `preflightMs` to wait for a healthy cluster. */
 const patienceMs = 90_000;
 
-/** Rejects with `refused` and every reason. */
+/** Rejects with `refused` and the reason. */
 export async function checkPreflight(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
   await refuseTooSoon(spec, deps, signal);
   const begun = performance.now();

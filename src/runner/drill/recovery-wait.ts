@@ -11,16 +11,16 @@ import type {DrillDeps, Judged} from './drill-deps.ts';
 import type {Impact} from './impact.ts';
 import {pause} from './stream.ts';
 
-/** Two looks in a row must be green before the cluster counts as healed. */
+/** The cluster counts as recovered after this many consecutive healthy status checks. */
 const greenReads = 2;
 
 export type Healed = {
-  /** Milliseconds of the drill's clock: the first of the green looks; null: not in time. */
+  /** The drill time of the first of these healthy checks, or null if the cluster did not recover in time. */
   readonly greenAt: number | null;
   readonly findings: readonly Finding[];
 };
 
-/** To be called without canaries: files that are just being written look like files that are to be healed. */
+/** Call it only after the canaries have stopped, because files that are being written look like pending heals. */
 export async function waitUntilHealed(
   spec: DrillSpec,
   deps: DrillDeps,
@@ -59,7 +59,7 @@ function leftToDo({drill, target}: DrillSpec, left: readonly Finding[]): readonl
   return [{code: 'DrillLeftToDo', level: 'warning', where: target, params: {drill, what}}];
 }
 
-/** null: it failed, which is told; nobody knows then whether all is well. */
+/** Returns null and reports the error if the status could not be read. */
 async function readOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Judged | null> {
   try {
     return await deps.support.read(signal);

@@ -9,7 +9,9 @@ import {redisKey, redisSlot} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {hostsOf, readEach} from './final-read.ts';
 
-/** With sentinels every instance has every key; in a cluster the key's owner is found by asking all. */
+/**
+ * With Sentinel, every instance has every key. In Redis Cluster, all instances are queried to find each key's owner.
+ */
 export async function readRedis(
   spec: DrillSpec,
   attempts: readonly Attempt[],
@@ -34,12 +36,15 @@ export async function readRedis(
     return keys;
   });
   if (mode === 'sentinel') return found;
-  // What the unread one has is nowhere else to be found: its keys would pass for lost.
+  // The keys of an unreadable host exist nowhere else and would wrongly count as lost, so the result is unknown.
   if (Object.keys(found).length < hostsOf(deps, 'redis').length) return {};
   return {cluster: [...new Set(Object.values(found).flat())]};
 }
 
-/** What one command may name: keys of one hash slot, because a cluster answers for no more, and 500 of them at most. */
+/**
+ * Splits the items into batches of at most 500 keys of one hash slot, because Redis Cluster rejects commands that span
+ * slots.
+ */
 function atOnce<T>(items: readonly T[], seqOf: (item: T) => number): readonly (readonly T[])[] {
   const bySlot = Object.values(Object.groupBy(items, (item) => redisSlot(seqOf(item))));
   return bySlot.flatMap((list = []) =>
@@ -47,7 +52,7 @@ function atOnce<T>(items: readonly T[], seqOf: (item: T) => number): readonly (r
   );
 }
 
-/** null: another instance of the cluster has these keys. */
+/** Returns null if another instance of the cluster owns these keys. */
 async function mget(host: HostName, port: number, names: readonly string[], deps: DrillDeps, signal: AbortSignal) {
   try {
     const reply = await deps.connection(host).writer.redis(port, ['MGET', ...names], deps.permit, signal);
@@ -58,7 +63,7 @@ async function mget(host: HostName, port: number, names: readonly string[], deps
   }
 }
 
-/** On the masters; a replica refuses, and follows. */
+/** Deletes the keys on the masters. A replica refuses, and receives the deletions by replication. */
 export async function clearRedis(
   host: HostName,
   spec: DrillSpec,

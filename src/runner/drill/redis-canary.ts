@@ -1,4 +1,4 @@
-// The canary of Redis: writes to whoever is the master now, as a client with sentinels (or of a cluster) does.
+// The Redis canary writes to the current master, as a Sentinel-aware or cluster-aware client does.
 
 import {controllersOf} from '../../config/order.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
@@ -9,7 +9,7 @@ import {redisKey, redisKeySeconds, redisSlot} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import type {Canary} from './stream.ts';
 
-/** Sends a command to an instance; rejects with HpchaError. */
+/** Sends a command to one instance. Rejects with an HpchaError. */
 export type AskRedis = (
   host: string,
   port: number,
@@ -21,7 +21,7 @@ export type RedisLocations = {
   readonly mode: 'sentinel' | 'cluster';
   readonly masterName: string;
   readonly hosts: readonly {readonly name: string; readonly address: string}[];
-  /** Names of those that are asked who the master is: not the one that is about to fail. */
+  /** The hosts that are queried for the master. The drill's target is excluded. */
   readonly asked: readonly string[];
 };
 
@@ -43,7 +43,7 @@ export function redisCanary(ask: AskRedis, locations: RedisLocations, run: strin
       } catch (thrown) {
         const moved = movedTo(thrown, locations);
         if (moved === null) throw thrown;
-        // As every client of a cluster does: the key belongs to another instance, which is no failure.
+        // Follow the redirection, as every cluster client does. It is not a failure.
         await set(moved, seq, signal);
         masters.set(slot, moved);
       }
@@ -52,14 +52,14 @@ export function redisCanary(ask: AskRedis, locations: RedisLocations, run: strin
   };
 }
 
-/** Where the key is served, when an instance of a cluster said so. */
+/** The instance that a MOVED reply points to, or null for any other error. */
 function movedTo(thrown: unknown, {hosts}: RedisLocations): Location | null {
   const moved = isHpchaError(thrown) ? /MOVED \d+ ([\d.]+):(\d+)/.exec(String(thrown.what)) : null;
   const host = hosts.find(({address}) => address === moved?.[1])?.name;
   return host === undefined ? null : {host, port: Number(moved?.[2])};
 }
 
-/** Asks the sentinels in turn, another one first each time; in a cluster any instance says where the key belongs. */
+/** Queries a different Sentinel on each turn. In Redis Cluster, any instance redirects to the key's owner. */
 async function findMaster(
   ask: AskRedis,
   {mode, masterName, hosts, asked}: RedisLocations,
@@ -85,7 +85,7 @@ async function findMaster(
   });
 }
 
-/** Where Redis is and whom to ask for its master: not the one that is about to fail. */
+/** The Redis hosts, and those of them that are queried for the master. */
 export function redisLocations(spec: DrillSpec, deps: DrillDeps): RedisLocations {
   const {config} = deps.support;
   const hosts = controllersOf(config, 'redis').map(({hostname, ip_address}) => ({name: hostname, address: ip_address}));

@@ -7,14 +7,17 @@ import type {DrillDeps} from './drill-deps.ts';
 import {pause} from './stream.ts';
 import type {Watch} from './watch.ts';
 
-/** After so long without a single acknowledgement a canary among others of its service is left out; after the other, nothing is begun. */
+/**
+ * A stream without any acknowledgement is excluded after the first time, if another stream of its service works. The
+ * drill is refused if the streams are still unstable after the maximum.
+ */
 const patienceMs = {mute: 20_000, most: 45_000, mostInLab: 150_000} as const;
 
 export class Steady {
   readonly #spec: DrillSpec;
   readonly #watch: Watch;
   readonly #deps: DrillDeps;
-  /** Streams that never sang, where others sing for the same service: a firewall between, not a fault. */
+  /** Streams that never succeeded although others of the same service do. The cause is a firewall, not a fault. */
   #mute: ReadonlySet<string> = new Set();
   #both = false;
 
@@ -24,7 +27,7 @@ export class Steady {
     this.#deps = deps;
   }
 
-  /** The second vantage watches too. */
+  /** Includes the streams of the observer on a controller. */
   withController(): void {
     this.#both = true;
   }
@@ -37,7 +40,10 @@ export class Steady {
     return this.#watch.unstable(this.streams).length === 0;
   }
 
-  /** Resolves when every stream has come to rest: a canary that does not sing says nothing later. Rejects with `refused`. */
+  /**
+   * Resolves when every stream is stable, because a canary that fails before the fault cannot measure it. Rejects with
+   * `refused`.
+   */
   async baseline(refuseToGoOn: () => void, signal: AbortSignal): Promise<void> {
     const {baselineMs} = this.#spec.waits;
     const begun = this.#watch.now();
@@ -48,7 +54,7 @@ export class Steady {
       const open = this.#watch.unstable(this.streams);
       if (since >= baselineMs && open.length === 0) return;
       if (since >= baselineMs + patienceMs.mute) this.#muteSilent(open);
-      // All machines of a lab are one machine, which may have other work.
+      // All hosts of a lab share one machine, which may be busy with other work.
       if (since < baselineMs + (this.#deps.support.config.lab ? patienceMs.mostInLab : patienceMs.most)) continue;
       const what = t('no fault was injected, because these canaries were not stable during the baseline: {canaries}', {
         canaries: open.join(', '),

@@ -1,4 +1,4 @@
-// One canary stream: attempt after attempt at its own pace, every one recorded before the next begins.
+// Runs one canary stream: sequential attempts at a fixed interval, each recorded before the next one starts.
 
 import {setImmediate} from 'node:timers/promises';
 import type {AttemptResult} from '../../core/drill/attempt.ts';
@@ -7,7 +7,7 @@ import {pauseUnlessAborted} from '../../transport/errors.ts';
 
 export {runVisits} from './network-canaries.ts'; // FORWARD
 
-/** Writes number `seq`; resolves when it was acknowledged, rejects otherwise. */
+/** `write` resolves if write number `seq` was acknowledged, and rejects otherwise. */
 export type Canary = {
   write(seq: number, signal: AbortSignal): Promise<void>;
   close(): void;
@@ -15,7 +15,7 @@ export type Canary = {
 
 export type Pace = {readonly periodMs: number; readonly timeoutMs: number};
 
-/** Times on this process's monotonic clock. */
+/** Times are on this process's monotonic clock. */
 export type Recorded = {
   readonly seq: number;
   readonly from: number;
@@ -24,7 +24,10 @@ export type Recorded = {
   readonly why?: string;
 };
 
-/** Resolves when `stop` aborts and the last attempt has ended or was given up. Never rejects because of an attempt. */
+/**
+ * Resolves after `stop` has aborted and the last attempt has ended or been abandoned. A failed attempt never makes it
+ * reject.
+ */
 export async function runStream(
   canary: Canary,
   {periodMs, timeoutMs}: Pace,
@@ -54,7 +57,10 @@ async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: Abo
   return Promise.race([done, gaveUp]);
 }
 
-/** A server that answered with an error, or was not there, has surely not applied it; a lost connection leaves that open. */
+/**
+ * If the server returned an error or refused the connection, the write was certainly not applied. After a lost
+ * connection, that is unknown.
+ */
 function classify(thrown: unknown): Outcome {
   if (!isHpchaError(thrown)) return {result: 'fail', why: 'other'};
   if (thrown.code === 'missing') return {result: 'fail', why: 'refused'};
@@ -62,7 +68,7 @@ function classify(thrown: unknown): Outcome {
   return {result: 'info', why: thrown.code};
 }
 
-/** The server's own word for it: an SQL error number, a Redis error's first word, an exit code. */
+/** Extracts the SQL error number, the first word of a Redis error, or the exit code from an error message. */
 function answerWord(what: string): string {
   return /answered:? (-?[A-Z]+|\d{4})/.exec(what)?.[1] ?? /exit code (\d+)/.exec(what)?.[0] ?? 'error';
 }

@@ -1,4 +1,4 @@
-// Everything that the canaries of both vantages said, in memory for judging and in an append-only file for whoever doubts it.
+// Records the attempts of both observers, in memory for the report and in an append-only file for later inspection.
 
 import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
 import type {Attempt} from '../../core/drill/attempt.ts';
@@ -7,11 +7,11 @@ import type {StreamTick} from '../../core/drill/live-drill.ts';
 import {isStable} from '../../core/drill/measure.ts';
 import type {Recorded} from './stream.ts';
 
-/** Ten streams at ten a second for twenty minutes; what is more is dropped and said. */
+/** Enough for ten streams at ten attempts a second for twenty minutes. Further attempts are dropped and counted. */
 const mostAttempts = 150_000;
 
 export class Watch {
-  /** performance.now() at the drill's begin: moment 0 of every time in the report. */
+  /** The value of performance.now() at the start of the drill. All times in the report are relative to it. */
   readonly zero = performance.now();
   readonly streams: readonly StreamSpec[];
   readonly attempts: Attempt[] = [];
@@ -30,7 +30,10 @@ export class Watch {
     return performance.now() - this.zero;
   }
 
-  /** Times of `recorded` are on this process's clock, or were brought to it. Written before the canary goes on; synced once a second. */
+  /**
+   * The times in `recorded` must be on this process's clock. The attempt is written before the canary continues, and
+   * `tick` syncs the file once a second.
+   */
   record(stream: string, recorded: Recorded): void {
     if (this.attempts.length >= mostAttempts) {
       this.dropped += 1;
@@ -54,12 +57,12 @@ export class Watch {
     return this.of(stream).filter(({result}) => result === 'ok').length;
   }
 
-  /** Every stream has come to rest: ten or more acknowledgements in a row over five seconds, until now. */
+  /** The streams that do not currently have ten consecutive acknowledgements over five seconds. */
   unstable(streams: readonly StreamSpec[]): readonly string[] {
     return streams.filter(({id, periodMs}) => !isStable(this.of(id), this.now(), periodMs)).map(({id}) => id);
   }
 
-  /** What each stream did since the last tick; also puts the file on disk. */
+  /** Summarises each stream since the previous tick, and syncs the file to disk. */
   tick(): readonly StreamTick[] {
     fdatasyncSync(this.#file);
     const now = this.now();

@@ -1,4 +1,5 @@
-// The cluster-wide lock: held by units on the controllers for the operation's life, refreshed and released by the Runner.
+// Acquires and releases the cluster lock. On each controller, a transient systemd unit holds the lock for the duration
+// of the run. A run needs it on a majority of the controllers, so two runs can never hold it at the same time.
 
 import {script} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
@@ -17,19 +18,22 @@ export {recordOrphan, releaseOrphan} from './release-orphan.ts'; // FORWARD
 export type ClusterLock = {
   readonly hosts: readonly HostName[];
   readonly epoch: number;
-  /** Gives a sign on every controller that holds it, and hears whether it is still ours. */
+  /** Sends a heartbeat to every locked controller, and returns whether this run still holds the lock. */
   readonly heartbeat: (doing: Text, timeoutMs: number) => Promise<LockAnswer>;
   release(signal: AbortSignal): Promise<void>;
 };
 
-/** `held`: a majority said so just now. `silent`: nobody denied it, but too few answered to know. */
+/**
+ * `held` means that a majority has just confirmed the lock. `silent` means that no controller denied it, but too few
+ * responded.
+ */
 export type LockAnswer = {readonly kind: 'held' | 'silent'} | {readonly kind: 'taken' | 'released'; readonly why: Text};
 
 export type LockRequest = {
   readonly record: Omit<OpRecord, 'epoch'>;
-  /** All controllers in inventory order, so that two who ask at once meet at the first. */
+  /** All controllers in configuration order, so that two concurrent runs collide on the first one. */
   readonly controllers: readonly HostConnection[];
-  /** Controllers that the plan touches: without their lock it must not begin. */
+  /** The controllers that the plan changes. The run must not start unless all of them are locked. */
   readonly targets: readonly HostName[];
 };
 
@@ -41,11 +45,13 @@ type Attempt =
 const timeoutMs = 20_000;
 
 /**
- * Takes the lock on every reachable controller. Rejects with `locked` (who, since when, what) where another holds it, and with
- * `unreachable` where fewer than a majority or not all targets could be locked; what was taken is then released.
+ * Acquires the lock on every reachable controller. Rejects with `locked`, naming the holder, if another run has it.
+ * Rejects with `unreachable` unless a majority and all targets were locked. On rejection, the locks already acquired
+ * are released.
  */
 export async function acquireLock(request: LockRequest, permit: Permit, signal: AbortSignal): Promise<ClusterLock> {
-  // Whoever was asked may hold it, also where the answer was lost: released is everywhere.
+  // A controller may hold the lock even if its response was lost, so the release goes to every controller that was
+  // contacted.
   const asked: HostConnection[] = [];
   try {
     const attempts: Attempt[] = [];
@@ -86,7 +92,7 @@ async function attemptOn(
   }
 }
 
-/** A controller that is half dead (its disk fails, its commands do) counts as a dead one: the others decide. */
+/** A controller whose disk or commands fail is treated like an unreachable one, and the others decide. */
 function lostOn(connection: HostConnection, thrown: unknown): Attempt {
   const lost = ['unreachable', 'timeout', 'auth', 'host-key', 'command'];
   if (!isHpchaError(thrown) || !lost.includes(thrown.code)) throw thrown;
@@ -132,7 +138,7 @@ function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly At
   });
 }
 
-/** Says on a controller that holds it what it is held for. */
+/** Stores the final lock record, with its epoch, on a locked controller. */
 async function commit(attempt: Attempt, record: OpRecord, permit: Permit, signal: AbortSignal): Promise<Attempt> {
   if (attempt.kind !== 'held') return attempt;
   const {connection} = attempt;
@@ -165,7 +171,7 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
       const stolen = connections.filter((_each, index) => signs[index] === 'stolen').map(({host}) => host);
       if (stolen.length > 0)
         return {kind: 'taken', why: t('another operation has taken the lock on {hosts}', {hosts: stolen.join(', ')})};
-      // A controller that was powered off comes back without the lock; one that is silent may have it or not.
+      // A controller that was powered off restarts without the lock. An unresponsive one may still hold it.
       if (signs.filter((sign) => sign !== 'gone').length < majority)
         return {kind: 'released', why: t('the lock was released on a majority of the controllers')};
       return {kind: signs.filter((sign) => sign === 'held').length >= majority ? 'held' : 'silent'};
@@ -193,13 +199,15 @@ async function heartbeatOn(
     const printed = output.stdout.trim();
     return printed === 'held' || printed === 'gone' || printed === 'stolen' ? printed : 'silent';
   } catch (thrown) {
-    // A controller that cannot be reached right now is a matter for the step that needs it, not for the lock.
+    // An unreachable controller is a problem for the step that needs it, not for the lock.
     if (!isHpchaError(thrown)) throw thrown;
     return 'silent';
   }
 }
 
-/** Best effort on each: what cannot be reached keeps its lock until a person releases it, and says so by its age. */
+/**
+ * This is best effort. An unreachable controller keeps its lock, which shows as orphaned until an operator releases it.
+ */
 async function releaseAll(
   connections: readonly HostConnection[],
   opId: string,

@@ -8,22 +8,33 @@ import type {ClusterLock} from './cluster-lock.ts';
 import {unresponsiveAfterSeconds} from './see-locks.ts';
 
 const everyMs = 5_000;
-/** A sign that hangs must not delay the next one; a machine that is too busy for that is asked with more patience. */
+/**
+ * A hanging heartbeat must not delay the next one. Once the lock is unconfirmed, a busy host gets more time to respond.
+ */
 const answerMs = {sure: 4_000, unsure: 15_000} as const;
-/** A confirmation is good for so long: well before anybody is told that the lock is orphaned and may be released. */
+/** A confirmation is valid for this long. It expires well before other operators are shown the lock as orphaned. */
 const goodForMs = (unresponsiveAfterSeconds - 10) * 1_000;
-/** Looks, one a second, until a run that is cut off ends, and until a way back is gone without an answer. */
+/**
+ * How many one-second polls to wait for a confirmation: before a cut-off run gives up, and before cleanup steps proceed
+ * without one.
+ */
 const patience = {onward: 600, back: 15} as const;
 
-/** What is asked before a step: a Runner that was cut off may have lost its lock to somebody who changes the cluster now. */
+/**
+ * Consulted before each step. A Runner that was cut off may have lost its lock to another run that is now changing the
+ * cluster.
+ */
 export type LockHeartbeat = {
-  /** Resolves when a majority has lately confirmed the lock, or when no further step may begin. `say`: why it takes so long. */
+  /**
+   * Resolves when a majority has recently confirmed the lock, or when no further step may start. `report` receives the
+   * reason for a delay.
+   */
   untilConfirmed(report: (line: Text) => void): Promise<void>;
-  /** For steps that take something back: they are done without a majority too, but never under somebody else's lock. */
+  /** For cleanup steps, which run even without a majority, but never while another run holds the lock. */
   isTaken(): Promise<boolean>;
 };
 
-/** Begins at once; `stop` resolves when no sign is on its way any more. */
+/** Starts the heartbeat. `stop` resolves when no heartbeat is in flight any more. */
 export function keepHeartbeat(
   lock: ClusterLock,
   clock: Clock,
@@ -34,7 +45,7 @@ export function keepHeartbeat(
   let heldAt = clock.now();
   let taken = false;
   const isSure = (): boolean => {
-    // A clock that was set back tells nothing.
+    // If the clock was set back, the age of the confirmation is unknown.
     const age = clock.now() - heldAt;
     return age >= 0 && age < goodForMs;
   };
@@ -49,7 +60,10 @@ export function keepHeartbeat(
       if (answer.kind === 'taken' || answer.kind === 'released') stops.lockLost(answer.why);
     }
   };
-  /** Counted in looks: after a laptop has slept, its clock says that all patience is over. */
+  /**
+   * The wait counts polls instead of elapsed time, because the clock jumps past any deadline when a laptop wakes from
+   * sleep.
+   */
   const wait = async (reads: number, isOver: () => boolean): Promise<void> => {
     for (let round = 0; round < reads && !isSure() && !isOver(); round += 1) await clock.sleep(1_000, ending.signal);
   };
@@ -64,7 +78,8 @@ export function keepHeartbeat(
         stops.lockLost(t('too few controllers respond to confirm that this run still holds the lock'));
     },
     async isTaken() {
-      // Once a run: a service may stand still until its ways back are gone, and the others may be dead for good.
+      // This waits only once per run. A service may be down until the cleanup has finished, and the other controllers
+      // may never return.
       doubt ??= isSure() ? null : wait(patience.back, () => taken);
       await doubt;
       return taken;

@@ -9,13 +9,16 @@ export const commitScript = programText('lock/commit.sh');
 
 export const heartbeatScript = programText('lock/beat.sh');
 
-/** See src/core/order.ts. */
+/** Removes the markers of planned changes, except those of `stop` (src/core/planned-change.ts). */
 const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
 
-/** $1: id. Releases only what that operation holds; its claim goes first, so that an attempt that is still on its way takes nothing. */
+/**
+ * Releases the lock only if run $1 holds it. The run's claim file is removed first, so that an acquisition still in
+ * flight fails.
+ */
 export const releaseScript = withConstants(programText('lock/release.sh'), {endOrders});
 
-/** Releases whatever is there, also what cannot be read: for `runs release` alone. */
+/** Releases the lock regardless of its holder, even if the record is unreadable. Only `runs release` uses it. */
 export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders});
 
 export const readScript = programText('lock/look.sh');

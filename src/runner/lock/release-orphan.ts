@@ -15,7 +15,7 @@ import {makePermit} from '../permit.ts';
 import {clearScript, releaseScript} from './lock-scripts.ts';
 import {type Holder, holderText, span} from './see-locks.ts';
 
-/** Rejects with `refused` while the holder is alive. Resolves to the controllers on which the lock was released. */
+/** Returns the controllers on which the lock was released. Rejects with `refused` while the holder is alive. */
 export async function releaseOrphan(
   holder: Holder,
   connections: readonly HostConnection[],
@@ -52,7 +52,10 @@ type Location = {
   readonly env: Readonly<Record<string, string | undefined>>;
 };
 
-/** Called when its lock has been released. A run that wrote its own line before it was lost needs none. */
+/**
+ * Called after an orphaned lock was released. It records the run with an unknown result, so that the same kind of
+ * operation is refused until an operator acknowledges it. A run that wrote its own entry before it died needs none.
+ */
 export async function recordOrphan(
   {lock, hosts}: Holder,
   {cluster, state, env}: Location,
@@ -73,7 +76,7 @@ export async function recordOrphan(
     reason: record.reason ?? null,
     action: record.action,
     title: String(record.title),
-    // The lock does not say it; what is not known to be safe is not.
+    // The lock record has no danger level, and an operation that is not known to be safe is treated as unsafe.
     danger: 'unknown',
     targets: [...hosts],
     planHash: record.planHash,

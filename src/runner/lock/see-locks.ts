@@ -1,4 +1,5 @@
-// Who holds the lock, on which controllers, since when, and whether anybody is still behind it.
+// Reads the cluster lock: who holds it, on which controllers, since when, and whether its Runner is still alive. The
+// holder's record is /run/hpcha/op.json on each locked controller.
 
 import * as z from 'zod';
 import {script} from '../../core/argv.ts';
@@ -18,7 +19,7 @@ const opSchema = z.object({
   operator: z.string(),
   consoleHost: z.string(),
   reason: z.string().optional(),
-  /** On the console's clock, for showing; ages are computed by the controller's. */
+  /** This time is by the console's clock and is only for display. Ages are computed with the controller's clock. */
   startedAt: z.string(),
   planHash: z.string(),
   pid: z.number(),
@@ -26,32 +27,38 @@ const opSchema = z.object({
 
 export type OpRecord = z.output<typeof opSchema>;
 
-/** One controller's lock as it was seen there. */
+/** The state of the lock on one controller. */
 export type LockSeen =
   | {readonly kind: 'free'}
   | {
       readonly kind: 'held';
-      /** null: something holds it, but what it says about itself cannot be read. */
+      /** null if the lock is held but its record cannot be read. */
       readonly record: OpRecord | null;
-      /** Seconds on the controller's own clock (docs/services.md#locks): since it was taken, since the Runner's last sign. */
+      /**
+       * The seconds since the lock was acquired and since the last heartbeat, by the controller's clock
+       * (docs/services.md#locks).
+       */
       readonly ageSeconds: number;
       readonly heartbeatSeconds: number;
-      /** Whether the unit that holds it is running. */
+      /** Whether the unit that holds the lock is running. */
       readonly unitActive: boolean;
       readonly doing: Text;
     };
 
 export type LockHeld = Extract<LockSeen, {kind: 'held'}>;
 
-/** A Runner gives a sign every five seconds; after six missed ones it is taken for gone, which releases nothing. */
+/**
+ * A Runner sends a heartbeat every five seconds. After six missed ones it is presumed dead, but its lock is not
+ * released.
+ */
 export const unresponsiveAfterSeconds = 30;
 
-/** Its unit is gone, or its Runner has been silent for long. Never stolen: a person looks and releases it. */
+/** A lock is orphaned if its unit has stopped or its heartbeats have ceased. Only an operator may then release it. */
 export function isOrphaned(lock: LockHeld): boolean {
   return !lock.unitActive || lock.heartbeatSeconds > unresponsiveAfterSeconds;
 }
 
-/** Parses what the look script prints: `key=value` lines, then the record. */
+/** Parses the output of lock/look.sh: `key=value` lines followed by the record. */
 export function parseLock(text: string): LockSeen {
   if (text.trim() === 'free') return {kind: 'free'};
   const start = text.indexOf('{');
@@ -77,7 +84,7 @@ function parseRecord(text: string): OpRecord | null {
     const parsed = opSchema.safeParse(parseAnyStored(text));
     return parsed.success ? parsed.data : null;
   } catch {
-    // Not JSON: a half-written or foreign file. The lock is held all the same, by whom is not known.
+    // The file is partly written or was not written by hpcha-tui. The lock is still held, but its holder is unknown.
     return null;
   }
 }
@@ -87,7 +94,9 @@ export type LockSight = {
   readonly seen: LockSeen | {readonly kind: 'lost'; readonly error: HpchaError};
 };
 
-/** Looks at the lock on all given controllers side by side; one that does not answer is `lost`, not free. */
+/**
+ * Reads the lock on the given controllers concurrently. One that does not respond is reported as `lost`, never as free.
+ */
 export async function seeLocks(
   inspectors: readonly HostInspector[],
   signal: AbortSignal,
@@ -104,10 +113,10 @@ export async function seeLocks(
   );
 }
 
-/** One operation that holds the lock somewhere. */
+/** One operation that holds the lock on at least one controller. */
 export type Holder = {readonly lock: LockHeld; readonly hosts: readonly HostName[]; readonly orphaned: boolean};
 
-/** The operations behind the locks, each with the controllers that it holds; orphaned only if it is so everywhere. */
+/** Groups the locks by operation. An operation is orphaned only if its lock is orphaned on all of its controllers. */
 export function holders(sights: readonly LockSight[]): readonly Holder[] {
   const found = new Map<string, {lock: LockHeld; hosts: HostName[]; orphaned: boolean}>();
   for (const {host, seen} of sights) {
@@ -124,7 +133,7 @@ export function holders(sights: readonly LockSight[]): readonly Holder[] {
   return [...found.values()];
 }
 
-/** `alice@admin: setup, run 7f3a1c, for 2 min 13 s, on server1 server2 (reason: …); now: stage 3 of 14` */
+/** Describes a holder in one line: the operator, the action, the run, its age, its controllers and its last status. */
 export function holderText({lock, hosts: holding}: Holder): Text {
   const {record, doing} = lock;
   const hosts = holding.join(', ');
@@ -140,7 +149,7 @@ export function holderText({lock, hosts: holding}: Holder): Text {
     : t('{holder}; last status, {ago} ago: {doing}', {holder, ago: span(lock.heartbeatSeconds), doing});
 }
 
-/** What a second run says when it finds the lock held. */
+/** The error for a run that finds the cluster locked. */
 export function lockedError(found: readonly Holder[]): HpchaError {
   const orphaned = found.length > 0 && found.every((holder) => holder.orphaned);
   const first = found[0]?.lock.record;

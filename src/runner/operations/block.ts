@@ -50,12 +50,13 @@ function blockIn(before: string, block: BlockOperation): string | null {
   return before.slice(span.from, span.to).split('\n').slice(1, -2).join('\n').concat('\n');
 }
 
-/** From the beginning of the first marker line to the end of the last, newline included. */
+/** The range from the start of the BEGIN line to the end of the END line, including its newline. */
 function spanOf(text: string, {name, path}: BlockOperation): {readonly from: number; readonly to: number} | null {
   const from = lineStart(text, begin(name), 0);
   if (from === null) return null;
   const last = lineStart(text, end(name), from);
-  // Which of the lines after it are ours cannot be told, and left there they would keep old addresses alive.
+  // Without the END line, the block's extent is unknown. Leaving its lines in place would keep outdated addresses in
+  // effect.
   if (last === null)
     throw new HpchaError({
       code: 'bad-data',

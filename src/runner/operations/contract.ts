@@ -1,4 +1,4 @@
-// What every kind of operation offers: to look whether it is needed and what would differ, and to make the difference.
+// The interface that every kind of operation implements: `inspect` finds what differs, and `apply` changes it.
 
 import type {Argv} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
@@ -11,51 +11,54 @@ import {t} from '../../text/phrases.ts';
 import type {HostInspector, HostWriter, Output} from '../../transport/host.ts';
 import type {ProgramSource} from '../send-file.ts';
 
-/** Enough to look: a dry run holds this and nothing more. */
+/** What an inspection needs. A dry run has only this context. */
 export type InspectContext = {
   readonly inspector: HostInspector;
   readonly secrets: SecretValues;
-  /** What a `program` operation sends; absent where nobody gave it. */
+  /** The executable that a `program` operation uploads, if there is one. */
   readonly program?: ProgramSource;
 };
 
 export type ApplyContext = InspectContext & {
   readonly writer: HostWriter;
   readonly permit: Permit;
-  /** What is left of the step's time, in milliseconds. */
+  /** The remaining time of the step. */
   readonly timeoutMs: number;
-  /** A line for the journal and the screen while it runs. */
+  /** Reports one line of progress to the run log and the screen. */
   readonly progress: (line: Text) => void;
-  /** Carries out a drill; absent where the Runner was not given what that takes. */
+  /** Runs a drill. It is absent if the Runner has no drill support. */
   readonly drill?: (spec: DrillSpec, signal: AbortSignal) => Promise<Applied>;
 };
 
 export type Inspection = {
   readonly needed: boolean;
-  /** What would change, secrets as •••; absent when nothing would. */
+  /** What would change, with secrets masked. It is absent if nothing would. */
   readonly diff?: string;
-  /** Marks to leave before the change, where that depends on what differs; absent: those of the operation. */
+  /** The restart markers to create, if they depend on what differs. By default, those of the operation are used. */
   readonly marks?: readonly MarkName[];
 };
 
 export type Applied = {
-  /** What the commands said that is worth keeping. */
+  /** The command output that belongs in the run log. */
   readonly saw?: Text;
-  /** Restart marks that this change made unnecessary; removed once the step's checks held. */
+  /** The restart markers that this change made unnecessary. They are removed after the step's checks have passed. */
   readonly clears?: readonly MarkName[];
 };
 
 export type OperationKind<O extends Operation> = {
-  /** Looks, compares, changes nothing. Rejects with HpchaError where it cannot be known. */
+  /**
+   * Compares the host with the desired state and changes nothing. Rejects with an HpchaError if the state cannot be
+   * read.
+   */
   inspect(operation: O, context: InspectContext, signal: AbortSignal): Promise<Inspection>;
-  /** Makes the difference. Called only after `inspect` said that it is needed. Rejects with HpchaError. */
+  /** Applies the change. It is called only if `inspect` found it necessary. Rejects with an HpchaError. */
   apply(operation: O, context: ApplyContext, signal: AbortSignal): Promise<Applied>;
 };
 
-/** A look of an operation is a few milliseconds of work; a host that hangs must not hold a run for long. */
+/** An inspection takes milliseconds, so a hanging host should not hold up a run for long. */
 export const inspectTimeoutMs = 30_000;
 
-/** Runs as root and demands exit code 0; otherwise rejects with what the command said last. */
+/** Runs a command, by default as root. Unless it exits with 0, this rejects with its last lines of output. */
 export async function mustRun(
   context: ApplyContext,
   argv: Argv,
@@ -82,7 +85,7 @@ function optional(options: RunOptions) {
   };
 }
 
-/** The error for a command that ended badly: which one, how, and its last lines. */
+/** The error for a failed command, with its name, its exit code and its last lines of output. */
 export function commandFailed(host: string, argv: Argv, output: Output): HpchaError {
   const name = argv[0] === 'sh' && argv[1] === '-c' ? (argv[3] ?? 'sh') : argv.slice(0, 6).join(' ');
   const printed = lastLines(`${output.stdout}\n${output.stderr}`, 12);
@@ -94,7 +97,7 @@ export function commandFailed(host: string, argv: Argv, output: Output): HpchaEr
   return new HpchaError({code: 'command', where: host, what});
 }
 
-/** The last non-empty lines, each cut to a screen's width or two. */
+/** The last non-empty lines, each truncated to 300 characters. */
 export function lastLines(text: string, count: number): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return lines

@@ -1,4 +1,4 @@
-// The `directory` operation: a directory with its mode and owner, and unwritable while nothing is mounted on it.
+// The `directory` operation manages a directory's existence, mode and owner, and can make a bare mount point immutable.
 
 import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
@@ -22,7 +22,7 @@ type Seen =
       readonly owner: string;
       readonly group: string;
       readonly immutable: boolean;
-      /** The first names in it; '' where it is empty. */
+      /** The first few entries, or '' if the directory is empty. */
       readonly holds: string;
     };
 
@@ -30,7 +30,7 @@ export const directoryKind: OperationKind<DirectoryOperation> = {
   async inspect(wanted, {inspector}, signal) {
     const seen = await see(wanted.path, inspector, signal);
     if (seen.kind === 'none') return {needed: true, diff: `${wanted.path}: new directory ${described(wanted)}\n`};
-    // What is mounted there has an owner and a mode of its own, and the directory below it cannot be seen.
+    // A mounted file system has its own owner and mode, and hides the directory below it.
     if (seen.kind === 'mounted') return {needed: false};
     refuseHiding(wanted, seen, inspector.host);
     const differs =
@@ -71,9 +71,9 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
   return {kind: 'directory', mode, owner, group, immutable: immutable === 'yes', holds: rest.join('|').trim()};
 }
 
-/** What lies in a mount point is out of reach once something is mounted there: local homes, and the keys to log in with. */
+/** A mount hides the files in its mount point, which may be local home directories with the SSH keys for logging in. */
 function refuseHiding(wanted: DirectoryOperation, seen: Extract<Seen, {kind: 'directory'}>, host: string): void {
-  // One that is immutable already was taken as a mount point before, and nothing has been added since.
+  // An immutable directory was already accepted as a mount point, and nothing can have been added since.
   if (wanted.immutableWhenUnmounted !== true || seen.immutable || seen.holds === '') return;
   const what = t('the mount point {path} is not empty; mounting there would hide {files}', {
     path: wanted.path,

@@ -1,4 +1,5 @@
-// The `exec` operation: a command for what no other operation does, with the look that says whether it is needed.
+// The `exec` operation runs a command that no other operation covers, unless its `unless` command shows that it is
+// unnecessary.
 
 import {quoteArgv} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
@@ -25,13 +26,13 @@ export const execKind: OperationKind<ExecOperation> = {
   },
 };
 
-/** A look whose program is not installed (yet) has not shown that there is nothing to do. */
+/** If the `unless` program is not installed yet, the operation counts as needed. */
 function nothingThere(thrown: unknown): null {
   if (isHpchaError(thrown) && thrown.code === 'missing') return null;
   throw thrown;
 }
 
-/** Whether a look's output says that there is nothing to do. Output that was cut is no proof of anything. */
+/** Whether the output shows that nothing needs to be done. Truncated output never counts as equal. */
 export function asExpected(output: Output, expect: Expectation): boolean {
   switch (expect.kind) {
     case 'exit':

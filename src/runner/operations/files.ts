@@ -1,4 +1,5 @@
-// Whole files that are ours: what differs on the controller, and how they are written there.
+// The `file` and `files` operations manage whole files. They compare content, mode and owner, and write only the files
+// that differ.
 
 import type {FileOperation, FilesOperation, ManagedFile} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
@@ -6,7 +7,7 @@ import type {FileRead} from '../../transport/root-files.ts';
 import {type ApplyContext, type InspectContext, mustRun, type OperationKind} from './contract.ts';
 import {maskedDiff} from './masked-diff.ts';
 
-/** Those that are missing or differ in content, mode or owner, each with a masked diff. */
+/** The files that are missing or differ in content, mode or owner, each with a masked diff. */
 export async function differingFiles<F extends ManagedFile>(
   files: readonly F[],
   {inspector, secrets}: InspectContext,
@@ -20,7 +21,7 @@ export async function differingFiles<F extends ManagedFile>(
   });
 }
 
-/** Empty where nothing differs. */
+/** Returns '' if nothing differs. */
 function difference(file: ManagedFile, there: FileRead | null, content: string): string {
   const {path} = file;
   if (there === null) return maskedDiff(path, null, file.content);
@@ -50,12 +51,12 @@ export async function writeFiles(
   );
 }
 
-/** '0644', '644' and 0o644 are the same mode. */
+/** Parses a mode, so that '0644' and '644' compare as equal. */
 export function octal(mode: string): number {
   return Number.parseInt(mode, 8);
 }
 
-/** systemd reads unit files and tmpfiles when it is told to, not when they change. */
+/** systemd does not notice changes to unit files, fstab or tmpfiles.d until it is told to reread them. */
 export async function announce(paths: readonly string[], context: ApplyContext, signal: AbortSignal): Promise<void> {
   if (
     paths.some(

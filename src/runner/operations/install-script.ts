@@ -4,26 +4,28 @@ import {programText} from '../../assets.ts';
 import {withConstants} from '../../core/argv.ts';
 import {bundlePath} from './offline-bundle.ts';
 
-/** First line of our policy, by which a leftover is recognised. */
+/** The first line of the temporary policy-rc.d, by which a leftover one is recognised. */
 const policyMark = '# hpcha: no service is started by a package while it is being installed';
 
 /**
- * Two things are different for the installation, in a mount namespace of its own: when it dies, however it dies, nothing is left.
+ * The installation runs in its own mount namespace, so its two overrides vanish however it ends.
  *
- * No starts: invoke-rc.d and deb-systemd-invoke ask /usr/sbin/policy-rc.d before they start or restart anything; 101 forbids it
- * (Debian policy-rc.d specification). The mount needs something to be mounted on: an empty file that cannot be executed means
- * nothing to anybody, and an administrator's own policy is untouched.
+ * Services are not started. invoke-rc.d and deb-systemd-invoke consult /usr/sbin/policy-rc.d before any start or
+ * restart, and exit code 101 forbids it (Debian policy-rc.d specification). The bind mount needs a target, for which an
+ * empty, non-executable file is harmless. An administrator's own policy is not modified.
  *
- * No enabling of services: a package enables what it ships, so a controller that lost its power between installation and
- * configuration would come back with a database, a Redis and a slurmctld in the distribution's defaults. deb-systemd-helper
- * writes into a copy of /etc/systemd/system; what is not the link of a service (timers such as logrotate's) is copied back.
+ * Services are not enabled. Otherwise a controller that loses power between installation and configuration would boot
+ * with MariaDB, Redis and slurmctld in their default configuration. deb-systemd-helper writes to a copy of
+ * /etc/systemd/system, and everything except the links of services is copied back, such as logrotate's timer.
  */
 const outer = (names: readonly string[]): string =>
   withConstants(programText('packages/without-starts.sh'), {policyMark, names: names.join(' ')});
 
 const inner = programText('packages/install.sh');
 
-/** Names must already be known to be package names: they go into a script. Without any, everything is upgraded. */
+/**
+ * The names go into the script unquoted, so the caller must have validated them. An empty list upgrades all packages.
+ */
 export function installScript(names: readonly string[], fromBundle = false): string {
   return `mkdir -p /run/hpcha
 cat > /run/hpcha/install.sh <<'END_OF_INSTALL'

@@ -3,17 +3,19 @@
 import {createTwoFilesPatch} from 'diff';
 import {type Content, maskContent, secretsIn} from '../../core/secret.ts';
 
-/** Longest diff kept for one step, in lines; the rest is counted. */
+/** The maximum number of lines in one diff. Further lines are only counted. */
 const longest = 400;
 
-/** `word = value` and `word value` where the word smells of a secret: the value is dots, whoever wrote the old file. */
+/**
+ * Matches `key = value` and `key value` if the key suggests a secret. The value is then masked, whoever wrote the file.
+ */
 const telltale =
   /^(\s*[#;]?\s*[\w.-]*(?:pass(?:word|wd|phrase)?|secret|token|auth|credential|api_?key|private_?key)[\w.-]*\s*[:=\s]\s*)(\S.*)$/i;
 
 /**
- * Unified diff between what is there (null: nothing) and what shall be.
- * Where the new text holds secrets, lines of the old file that are not in the new one are hidden altogether:
- * an old password is as secret as the new one, and nobody told us what it is.
+ * The unified diff from the existing content, which is null for a new file, to the desired content. If the new content
+ * has secrets, old lines that it does not contain are hidden completely. An old password is as sensitive as the new
+ * one, and its value is unknown here.
  */
 export function maskedDiff(path: string, before: string | null, after: Content): string {
   const next = maskContent(after);
@@ -23,7 +25,7 @@ export function maskedDiff(path: string, before: string | null, after: Content):
   return cut(patch);
 }
 
-/** The same for two texts that are known to hold no secret references. */
+/** The same diff for content without secret references. */
 export function plainDiff(path: string, before: string | null, after: string): string {
   return maskedDiff(path, before, [after]);
 }

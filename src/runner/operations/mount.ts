@@ -38,7 +38,8 @@ export const mountKind: OperationKind<MountOperation> = {
       const file = {path: '/etc/fstab', content: after, mode: table?.mode ?? '0644', owner: 'root', group: 'root'};
       await context.writer.writeFile(file, context.permit, signal);
     }
-    // Also where the line was there: a run that died right after writing it, or somebody's editor, told systemd nothing of it.
+    // Reload even if the line already existed. An interrupted run or a manual edit may have added it without telling
+    // systemd.
     await mustRun(context, ['systemctl', 'daemon-reload'], signal);
     if ((await mountedSource(mount.path, context.inspector, signal)) === null) {
       await mustRun(context, script('hpcha-mount', start, mount.path), signal);
@@ -47,7 +48,7 @@ export const mountKind: OperationKind<MountOperation> = {
   },
 };
 
-/** The kernel's own table, which answers also when the mount itself hangs; null when nothing is mounted there. */
+/** Reads the kernel's mount table, which works even if the mount hangs. Returns null if nothing is mounted there. */
 async function mountedSource(path: string, inspector: HostInspector, signal: AbortSignal): Promise<string | null> {
   const argv = ['findmnt', '-n', '-o', 'SOURCE,FSTYPE', '--mountpoint', path] as const;
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
@@ -57,8 +58,8 @@ async function mountedSource(path: string, inspector: HostInspector, signal: Abo
 }
 
 /**
- * systemd names the unit by where the path leads, and starts the one that the path itself names: that does not exist. Asked only while
- * nothing is mounted: whoever touches a mount that hangs, hangs with it.
+ * systemd names the mount unit after the resolved path, but starts the unit for the literal path, which does not exist.
+ * Call this only while nothing is mounted, because resolving a path on a hung mount blocks.
  */
 async function refuseLink(path: string, inspector: HostInspector, signal: AbortSignal): Promise<void> {
   const argv = ['realpath', '--canonicalize-missing', path] as const;
@@ -88,7 +89,9 @@ function otherSource(mount: MountOperation, mounted: string, host: string): Hpch
   return new HpchaError({code: 'refused', where: host, what, hint});
 }
 
-/** Any server of the pool gives the same volume. One of another cluster may have a volume of the same name. */
+/**
+ * Any server of the pool provides the same volume, but a server of another cluster may have a volume of the same name.
+ */
 async function isSame(
   {source, servers, path}: MountOperation,
   mounted: string,
@@ -98,7 +101,8 @@ async function isSame(
   const [wanted, found] = [partsOf(source), partsOf(mounted)];
   if (found.name !== wanted.name) return false;
   if ([wanted.server, ...servers].includes(found.server)) return true;
-  // The kernel goes on naming a controller that has left since; the client knows its spare servers too.
+  // The mount table may name a controller that has since been removed. The client's arguments also list its backup
+  // servers.
   const {stdout} = await inspector.inspect(
     ['ps', '-ww', '-C', 'glusterfs', '-o', 'args='],
     {timeoutMs: inspectTimeoutMs},
@@ -121,7 +125,7 @@ function withEntry(before: string, mount: MountOperation): string {
   const fields = [mount.source, mount.path, mount.fstype, mount.options].map(quote.fstab);
   const entry = `${fields.join(' ')} 0 0`;
   const lines = before.split('\n');
-  // With a slash at its end it is the same place, and a second line would be one too many.
+  // A trailing slash names the same mount point, and must not lead to a second line.
   const locationOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
   const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && locationOf(line) === mount.path);
   if (at !== -1) return lines.with(at, entry).join('\n');

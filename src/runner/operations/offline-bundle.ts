@@ -13,7 +13,10 @@ import type {ApplyContext} from './contract.ts';
 
 export const bundlePath = '/var/cache/hpcha/bundle';
 
-/** Its own apt says which. Rejects with HpchaError; files that are missing or damaged here are named before any is sent. */
+/**
+ * The host's own apt decides which packages it needs. Missing or damaged files in the bundle are reported before any of
+ * them is sent. Rejects with an HpchaError.
+ */
 export async function bringPackages(
   folder: string,
   names: readonly string[],

@@ -1,4 +1,4 @@
-// The `package` operation: what is missing gets installed, and nothing that a package ships is started by that.
+// The `package` operation installs missing packages or upgrades all of them, without starting their services.
 
 import {aptFailure} from '../../bundle/apt-failure.ts';
 import {isPackageName} from '../../core/distribution.ts';
@@ -54,7 +54,7 @@ async function missingOf(
   for (const name of names) refuseOddName(name, inspector.host);
   const argv = ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', '--', ...names] as const;
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
-  // 1: at least one of them is unknown to dpkg; the others are printed all the same.
+  // Exit code 1 means that dpkg does not know some of the packages. It still prints the others.
   if (output.exitCode > 1) throw commandFailed(inspector.host, argv, output);
   const installed = new Set(
     output.stdout.split('\n').flatMap((line) => {

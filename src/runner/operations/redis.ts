@@ -28,7 +28,7 @@ export const redisKind: OperationKind<RedisOperation> = {
   },
 };
 
-/** A reply as lines of text, nested lists flattened in order. */
+/** Flattens a reply into lines of text. */
 export function replyText(reply: RedisReply): string {
   if (reply === null) return '';
   return typeof reply === 'object' ? reply.map(replyText).join('\n') : String(reply);
@@ -47,7 +47,7 @@ async function reveal(word: RedisWord, port: number, context: ApplyContext, sign
   throw new HpchaError({code: 'missing', where: context.writer.host, what});
 }
 
-/** `CLUSTER NODES` lines begin `<id> <ip:port@cport[,hostname]> <flags> …` (Redis manual, CLUSTER NODES). */
+/** `CLUSTER NODES` lines begin with `<id> <ip:port@cport[,hostname]> <flags> …` (Redis manual, CLUSTER NODES). */
 function nodeId(nodes: string, address: string): string | null {
   for (const line of nodes.split('\n')) {
     const [id, where = '', flags = ''] = line.split(' ');

@@ -1,4 +1,4 @@
-// Finds the kind of an operation: the one place where data becomes behaviour.
+// Dispatches each kind of operation to its implementation.
 
 import type {Operation} from '../../core/operation.ts';
 import {blockKind} from './block.ts';
@@ -19,7 +19,7 @@ import {uploadKind} from './upload.ts';
 import {userKind} from './user.ts';
 import {verifyKind} from './verify.ts';
 
-/** Looks whether the operation is needed on this host and what it would change. Changes nothing. */
+/** Determines whether the operation is needed on this host and what it would change. It changes nothing. */
 export function inspectOperation(
   operation: Operation,
   context: InspectContext,
@@ -63,7 +63,7 @@ export function inspectOperation(
   }
 }
 
-/** Makes the difference that `inspectOperation` saw. */
+/** Applies the change that `inspectOperation` found necessary. */
 export function applyOperation(operation: Operation, context: ApplyContext, signal: AbortSignal): Promise<Applied> {
   switch (operation.kind) {
     case 'file':

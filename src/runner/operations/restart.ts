@@ -15,7 +15,7 @@ export const restartKind: OperationKind<RestartOperation> = {
   async apply(restart, context, signal) {
     const state = await seeUnit(restart.unit, context.inspector, signal);
     if (state.needReload) await mustRun(context, ['systemctl', 'daemon-reload'], signal);
-    // A unit that is stopped reads its configuration when it is started: whoever stopped it decides when.
+    // A stopped unit stays stopped. It will read its new configuration whenever it is next started.
     const verb = restart.how === 'reload' ? 'try-reload-or-restart' : 'try-restart';
     await mustRun(context, ['systemctl', verb, restart.unit], signal);
     await startFailed(restart.members ?? [], context, signal);

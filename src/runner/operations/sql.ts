@@ -25,7 +25,7 @@ export const sqlKind: OperationKind<SqlOperation> = {
   },
 };
 
-/** Rows as an operation's `expect` writes them: columns joined by tabs, rows by newlines, NULL as the word. */
+/** Formats rows for comparison with `expect`: tabs between columns, newlines between rows, and `NULL` for null. */
 export function asText(rows: readonly SqlRow[]): string {
   return rows
     .map((row) =>

@@ -9,7 +9,7 @@ import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
 import {type ApplyContext, lastLines, mustRun} from './contract.ts';
 
-/** Under /run: gone with a reboot, like the job itself. */
+/** The files are in /run, so that a reboot removes them together with the job. */
 const directory = '/run/hpcha/jobs';
 
 const begin = programText('packages/begin.sh');
@@ -18,14 +18,14 @@ const wait = programText('packages/wait.sh');
 
 const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
 
-/** How often a job's last line comes back while it runs. */
+/** How often the job's latest output is fetched while it runs. */
 const longestWaitSeconds = 3;
 
 export type JobResult = {readonly exitCode: number; readonly tail: Text};
 
 /**
- * Runs a POSIX shell script on the host as root and waits for its end, over as many connections as that takes.
- * Rejects with `unreachable` or `timeout` while its end has not been seen: the caller must call that unknown.
+ * Runs a POSIX shell script on the host as root and waits for it, reconnecting as often as necessary. Rejects with
+ * `unreachable` or `timeout` if its end was not observed. The caller must then treat the outcome as unknown.
  */
 export async function runJob(body: string, context: ApplyContext, signal: AbortSignal): Promise<JobResult> {
   const id = randomBytes(6).toString('hex');
@@ -72,7 +72,7 @@ async function inspectJob(id: string, context: ApplyContext, deadline: number, s
     if (first === 'running' || first === 'gone') return {kind: first, tail: lastLines(rest.join('\n'), 3)};
     return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 200)};
   } catch (thrown) {
-    // The job goes on without us: a lost connection is a reason to connect again, not a verdict.
+    // The job continues without the Runner, so a lost connection only requires reconnecting.
     const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
     if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
     await pauseUnlessAborted(1000, signal);

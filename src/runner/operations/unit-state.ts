@@ -13,7 +13,7 @@ export type UnitState = {
   /** UnitFileState: enabled, disabled, static, masked, masked-runtime … or ''. */
   readonly file: string;
   readonly mainPid: number;
-  /** Files on disk are newer than what systemd has loaded. */
+  /** The unit files on disk are newer than what systemd has loaded. */
   readonly needReload: boolean;
 };
 
@@ -23,7 +23,7 @@ export async function seeUnit(unit: string, inspector: HostInspector, signal: Ab
   return (await seeUnits([unit], inspector, signal))[0];
 }
 
-/** One question for all of them, answered in their order. */
+/** Reads all units with one command, and returns their states in the same order. */
 export async function seeUnits(
   units: readonly [string, ...string[]],
   inspector: HostInspector,

@@ -1,4 +1,4 @@
-// The `unit` operation: a systemd unit started or stopped, enabled or not, masked or not; only what differs is touched.
+// The `unit` operation starts, stops, enables, disables, masks or unmasks a systemd unit. It changes only what differs.
 
 import type {UnitOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
@@ -29,7 +29,7 @@ export const unitKind: OperationKind<UnitOperation> = {
     // systemctl does not sync its links, which lie in several directories. A power failure would undo the change.
     if (changes.some((change) => appliesAtBoot(change, wanted)))
       await mustRun(context, ['sync', '-f', '/etc/systemd/system'], signal);
-    // What ran before has not read what its pending restart is for.
+    // A unit that was already running has not read its new configuration, so its restart is still pending.
     const startedAll = changes.includes('start') && !runs(seen.unit) && !seen.members.some(runs);
     return startedAll ? {clears: wanted.clears ?? []} : {};
   },
@@ -48,7 +48,7 @@ function runs(state: UnitState | undefined): boolean {
   return state !== undefined && ['active', 'reloading'].includes(state.active);
 }
 
-/** In the order in which they can be done: what is masked cannot start, what runs is stopped before it is masked. */
+/** The changes in a workable order: a unit is unmasked before it starts, and stopped before it is masked. */
 function changesFor(wanted: UnitOperation, {unit: state, members}: Seen): readonly Change[] {
   const maskedNow = state.file === 'masked' || state.file === 'masked-runtime' || state.load === 'masked';
   const changes: Change[] = [];
@@ -63,7 +63,7 @@ function changesFor(wanted: UnitOperation, {unit: state, members}: Seen): readon
   return changes;
 }
 
-/** Units without an [Install] section (static, generated …) cannot be enabled and need not be. */
+/** A unit without an [Install] section (static, generated …) cannot be enabled and does not need to be. */
 function isEnabled(file: string): boolean {
   return ['enabled', 'static', 'alias', 'indirect', 'generated', 'transient'].includes(file);
 }
@@ -85,7 +85,7 @@ async function carryOut(
       await mustRun(context, ['systemctl', 'unmask', unit], signal);
       return;
     case 'enable':
-      // Else each unit with an init script costs three reloads of systemd: two are update-rc.d's.
+      // Without SYSTEMD_OFFLINE, a unit with an init script costs three daemon reloads, two of them from update-rc.d.
       await mustRun(context, ['env', 'SYSTEMD_OFFLINE=1', 'systemctl', change, unit], signal);
       await mustRun(context, ['systemctl', 'daemon-reload'], signal);
       return;

@@ -1,4 +1,5 @@
-// The `user` operation: an account and its group. An account that exists with another uid is reported, never renumbered.
+// The `user` operation creates an account and its group. An existing account with a different UID is reported and never
+// renumbered.
 
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -44,7 +45,7 @@ async function see(user: UserOperation, inspector: HostInspector, signal: AbortS
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
   const records = output.stdout.split('\n').map((line) => line.split(':'));
-  // passwd has seven fields, group four; both carry their number third.
+  // A passwd entry has seven fields and a group entry has four. In both, the ID is the third field.
   const uid = records.find((fields) => fields.length === 7 && fields[0] === user.name)?.[2];
   const gid = records.find((fields) => fields.length === 4 && fields[0] === user.group)?.[2];
   return {uid: uid === undefined ? null : Number(uid), gid: gid === undefined ? null : Number(gid)};

@@ -35,7 +35,8 @@ async function verifyRedis(act: RedisAct, context: ApplyContext, signal: AbortSi
       await context.writer.redis(act.port, [first, ...rest], context.permit, signal);
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.code !== 'command' || !tolerated.test(String(thrown.what))) throw thrown;
-      // Expected of a replica. In Redis' own words, once for each command, it reads like a failure of the deployment.
+      // A replica is expected to refuse. Redis's own error, repeated for each command, would look like a failed
+      // deployment.
       saw.add(`skipped: another instance accepts this write (${tolerated.exec(String(thrown.what))?.[0]})`);
     }
   }

@@ -9,7 +9,7 @@ export async function requestCancel(state: string, runId: string, by: string): P
   await writeFile(join(runDirectory(state, runId), 'cancel'), `${by}\n`, {mode: 0o600});
 }
 
-/** Who asked, or null when nobody has. */
+/** The user who asked to cancel the run, or null if there is no request. */
 export async function cancelRequestedBy(state: string, runId: string): Promise<string | null> {
   try {
     return (await readFile(join(runDirectory(state, runId), 'cancel'), 'utf8')).trim() || 'somebody';

@@ -12,13 +12,13 @@ import {readMeta, runState} from './run-meta.ts';
 
 export type Followed =
   | {readonly kind: 'event'; readonly event: RunEvent}
-  /** Its process is no longer there and the journal has no end: nobody knows more than the journal says. */
+  /** The Runner's process no longer exists and the log has no final event, so the run's result is unknown. */
   | {readonly kind: 'gone'};
 
 const pollMs = 100;
 const aliveEveryMs = 1_000;
 
-/** Yields what is there and what comes, until `run-finished`, until the Runner is gone, or until the signal aborts. */
+/** Yields the existing and future events until the run finishes, the Runner dies or the signal aborts. */
 export async function* followJournal(
   state: string,
   runId: string,
@@ -45,7 +45,8 @@ export async function* followJournal(
       for (const line of lines) {
         number += 1;
         if (line === '') continue;
-        // One that begins with Korean has it wherever there is any.
+        // If the first line stores Korean, the whole log does, and no English text needs to be matched against
+        // templates.
         if (number === 1 && hasKorean(line)) parse = parseStored;
         event = eventOf(line, number, event, parse);
         yield {kind: 'event', event};
@@ -60,7 +61,7 @@ export async function* followJournal(
       if (clock.now() - askedAt >= aliveEveryMs) {
         askedAt = clock.now();
         const meta = await readMeta(state, runId);
-        // One more read after the process was seen to be gone: it may have written its last lines just before.
+        // The log is read once more after the process has died, because it may have written its last lines just before.
         gone = meta === null || (await runState(meta)) !== 'running';
       }
       await clock.sleep(pollMs, signal);
@@ -79,7 +80,7 @@ function isEvent(value: unknown): value is RunEvent {
   );
 }
 
-/** A line that is no event becomes a note that names it: the rest of the run is still worth reading. */
+/** A damaged line becomes a note with its line number, so that the rest of the run can still be read. */
 export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
   const event = jsonOrUndefined(line, parse);
   if (isEvent(event)) return event.type === 'run-started' ? {...event, plan: unpackPlan({...event.plan})} : event;

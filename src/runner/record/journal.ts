@@ -1,4 +1,5 @@
-// The journal: one JSON line an event, on disk before the next step begins, without any secret in it.
+// Writes the run log, journal.jsonl, with one JSON line per event. Secrets are redacted, and each event is on disk
+// before the next step starts.
 
 import {closeSync, fdatasyncSync, openSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -15,19 +16,21 @@ export {redactor} from './redact.ts'; // FORWARD
 
 export type Journal = {
   emit(body: RunEventBody): void;
-  /** Why it can no longer be written (a full disk); the Runner then begins no further step. */
+  /** Why the log can no longer be written, such as a full disk. The Runner then starts no further step. */
   failure(): HpchaError | null;
   events(): readonly RunEvent[];
   close(): void;
 };
 
-/** What nobody misses after a power failure. */
+/** These events are not synced, because losing them in a power failure does no harm. */
 const unsynced = new Set<RunEvent['type']>(['step-progress', 'heartbeat', 'drill-tick']);
 
-/** One line of progress may be chatty; the file stays bounded all the same. */
+/** Truncates long output, so that the file stays bounded. */
 const longestText = 64 * 1024;
 
-/** Opens a new journal in that directory. Synchronous on purpose: an event is on disk before what comes after it. */
+/**
+ * Creates the run log in the directory. Writes are synchronous, so that an event is on disk before whatever follows it.
+ */
 export function openJournal(directory: string, clock: Clock, redact: Redact): Journal {
   const file = openSync(join(directory, 'journal.jsonl'), 'ax', 0o600);
   const events: RunEvent[] = [];
@@ -39,9 +42,10 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
       const event: RunEvent = {...cleaned(body, redact, isOfMany), seq: events.length, at: clock.now()};
       events.push(event);
       try {
-        // After a failure half a line may stand there, which must not swallow this one.
+        // A failed write may have left a partial line, which must not run into this one.
         writeFileSync(file, `${failure === null ? '' : '\n'}${storedJson(event)}\n`);
-        // Of very many steps a power failure may take the last; each looks again before it acts.
+        // For a large plan, only every thousandth step event is synced. Losing some is safe, because every step
+        // inspects its host before it acts.
         const mayWait = isOfMany && 'step' in event && event.seq % 1000 !== 0;
         if (!unsynced.has(event.type) && !mayWait) fdatasyncSync(file);
       } catch (thrown) {
@@ -54,7 +58,7 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
   };
 }
 
-/** Everything that was seen on a host is searched for secrets; a plan holds references only and is left as it is. */
+/** Redacts everything that came from a host. A plan contains only references to secrets and needs no redaction. */
 function cleaned(body: RunEventBody, redact: Redact, isOfMany: boolean): RunEventBody {
   switch (body.type) {
     case 'run-started':
@@ -83,7 +87,7 @@ function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: R
   return {stop: {...body.stop, what: mapText(body.stop.what, redact)}};
 }
 
-/** A copy, because a slice would keep the whole text alive. */
+/** The truncated text is copied, because a slice would keep the whole string in memory. */
 export function short(text: string, isOfMany = false): string {
   const longest = isOfMany ? 200 : longestText;
   return text.length <= longest ? text : `${Buffer.from(text.slice(0, longest))}… (cut)`;

@@ -4,10 +4,12 @@ import {revealContent, type SecretValues} from '../../core/secret.ts';
 
 export type Redact = (text: string) => string;
 
-/** Shorter values would turn ordinary words into dots; the configuration refuses such passwords where it matters. */
+/**
+ * Redacting shorter values would mask ordinary words. Configuration validation rejects such passwords where it matters.
+ */
 const shortestValue = 4;
 
-/** A function that replaces every known secret, plain or in one of its hashed forms, by •••. */
+/** Returns a function that replaces every known secret, in plain or hashed form, with •••. */
 export function redactor(values: SecretValues): Redact {
   const needles = new Set<string>();
   for (const name of values.keys()) {
@@ -16,7 +18,7 @@ export function redactor(values: SecretValues): Redact {
       if (needle.length >= shortestValue) needles.add(needle);
     }
   }
-  // Longest first: a value that contains another must not leave its rest behind.
+  // The longest values come first, so that a secret that contains another one is masked completely.
   const ordered = [...needles].sort((a, b) => b.length - a.length);
   return (text) => ordered.reduce((masked, needle) => masked.replaceAll(needle, '•••'), text);
 }

@@ -1,4 +1,4 @@
-// Where runs are kept on the machine of the console: $XDG_STATE_HOME/hpcha/runs/RUNID, readable by their owner alone.
+// The directory of each run on the console's host, $XDG_STATE_HOME/hpcha/runs/RUNID. Only its owner can read it.
 
 import {randomBytes} from 'node:crypto';
 import {chmod, mkdir, readdir, rm} from 'node:fs/promises';
@@ -12,7 +12,7 @@ export {damagedRuns, findRun, listMetas, processStart, readMeta, runState, write
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** XDG base directory specification: ~/.local/state where XDG_STATE_HOME is not set (relative values do not count). */
+/** Follows the XDG base directory specification: ~/.local/state is used unless XDG_STATE_HOME is an absolute path. */
 export function stateDirectory(env: Environment): string {
   const given = env['XDG_STATE_HOME'];
   if (given?.startsWith('/')) return join(given, 'hpcha');
@@ -30,7 +30,7 @@ export function runDirectory(state: string, runId: string): string {
   return join(state, 'runs', runId);
 }
 
-/** Makes a new run's directory, 0700 all the way; a run id that exists already is an error. */
+/** Creates a run's directory and its parents with mode 0700. It fails if the run ID already exists. */
 export async function makeRunDirectory(state: string, runId: string): Promise<string> {
   await mkdir(join(state, 'runs'), {recursive: true, mode: 0o700});
   await chmod(state, 0o700);
@@ -39,7 +39,7 @@ export async function makeRunDirectory(state: string, runId: string): Promise<st
   return directory;
 }
 
-/** Names of all kept runs; an absent directory holds none. */
+/** The IDs of all stored runs. The list is empty if the directory does not exist. */
 export async function runIds(state: string): Promise<readonly string[]> {
   try {
     return (await readdir(join(state, 'runs'))).filter((name) => /^[0-9a-f]{4,16}$/.test(name));
@@ -53,6 +53,7 @@ export async function removeRun(state: string, runId: string): Promise<void> {
   await rm(runDirectory(state, runId), {recursive: true, force: true});
 }
 
+/** A run ID is short enough to type, and random enough that collisions are unlikely. */
 export function newRunId(): string {
   return randomBytes(3).toString('hex');
 }

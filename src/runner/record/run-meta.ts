@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {removeRun, runDirectory, runIds} from './run-directory.ts';
 
-/** Finished runs beyond this many are removed, oldest first. */
+/** Older finished runs are deleted. */
 export const retainedRuns = 50;
 
 const metaSchema = z.object({
@@ -25,7 +25,7 @@ const metaSchema = z.object({
   planHash: z.string(),
   startedAt: z.number(),
   pid: z.int(),
-  /** Start time of that process in clock ticks since boot: pids are used again, this pair is not. */
+  /** The process's start time in clock ticks since boot. A PID can be reused, but not together with this value. */
   pidStart: z.string(),
   endedAt: z.number().optional(),
   result: z.enum(['done', 'failed', 'unknown', 'cancelled']).optional(),
@@ -33,7 +33,7 @@ const metaSchema = z.object({
 
 export type RunMeta = z.output<typeof metaSchema>;
 
-/** Whether its Runner lives, ended by itself, or is gone without a word. */
+/** `gone` means that the Runner died without recording a result. */
 export type RunState = 'running' | 'ended' | 'gone';
 
 export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
@@ -42,13 +42,16 @@ export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
   await rename(`${path}.new`, path);
 }
 
-/** null: there is no such run, its Runner has not come far enough to say anything, or the file is damaged (`damagedRuns`). */
+/**
+ * Returns null if the run does not exist, its Runner has not written the file yet, or the file is damaged (see
+ * `damagedRuns`).
+ */
 export async function readMeta(state: string, runId: string): Promise<RunMeta | null> {
   const meta = await metaOf(state, runId);
   return meta === 'damaged' ? null : meta;
 }
 
-/** Folders of the runs that every list leaves out, because their meta.json cannot be understood. */
+/** The directories of the runs that no list shows, because their meta.json cannot be parsed. */
 export async function damagedRuns(state: string): Promise<readonly string[]> {
   const ids = await runIds(state);
   const metas = await Promise.all(ids.map((id) => metaOf(state, id)));
@@ -71,12 +74,12 @@ export async function runState(meta: RunMeta): Promise<RunState> {
   return (await processStart(meta.pid)) === meta.pidStart ? 'running' : 'gone';
 }
 
-/** Field 22 of /proc/PID/stat (proc(5)); null when there is no such process. */
+/** Field 22 of /proc/PID/stat (proc(5)), or null if the process does not exist. */
 export async function processStart(pid: number): Promise<string | null> {
   try {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8');
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // A zombie has ended; nobody has asked for its exit code yet.
+    // A zombie has already exited and is only waiting to be reaped.
     return fields[0] === 'Z' ? null : (fields[19] ?? null);
   } catch (thrown) {
     if (thrown instanceof Error && 'code' in thrown && (thrown.code === 'ENOENT' || thrown.code === 'ESRCH'))
@@ -85,13 +88,13 @@ export async function processStart(pid: number): Promise<string | null> {
   }
 }
 
-/** All runs that have something to tell, newest first. */
+/** All runs with a readable meta.json, newest first. */
 export async function listMetas(state: string): Promise<readonly RunMeta[]> {
   const metas = await Promise.all((await runIds(state)).map((id) => readMeta(state, id)));
   return metas.filter((meta) => meta !== null).sort((a, b) => b.startedAt - a.startedAt);
 }
 
-/** The run that an operator means: its id or the beginning of it; without one the newest. */
+/** Finds a run by its ID or a unique prefix of it. Without an ID, it returns the newest run. */
 export async function findRun(state: string, given: string | undefined): Promise<RunMeta> {
   const metas = await listMetas(state);
   const matching = given === undefined ? metas.slice(0, 1) : metas.filter(({runId}) => runId.startsWith(given));
@@ -117,7 +120,7 @@ export async function findRun(state: string, given: string | undefined): Promise
   });
 }
 
-/** Removes the oldest runs that have ended, so that at most `keptRuns` stay. */
+/** Deletes the finished runs that are older than the newest `retainedRuns`. */
 export async function pruneRuns(state: string): Promise<void> {
   const ended: string[] = [];
   for (const meta of (await listMetas(state)).slice(retainedRuns)) {

@@ -1,4 +1,4 @@
-// The Korean for the phrases of the Runner, its drills and src/core.
+// The Korean translations for the phrases of the Runner, its drills and src/core.
 
 import {definePhrases} from '../../core/message.ts';
 
