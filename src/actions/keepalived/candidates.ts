@@ -14,8 +14,6 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
-// What a controller must be able to do before it is given the virtual address (docs/services.md#vip-move): every unmet condition, not the first.
-
 /** Every condition for holding the VIP that this controller does not meet (docs/services.md#vip-move). */
 export function candidateBlockers(
   controller: ControllerConfig,
@@ -114,7 +112,7 @@ export type VipCandidate = {
   readonly unseen: Text | null;
   readonly owns: boolean;
   /** It takes part in the election: keepalived runs, is BACKUP and is not in maintenance. */
-  readonly stands: boolean;
+  readonly isStandby: boolean;
   /** Every condition for holding the VIP that it does not meet. */
   readonly blockers: readonly Finding[];
 };
@@ -144,7 +142,7 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
       facts,
       unseen,
       owns: owners.includes(controller.hostname),
-      stands:
+      isStandby:
         facts !== null && facts.unit.active === 'active' && facts.vrrpState === 'BACKUP' && facts.maintenance === null,
       blockers: candidateBlockers(controller, facts, unseen, snapshot, config),
     };
@@ -162,7 +160,7 @@ export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
  * configuration does not allow equal priorities.
  */
 export function predictedWinner(candidates: readonly VipCandidate[]): VipCandidate | undefined {
-  return [...candidates].filter(({stands, owns}) => stands && !owns).sort((a, b) => b.priority - a.priority)[0];
+  return [...candidates].filter(({isStandby, owns}) => isStandby && !owns).sort((a, b) => b.priority - a.priority)[0];
 }
 
 /** One row per controller, with the codes of its blockers, so that the operator sees why it was not chosen. */

@@ -66,7 +66,7 @@ function buildPlan(
       to: to.host,
       held: excluded.join(' '),
       stands: view.candidates
-        .filter(({stands}) => stands)
+        .filter(({isStandby}) => isStandby)
         .map(({host}) => host)
         .join(' '),
     },
@@ -110,7 +110,9 @@ function targetBlockers(view: VipView, to: HostName | undefined, target: VipCand
     if (target !== undefined) return [];
     return view.candidates
       .filter(({owns}) => !owns)
-      .flatMap(({blockers, stands, host}) => (blockers.length > 0 || stands ? blockers : [notCandidateFinding(host)]));
+      .flatMap(({blockers, isStandby, host}) =>
+        blockers.length > 0 || isStandby ? blockers : [notCandidateFinding(host)],
+      );
   }
   const named = view.candidates.find(({host}) => host === to);
   if (named === undefined) {
@@ -119,7 +121,7 @@ function targetBlockers(view: VipView, to: HostName | undefined, target: VipCand
   }
   if (named.owns)
     return [{code: 'VipTargetOwns', level: 'critical', where: to, service: 'keepalived', params: {vip: view.vip}}];
-  return named.blockers.length > 0 || named.stands ? named.blockers : [notCandidateFinding(to)];
+  return named.blockers.length > 0 || named.isStandby ? named.blockers : [notCandidateFinding(to)];
 }
 
 function notCandidateFinding(where: HostName): Finding {

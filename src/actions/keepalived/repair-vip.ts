@@ -189,7 +189,7 @@ function gratuitousArpStep({host, facts}: VipCandidate, vip: string): Step {
 
 /** For a VIP without an owner. If no controller takes part in the election, the maintenance flags are cleared. */
 function clearBlockingFlagsSteps(view: VipView): readonly Step[] {
-  if (view.candidates.some(({stands}) => stands)) return [];
+  if (view.candidates.some(({isStandby}) => isStandby)) return [];
   return view.candidates
     .filter(({facts}) => facts !== null && facts.maintenance !== null)
     .map(({host}) => clearFlag('vip-flags', host));

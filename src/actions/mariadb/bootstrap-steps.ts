@@ -133,7 +133,7 @@ function stopAndMaskStep(on: HostName): Step {
   return step({
     stage: stages.hold.id,
     on,
-    title: t('stop mariadb and mask it'),
+    title: t('stop and mask mariadb'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
     timeoutMs: serverStopTimeoutMs,

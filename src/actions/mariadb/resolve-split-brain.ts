@@ -182,7 +182,7 @@ function stopStep(on: HostName): Step {
   return step({
     stage: 'split-stop',
     on,
-    title: t('stop mariadb and mask it'),
+    title: t('stop and mask mariadb'),
     operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
     after: [check('galera-at-rest')],
     timeoutMs: serverStopTimeoutMs,

@@ -107,8 +107,8 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
 }
 
 /**
- * While no slurmctld is active, a restart interrupts nothing, and its changes may be what lets one start. The ordinary restarts come
- * only after Slurm has responded.
+ * While no slurmctld is active, a restart interrupts nothing, and its changes may be what lets one start. The normal
+ * restarts come only after Slurm has responded.
  */
 export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const {isLeased, inControl, nodes} = slurmControl(snapshot, config);

@@ -10,7 +10,7 @@ import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {Phase, PhasePart} from '../action.ts';
-import {hostnames, inOrder, insertBefore, type Part} from '../compose.ts';
+import {hostnames, inOrder, type Part} from '../compose.ts';
 import {distributionOn, plannedComputeNodes} from '../platform.ts';
 import {packageStep} from '../step.ts';
 import {cannotUseCgroups, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
@@ -43,10 +43,14 @@ import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
-const stages: readonly Stage[] = [
-  {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'},
+const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
+
+const installStages: readonly Stage[] = [
   {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: hostsAtOnce},
   {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
+];
+
+const daemonStages: readonly Stage[] = [
   {id: 'slurm-accounting', title: t('Slurm: accounting daemons'), mode: 'rolling'},
   {id: 'slurm-cluster', title: t('Slurm: register the cluster'), mode: 'parallel'},
   {id: 'slurm-restart-idle', title: t('Slurm: restart slurmctld if its files changed'), mode: 'parallel'},
@@ -80,8 +84,12 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
   const first = firstController(snapshot, config);
-  const common: Part = {
-    stages,
+  const stateExport = stateOutOfStores(snapshot, config);
+  const stateSetup = statePart(snapshot, config);
+  return {
+    kind: 'part',
+    // The state leaves the stores before slurm.conf changes, and is in its place before any daemon starts.
+    stages: [validationStage, ...stateExport.stages, ...installStages, ...stateSetup.stages, ...daemonStages],
     steps: [
       ...fileSteps(snapshot, config, nodes),
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
@@ -99,12 +107,9 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...(hasSlurmLease(config) ? hostnames(controllersOf(config, 'slurm')) : []).map((on) =>
         removeGuardsStep('slurm-standbys', on),
       ),
+      ...stateSetup.steps,
+      ...stateExport.steps,
     ],
-  };
-  const withState = insertBefore(common, /^slurm-accounting/, statePart(snapshot, config));
-  return {
-    kind: 'part',
-    ...insertBefore(withState, /^slurm-ground/, stateOutOfStores(snapshot, config)),
     notes: [
       ...notes(snapshot, config),
       ...gpuNotes(snapshot, nodes, tracking),

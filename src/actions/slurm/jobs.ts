@@ -78,7 +78,10 @@ export function readJob({job, mode, ...rest}: ActionInput): JobInput {
   if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
   throw wrongInput(
     'slurm-job',
-    t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'hold, release, cancel, requeue, limit'}),
+    t('--mode {given} is not valid. Use one of: {names}', {
+      given: String(mode),
+      names: 'hold, release, cancel, requeue, limit',
+    }),
   );
 }
 

@@ -87,7 +87,7 @@ export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
   if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
     throw wrongInput(
       'slurm-node',
-      t('{given}: one of {names}', {given: `--mode ${String(mode)}`, names: 'drain, resume, reboot'}),
+      t('--mode {given} is not valid. Use one of: {names}', {given: String(mode), names: 'drain, resume, reboot'}),
     );
   return {nodes: names, mode, why: mode !== 'resume' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
 }

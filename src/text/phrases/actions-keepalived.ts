@@ -11,7 +11,6 @@ export const actionsKeepalivedPhrases = definePhrases(() => ({
   '{state} (maintenance)': '{state} (유지보수)',
   owner: '소유자',
   none: '없음',
-  nothing: '없음',
   'keepalived is not deployed on this host': '이 호스트에 keepalived가 배포되지 않음',
   '{fstype} is mounted instead of the volume': '볼륨 대신 {fstype}이(가) 마운트됨',
   'the volume is not mounted': '볼륨이 마운트되지 않음',

@@ -110,7 +110,7 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'verify replication': '복제 검증',
   'unmask mariadb': 'mariadb mask 해제',
   'bootstrap the cluster from this node': '이 노드에서 클러스터 부트스트랩',
-  'stop mariadb and mask it': 'mariadb 중지 후 mask',
+  'stop and mask mariadb': 'mariadb 중지 후 mask',
   'remove leftovers of an aborted bootstrap': '중단된 부트스트랩의 남은 항목 제거',
   'list all members in wsrep_cluster_address': 'wsrep_cluster_address에 모든 멤버 기록',
   'back up grastate.dat and gvwstate.dat': 'grastate.dat와 gvwstate.dat 백업',

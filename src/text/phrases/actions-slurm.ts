@@ -23,6 +23,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
     '--job {given}: squeue에 나오는 작업 ID를 입력하십시오(123, 123_4, 123_[5-9], 123+1)',
   '--job {given}: a job step can only be cancelled': '--job {given}: 작업 스텝은 취소만 할 수 있습니다',
   'Nothing.': '없음.',
+  '--mode {given} is not valid. Use one of: {names}': '--mode {given}: 올바르지 않은 값입니다. 선택 가능: {names}',
   'No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.':
     '저장된 데이터는 잃지 않습니다. Slurm 명령이 몇 초간 지연되거나 실패하며 작업은 계속 실행됩니다.',
   'Nothing. Running jobs finish normally, and no new jobs start on these nodes.':

@@ -1,4 +1,4 @@
-// Moves Slurm's state from the shared volume into the state stores, and back where a cluster no longer has three voters.
+// Moves Slurm's state from the shared volume into the state stores, and back if a cluster no longer has three voters.
 
 import {slurmView} from '../../../cluster/slurm.ts';
 import {controllersOf, hasSlurmLease, leaseVoters} from '../../../config/order.ts';
