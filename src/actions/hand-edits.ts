@@ -1,13 +1,8 @@
-// Settings that somebody wrote into our files on the machines, and that a plan would overwrite.
-
-import {basename} from 'node:path';
-import type {ClusterConfig} from '../config/schema.ts';
 import {isAccountingOption, isSlurmOption} from '../config/slurm-options.ts';
 import {slurmTime} from '../config/spellings.ts';
 import type {SurveyFacts} from '../core/facts/host.ts';
 import type {Finding} from '../core/finding.ts';
-import type {ManagedFile} from '../core/operation.ts';
-import type {Plan, Step} from '../core/plan.ts';
+import type {Plan} from '../core/plan.ts';
 import {fewOf} from '../core/quantity.ts';
 import {unquoted, withoutComment} from '../core/quoting.ts';
 import {maskContent} from '../core/secret.ts';
@@ -23,10 +18,9 @@ import {
   slurmValue,
 } from '../core/slurm-conf.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import {editableFiles, nginxSiteFile, serverSettingsFile, writtenFolder} from '../core/written-files.ts';
-import {t} from '../text/phrases.ts';
+import {nginxSiteFile, serverSettingsFile} from '../core/written-files.ts';
 import {surveyOf} from './platform.ts';
-import {step, succeeds} from './step.ts';
+import {filesOf} from './reference-copies.ts';
 
 type Setting = {
   /** As people know it from the file. */
@@ -37,35 +31,6 @@ type Setting = {
 };
 export type HandEdit = Setting & {readonly path: string; readonly hosts: readonly HostName[]};
 type Edited = NonNullable<SurveyFacts['edited']>[number];
-
-function filesOf({operation}: Step): readonly ManagedFile[] {
-  return operation.kind === 'files' ? operation.files : operation.kind === 'file' ? [operation] : [];
-}
-
-/** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
-export function withCopiesSaved(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
-  const editable = editableFiles(config.slurm.prefix);
-  const all: Step[] = [];
-  for (const each of steps) {
-    all.push(each);
-    for (const {path} of filesOf(each)) if (editable.includes(path)) all.push(copyStep(each, path));
-  }
-  return all;
-}
-
-function copyStep({stage, on}: Step, path: string): Step {
-  const copy = `${writtenFolder}/${basename(path)}`;
-  return step({
-    stage,
-    on,
-    title: t('save a reference copy of {path}', {path}),
-    operation: {
-      kind: 'exec',
-      argv: ['install', '-D', '-m', '0600', path, copy],
-      unless: succeeds(['cmp', '-s', path, copy]),
-    },
-  });
-}
 
 /** Each once, with the machines that have it. What the plan itself writes is none. */
 export function handEdits({steps}: Plan, snapshot: Snapshot): readonly HandEdit[] {

@@ -1,16 +1,17 @@
 // maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
 
-import {isArbitrator} from '../cluster/mariadb.ts';
 import {servingNodes} from '../cluster/redis-cluster.ts';
-import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import {asFinding, type Finding} from '../core/finding.ts';
+import type {ControllerConfig} from '../config/schema.ts';
+import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {seenValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {isRunning, managedServices} from '../core/service.ts';
-import {type ProbeId, planningProbes, readingOf, type Snapshot} from '../core/snapshot.ts';
+import {type ProbeId, planningProbes, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
-import type {ActionContext, Drain, DrainKind, Make} from './action.ts';
+import type {ActionContext} from './action.ts';
+import type {Drain} from './drain.ts';
+import {drainEffects} from './drain-effects.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
 import {clearFlag, setFlag} from './keepalived/leave.ts';
@@ -22,6 +23,8 @@ import {operatedServices} from './services.ts';
 import {slurmControl} from './slurm/control.ts';
 import {leaveNode, leaveNodeStage, returnNode} from './slurm/leave.ts';
 import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm.ts';
+
+export {drainEffects} from './drain-effects.ts'; // FORWARD
 
 /**
  * A service that does not come back, because another controller is dead, keeps no other one down. The heal takes as long as it
@@ -204,39 +207,6 @@ function failback({snapshot, config, input}: ActionContext<MaintenanceInput>): r
   const stopped = !isRunning(seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
   if (control.isLeased || control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
-}
-
-/** Critical: that service would stop, or it cannot be known. Warning: it would live on without a spare. Info: what moves. */
-export function drainEffects(
-  snapshot: Snapshot,
-  config: ClusterConfig,
-  host: HostName,
-  drain: DrainKind = 'abrupt',
-): readonly Finding[] {
-  const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
-  if (controller === undefined) {
-    const names = config.nodes.controllers.map(({hostname}) => hostname).join(', ');
-    return [{code: 'PartUnknownHost', level: 'critical', where: host, params: {names}}];
-  }
-  const make: Make = (service, code, level, ...[params = {}]) => asFinding({code, level, where: host, service, params});
-  // The database first; an arbitrator is part of it too.
-  const touched = [...new Set(['mariadb', ...managedServices] as const)].filter(
-    (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),
-  );
-  return [
-    ...unseen(snapshot, config, host),
-    ...touched.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, drain) ?? []),
-  ];
-}
-
-/** Whoever is not seen may be down already: then the one that parts would be the second. */
-function unseen(snapshot: Snapshot, config: ClusterConfig, host: HostName): readonly Finding[] {
-  return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
-    const reading = readingOf(snapshot, 'reach', hostname);
-    if (reading.kind === 'seen' || hostname === host) return [];
-    const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
-    return [{code: 'PartNotSeen', level: 'critical', where: hostname, service: 'host', params: {why}}];
-  });
 }
 
 function drainsOf({services}: ControllerConfig): readonly Drain[] {

@@ -6,74 +6,12 @@ import {applyOverrides, asFinding, type Finding, type FindingCode, type FindingP
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
-import {phraseOf, t} from '../text/phrases.ts';
+import {phraseOf} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
+import type {OperationClass} from './operation-classes.ts';
+import {classesOpenInLab, labCooldownSeconds, operationClasses} from './operation-classes.ts';
 
-// Which operations stand in each other's way for a while, and for how long: cooldowns by class (docs/services.md#cooldowns).
-
-export type OperationClass = {
-  /** Whose bad end keeps the class closed, and whose later good end opens it again. */
-  readonly members: readonly string[];
-  /** What is refused while it is closed. Ways back are never among them. */
-  readonly closes: (action: string, input: ActionInput) => boolean;
-  /** Seconds after a change by the same action in which the next one is refused. */
-  readonly cooldown: (config: ClusterConfig) => number;
-};
-
-const none = (): number => 0;
-const only =
-  (...actions: readonly string[]) =>
-  (action: string): boolean =>
-    actions.includes(action);
-
-/**
- * Not here: phases and stop, which converge and are run again to finish what failed; nodes and jobs of Slurm; undo and
- * repair-vip, which are ways back. How long ago the address moved its owner's own log says (failover-vip); how long ago the last
- * drill was, the drill's preflight asks the controllers.
- */
-export const operationClasses: readonly OperationClass[] = [
-  {
-    members: ['failover-vip', 'align-primary', 'repair-vip'],
-    closes: only('failover-vip', 'align-primary'),
-    cooldown: none,
-  },
-  {
-    members: ['switch-redis'],
-    closes: only('switch-redis'),
-    // Until then the sentinels themselves refuse another failover of that master (Redis, sentinel.c).
-    cooldown: ({redis}) => (2 * redis.sentinel.failover_timeout) / 1000,
-  },
-  {
-    members: ['takeover-slurm', 'align-primary'],
-    closes: only('takeover-slurm', 'align-primary'),
-    cooldown: ({slurm}) => 2 * slurm.controller_timeout,
-  },
-  {
-    members: ['bootstrap-galera', 'resolve-split-brain'],
-    closes: only('bootstrap-galera', 'resolve-split-brain'),
-    // One recovery takes several runs, and a cooldown would only prolong the outage.
-    cooldown: none,
-  },
-  {members: ['resolve-split-brain'], closes: only('resolve-split-brain'), cooldown: () => 600},
-  {members: ['restart-galera'], closes: only('restart-galera'), cooldown: () => 60},
-  {
-    members: ['replace-brick', 'settle-gluster-entry'],
-    closes: only('replace-brick', 'settle-gluster-entry'),
-    cooldown: none,
-  },
-  {
-    members: ['maintenance'],
-    closes: (action, {mode}) => action === 'maintenance' && mode === 'on',
-    cooldown: none,
-  },
-  {members: ['drill'], closes: only('drill'), cooldown: none},
-];
-
-/** In a lab nobody waits, and what is broken there is broken on purpose: a drill that failed keeps nobody from the next. */
-export const labCooldownSeconds = 3;
-export const classesOpenInLab: readonly string[] = ['drill'];
-
-// What earlier operations say against one that is asked for now: too soon after the last, or a bad end that nobody has looked at.
+export {operationClasses} from './operation-classes.ts'; // FORWARD
 
 export type Asked = {
   readonly action: string;
@@ -150,44 +88,4 @@ function refusedToo(answer: PlanResult, blockers: readonly Finding[]): PlanResul
 function asForced(plan: Plan, cluster: string, accepted: readonly Finding[]): Plan {
   const notes = [...plan.notes, ...accepted.map((finding): Finding => ({...finding, level: 'warning'}))];
   return {...plan, danger: 'destructive', target: cluster, notes};
-}
-
-// acknowledge: says that somebody has looked at a run that ended badly, which opens its class again.
-
-export const acknowledgeNeeds = ['reach'] as const;
-
-/** No step: what counts is the line in the audit journal, with who and why, which every run leaves on every controller. */
-export function planAcknowledge({input, past = []}: ActionContext<ActionInput>): PlanResult {
-  const given = String(input['run'] ?? '').trim();
-  const found = past.filter(({runId}) => given !== '' && runId.startsWith(given));
-  const [run] = found;
-  if (run === undefined || found.length > 1) {
-    const open = past.filter((each) => endedBadly(each) && !isSettled(each, past)).map(({runId}) => runId);
-    return refused('AcknowledgeUnknown', {run: given, open: open.join(', ') || t('none')});
-  }
-  if (!endedBadly(run) || isSettled(run, past)) return refused('AcknowledgeNothing', {run: run.runId});
-  return {
-    kind: 'plan',
-    plan: {
-      action: 'acknowledge',
-      title: t('acknowledge run {run}: {title} ({result})', {
-        run: run.runId,
-        title: run.title,
-        result: phraseOf(run.result),
-      }),
-      danger: 'disruptive',
-      target: run.action,
-      stages: [],
-      steps: [],
-      mayLose: t('Nothing. {action} is allowed again, and will start from the state that this run left behind.', {
-        action: run.action,
-      }),
-      notes: [],
-      decidedBy: {acknowledges: run.runId},
-    },
-  };
-}
-
-function refused<Code extends FindingCode>(code: Code, params: FindingParams<Code>): PlanResult {
-  return {kind: 'refusal', findings: [asFinding({code, level: 'critical', where: 'cluster', params})]};
 }

@@ -5,7 +5,8 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {Step} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
-import {check, step, timeouts} from './step.ts';
+import {check, step} from './step.ts';
+import {timeouts} from './timeouts.ts';
 import {program} from './web/paths.ts';
 
 /** The step leaves the restart marks of every long-running user of the executable on that host, in whichever phase it runs. */

@@ -3,9 +3,10 @@
 import {isDeepStrictEqual} from 'node:util';
 import {Eta} from 'eta/core';
 import {templateText} from '../assets.ts';
-import type {ClusterConfig} from '../config/schema.ts';
 import {quote} from '../core/quoting.ts';
 import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
+
+export {authPassword, databasePassword, monitorPassword, redisPassword, slurmDatabasePassword} from './secret-refs.ts'; // FORWARD
 
 // Private-use characters: no configuration file contains them, and a value that does is refused below.
 const open = '\uE000';
@@ -83,45 +84,4 @@ function splitSecrets(rendered: string): Content {
     const secret = name.join(':');
     return [form === 'plain' ? {secret} : {secret, form: form as SecretForm}];
   });
-}
-
-// The names by which plans refer to secrets: configured ones where there are, generated ones where the YAML names none.
-
-function ref(secret: string, form?: SecretForm): SecretRef {
-  return form === undefined ? {secret} : {secret, form};
-}
-
-/** Password of the administrator's account in MariaDB (`database.user`). */
-export function databasePassword(config: ClusterConfig, form?: SecretForm): SecretRef {
-  return ref(config.database.password === undefined ? 'generated.database' : 'database.password', form);
-}
-
-/** Password of the `auth` account, which owns auth_db. */
-export function authPassword(config: ClusterConfig, form?: SecretForm): SecretRef {
-  return ref(config.database.auth_password === undefined ? 'generated.auth_db' : 'database.auth_password', form);
-}
-
-/** Password of the `slurm` account, which owns slurm_acct_db; slurmdbd.conf names the same one. */
-export function slurmDatabasePassword(config: ClusterConfig, form?: SecretForm): SecretRef {
-  return ref(config.slurm.db_password === undefined ? 'generated.slurm_db' : 'slurm.db_password', form);
-}
-
-/** Password of the monitoring accounts (`hpcha_monitor`) in MariaDB and Redis. */
-export function monitorPassword(form?: SecretForm): SecretRef {
-  return ref('generated.monitor', form);
-}
-
-/** Secret of the access tokens; the key pair is derived from it. */
-export function tokenSecret(config: ClusterConfig, form: SecretForm): SecretRef {
-  return ref(config.web.jwt_secret === undefined ? 'generated.web_jwt' : 'web.jwt_secret', form);
-}
-
-/** Key of what the web services sign for themselves (login states of OIDC). */
-export function sessionSecret(config: ClusterConfig): SecretRef {
-  return ref(config.web.session_secret === undefined ? 'generated.web_session' : 'web.session_secret');
-}
-
-/** Password of Redis. */
-export function redisPassword(config: ClusterConfig, form?: SecretForm): SecretRef {
-  return ref(config.redis.password === undefined ? 'generated.redis' : 'redis.password', form);
 }

@@ -3,27 +3,27 @@
 import type {Text} from '../core/message.ts';
 import type {ManagedService} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
-import type {ActionContext, Drain, Phase} from './action.ts';
+import type {ActionContext} from './action.ts';
+import type {Drain} from './drain.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
 import {glusterDrain, stopGluster} from './glusterfs/leave.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';
 import {addressEffects, stopKeepalived} from './keepalived/leave.ts';
 import {mariadbPhase} from './mariadb/deploy.ts';
 import {mariadbDrain, stopMariadb} from './mariadb/leave.ts';
+import type {Phase} from './phase.ts';
 import {redisPhase} from './redis/deploy.ts';
 import {redisDrain, stopRedis} from './redis/leave.ts';
 import {slurmPhase} from './slurm/deploy.ts';
 import {slurmDrain, stopSlurm} from './slurm/leave.ts';
+import type {StopInput, StopPart} from './stop-part.ts';
+import {glusterScenario} from './test/glusterfs.ts';
+import {keepalivedScenario} from './test/keepalived.ts';
+import {mariadbScenario} from './test/mariadb.ts';
+import {redisScenario} from './test/redis.ts';
 import type {PlanScenario} from './test/scenario.ts';
-import {
-  glusterScenario,
-  keepalivedScenario,
-  mariadbScenario,
-  redisScenario,
-  slurmScenario,
-  webScenario,
-} from './test/scenarios.ts';
-import type {StopInput, StopPart} from './unit-steps.ts';
+import {slurmScenario} from './test/slurm.ts';
+import {webScenario} from './test/web.ts';
 import {webPhase} from './web/deploy.ts';
 import {stopWeb} from './web/leave.ts';
 

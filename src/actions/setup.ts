@@ -8,13 +8,17 @@ import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
 import {managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
-import type {ActionContext, Phase, PhasePart} from './action.ts';
-import {hostnames, unfinished} from './compose.ts';
-import {handEditFindings, handEdits, withCopiesSaved} from './hand-edits.ts';
+import type {ActionContext} from './action.ts';
+import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
-import {fromBundle, platformNotes, platformRefusals} from './platform.ts';
+import {hostnames} from './hostnames.ts';
+import {fromBundle} from './offline-bundle.ts';
+import {mergePackageSteps} from './package-step.ts';
+import type {Phase, PhasePart} from './phase.ts';
+import {platformNotes, platformRefusals} from './platform-findings.ts';
+import {unfinished} from './progress-markers.ts';
+import {withCopiesSaved} from './reference-copies.ts';
 import {operatedServices} from './services.ts';
-import {mergePackageSteps} from './step.ts';
 import {verifyPhase} from './verify.ts';
 
 // All phases in the order in which they run (README: 0 prepare … 7 verify).

@@ -10,7 +10,7 @@ import {planningProbes, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
-import type {StopInput, StopPart} from './unit-steps.ts';
+import type {StopInput, StopPart} from './stop-part.ts';
 
 /**
  * Compute nodes are left alone: their jobs go on without a controller. A controller that was not seen stands against it, unless

@@ -8,8 +8,8 @@ import {type ProbeId, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
+import {backupScenario} from './test/backup.ts';
 import {type Scenario, type TestName, testNames} from './test/scenario.ts';
-import {backupScenario} from './test/scenarios.ts';
 
 /** `all`, or one of `testNames`. */
 export type TestInput = {

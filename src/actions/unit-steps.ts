@@ -1,13 +1,13 @@
 // Steps that stop a unit, hold it down, and let it up again; and what stopping a service adds to a plan.
 
-import {controllersOf} from '../config/order.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
-import type {HostName, ManagedService, ServiceId} from '../core/service.ts';
+import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
+
+export {others} from './hostnames.ts'; // FORWARD
+export type {StopInput, StopPart} from './stop-part.ts'; // FORWARD
 
 export type UnitStops = {
   readonly stage: Stage;
@@ -31,20 +31,6 @@ export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): r
     }),
   );
 }
-
-// What stopping one service adds to the plan of a stop.
-
-/** Without a service: all of them. */
-export type StopInput = {readonly service?: ServiceId};
-
-export type StopPart = {
-  readonly stages: readonly Stage[];
-  readonly steps: readonly Step[];
-  readonly blockers: readonly Finding[];
-  readonly decidedBy: Readonly<Record<string, string>>;
-};
-
-// The two steps that everything about taking a controller out is made of: a unit held down, and let up again.
 
 /** Held down until the next boot: neither `Restart=` nor a colleague brings it back in the middle of the work. */
 export function down(
@@ -73,11 +59,4 @@ export function back(stage: string, on: HostName, unit: string, after: readonly 
     after: [check('unit-active', {unit}), ...after],
     timeoutMs,
   });
-}
-
-/** Controllers with the service that would be left. */
-export function others(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
-  return controllersOf(config, service)
-    .map(({hostname}) => hostname)
-    .filter((each) => each !== host);
 }

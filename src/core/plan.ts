@@ -1,11 +1,13 @@
 // A Plan is data: dry run prints it, the confirmation shows it, the journal records it, the Runner receives it.
 
-import {createHash} from 'node:crypto';
 import type {Finding} from './finding.ts';
-import {memoized} from './many.ts';
 import type {Text} from './message.ts';
 import type {Check, Operation} from './operation.ts';
 import type {HostName} from './service.ts';
+
+export {isSame} from './plan-equality.ts'; // FORWARD
+export {planHash} from './plan-hash.ts'; // FORWARD
+export {isLarge, operationJson, packPlan, unpackPlan} from './plan-packing.ts'; // FORWARD
 
 export type Danger = 'safe' | 'disruptive' | 'destructive';
 
@@ -94,154 +96,3 @@ export type PlanResult =
   | {readonly kind: 'plan'; readonly plan: Plan}
   | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: Text}
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]; readonly evidence?: EvidenceTable};
-
-/**
- * Covers what a plan does and the facts that decided it. The Runner plans again under the lock and compares the hashes.
- * Titles and other texts for people are left out, so rewording one does not change the hash.
- */
-export function planHash(plan: Plan): string {
-  const {packed} = packPlan(plan);
-  const basis = {
-    action: plan.action,
-    stages: plan.stages.map(({title: _title, ...stage}) => stage),
-    steps: packed === undefined ? plan.steps.map(withoutTexts) : packedWithoutTexts(packed),
-    decidedBy: plan.decidedBy,
-  };
-  return sha256(canonicalJson(basis)).slice(0, 16);
-}
-
-function withoutTexts({title: _title, ...step}: Step): object {
-  if (step.operation.kind !== 'drill') return step;
-  const {title: _drillTitle, unwatched = {}, ...spec} = step.operation.spec;
-  return {...step, operation: {kind: 'drill', spec: {...spec, unwatched: Object.keys(unwatched).sort()}}};
-}
-
-/** Models that differ only in their title and host count as one, because titles affect how a plan is packed. */
-function packedWithoutTexts({models, hosts, order}: Packed): object {
-  const indexByDigest = new Map<string, number>();
-  const indexOfModel = models.map((model) => {
-    const digest = sha256(canonicalJson(withoutTexts(copyFor(model, ''))));
-    const index = indexByDigest.get(digest) ?? indexByDigest.size;
-    indexByDigest.set(digest, index);
-    return index;
-  });
-  return {
-    models: [...indexByDigest.keys()],
-    hosts,
-    modelOfStep: order.map(([model]) => indexOfModel[model]).join(),
-    hostOfStep: order.map(([, host]) => host).join(),
-  };
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
-}
-
-function canonicalJson(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
-  if (typeof value === 'object' && value !== null) {
-    const entries = Object.entries(value)
-      .filter(([, inner]) => inner !== undefined)
-      .sort(([a], [b]) => (a < b ? -1 : 1));
-    return `{${entries.map(([key, inner]) => `${JSON.stringify(key)}:${canonicalJson(inner)}`).join(',')}}`;
-  }
-  return JSON.stringify(value) ?? 'null';
-}
-
-// A large plan as it is hashed, sent and journaled: what many machines get stands in it once (docs/formats.md).
-
-/** Some 150 machines. */
-export function isLarge({steps}: Plan): boolean {
-  return steps.length > 5000;
-}
-
-/** `order`: for each step the place of its model and the place of its host. */
-type Packed = {
-  readonly format: 2;
-  readonly models: readonly Step[];
-  readonly hosts: readonly HostName[];
-  readonly order: readonly (readonly [number, number])[];
-};
-export type PackedPlan = Plan & {readonly packed?: Packed};
-
-export const packPlan = memoized((plan: Plan): PackedPlan => {
-  if (!isLarge(plan)) return plan;
-  const models: Step[] = [];
-  const hosts = new Map<HostName, number>();
-  const modelByOperation = new Map<Operation, number>();
-  const modelByName = new Map<string, number>();
-  const ifMatching = (index: number | undefined, step: Step): number | undefined => {
-    const model = index === undefined ? undefined : models[index];
-    return model !== undefined && isCopyOf(model, step) ? index : undefined;
-  };
-  const findOrAddModel = (step: Step): number => {
-    const name = idFor(step, '');
-    const index = ifMatching(modelByName.get(name), step) ?? models.push(step) - 1;
-    modelByName.set(name, index);
-    modelByOperation.set(step.operation, index);
-    return index;
-  };
-  const order = plan.steps.map((step) => {
-    // Most equal steps share one operation object, which is faster to look up than the name.
-    const index = ifMatching(modelByOperation.get(step.operation), step) ?? findOrAddModel(step);
-    const host = hosts.get(step.on) ?? hosts.size;
-    hosts.set(step.on, host);
-    return [index, host] as const;
-  });
-  return {...plan, steps: [], packed: {format: 2, models, hosts: [...hosts.keys()], order}};
-});
-
-export function unpackPlan({packed, ...plan}: PackedPlan): Plan {
-  if (packed === undefined) return plan;
-  return {
-    ...plan,
-    steps: packed.order.flatMap(([index, host]) => {
-      const model = packed.models[index];
-      return model === undefined ? [] : copyFor(model, packed.hosts[host] ?? '');
-    }),
-  };
-}
-
-/** For `--json`. From some thousand machines on, all operations would not fit into one text: each names the first step that has it. */
-export function operationJson(plan: Plan, step: Step, index: number): object {
-  const {packed} = packPlan(plan);
-  const model = plan.steps.length > 35_000 ? packed?.models[packed.order[index]?.[0] ?? -1] : undefined;
-  return model === undefined || model.id === step.id ? step.operation : {kind: step.operation.kind, sameAs: model.id};
-}
-
-function copyFor(model: Step, on: HostName): Step {
-  return {...model, on, id: idFor(model, on)};
-}
-
-function idFor(model: Step, on: HostName): string {
-  return model.id.replace(`/${model.on}/`, `/${on}/`);
-}
-
-function isCopyOf(model: Step, step: Step): boolean {
-  return isSame(model, step, placement) && step.id === idFor(model, step.on);
-}
-
-const placement = ['id', 'on'];
-
-/** Equal in depth, but for the own members named in `except`. Called millions of times for a large plan. */
-export function isSame(one: unknown, other: unknown, except?: readonly string[]): boolean {
-  if (one === other) return true;
-  if (!isObject(one) || !isObject(other)) return false;
-  if (Array.isArray(one) && Array.isArray(other)) return areSame(one, other);
-  let members = 0;
-  for (const key in one) {
-    if (one[key] !== other[key] && !except?.includes(key) && !isSame(one[key], other[key])) return false;
-    members += 1;
-  }
-  for (const _ in other) members -= 1;
-  return members === 0;
-}
-
-function areSame(one: readonly unknown[], other: readonly unknown[]): boolean {
-  for (let at = 0; at < one.length; at += 1) if (!isSame(one[at], other[at])) return false;
-  return one.length === other.length;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
-}

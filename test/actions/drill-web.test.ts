@@ -1,7 +1,8 @@
 // What a drill promises of the web services: watched from both places through the address where they are, and said where they are not.
 
 import {describe, expect, it} from 'vitest';
-import {planDrill, streamsOf} from '../../src/actions/drill.ts';
+import {planDrill} from '../../src/actions/drill.ts';
+import {streamsOf} from '../../src/actions/drills/canaries.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {DrillSpec} from '../../src/core/drill/drill.ts';
 import type {KeepalivedFacts, WebFacts} from '../../src/core/facts/services.ts';

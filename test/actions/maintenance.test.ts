@@ -1,7 +1,8 @@
 // Taking a controller out beside others that are out or broken, and bringing it back, also while another one is dead.
 
 import {describe, expect, it} from 'vitest';
-import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
+import {drainEffects} from '../../src/actions/drain-effects.ts';
+import {planMaintenance} from '../../src/actions/maintenance.ts';
 import type {GaleraFacts, RedisFacts} from '../../src/core/facts/services.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';

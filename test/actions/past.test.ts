@@ -1,8 +1,9 @@
 // What earlier operations say against the next one: too soon, or a bad end that nobody has looked at; and what an override costs.
 
 import {describe, expect, it} from 'vitest';
+import {planAcknowledge} from '../../src/actions/acknowledge.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
-import {guarded, pastObjections, planAcknowledge} from '../../src/actions/past-runs.ts';
+import {guarded, pastObjections} from '../../src/actions/past-runs.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
 import type {PastOperation} from '../../src/core/run-event.ts';

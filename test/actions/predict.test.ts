@@ -1,7 +1,8 @@
 // How long a drill is predicted to take, by what the running members say of themselves.
 
 import {expect, it} from 'vitest';
-import {galeraSuspect, predictLoss, rolesOf} from '../../src/actions/drills/catalogue.ts';
+import {galeraSuspect, predictLoss} from '../../src/actions/drills/predictions.ts';
+import {rolesOf} from '../../src/actions/drills/roles.ts';
 import {members} from '../probes/support/galera-members.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import {planHash} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan-hash.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
 import {laneGroups} from '../../src/runner/execute-plan.ts';

@@ -1,21 +1,19 @@
 // Adopt: setup's own plan, with what it takes in between to bring a running cluster that others built under it.
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {type SurveyFacts, takeoverFolder} from '../../core/facts/host.ts';
+import {takeoverFolder} from '../../core/facts/host.ts';
 import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
+import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {brickOwners, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance} from '../redis/deploy-files.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
-import {slurmPaths} from '../slurm/paths.ts';
 import {takeoverBlockers, takeoverNotes} from './losses.ts';
-import {insertionsOf, missingBricks} from './services.ts';
+import {afterMoves} from './predicted-snapshot.ts';
+import {insertionsOf} from './services.ts';
 import {hasFile, hostsWith, type Insertion, type Takeover} from './takeover.ts';
 
 export const adoptNeeds: readonly ProbeId[] = [...setupNeeds, 'inventory'];
@@ -89,38 +87,4 @@ function withoutRedisRestart(given: Step): Step {
   return given.stage === 'redis-files' && given.operation.kind === 'file'
     ? {...given, operation: {...given.operation, marks: []}}
     : given;
-}
-
-/** The cluster as setup will find it: bricks added, Slurm's state moved. */
-function afterMoves(takeover: Takeover): Snapshot {
-  const {snapshot, config} = takeover;
-  const changed = <T>(reading: Reading<T>, change: (value: T) => T): Reading<T> =>
-    reading.kind === 'seen' ? {...reading, value: change(reading.value)} : reading;
-  const everywhere = <T>(column: Readonly<Record<HostName, Reading<T>>>, change: (value: T) => T) =>
-    Object.fromEntries(Object.entries(column).map(([host, reading]) => [host, changed(reading, change)]));
-  const slurm = everywhere(snapshot.hosts.slurm, (facts) => ({
-    ...facts,
-    conf: facts.conf && {...facts.conf, stateSaveLocation: slurmPaths(config).state},
-  }));
-  if (missingBricks(takeover).length === 0) return {...snapshot, hosts: {...snapshot.hosts, slurm}};
-  const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...wantedShape(config)}];
-  const bricks = brickOwners(config).map(({hostname: host}) => ({
-    host,
-    path: config.storage.gluster.brick_path,
-    online: true,
-    ...{pid: null, sizeBytes: null, freeBytes: null, healPending: 0, splitBrain: 0},
-  }));
-  const glusterVolume = changed(snapshot.shared.glusterVolume, (facts) => ({
-    ...facts,
-    volume: facts.volume && {...facts.volume, replicaCount: bricks.length, bricks},
-  }));
-  const survey = everywhere(
-    snapshot.hosts.survey,
-    (facts): SurveyFacts => ({...facts, brick: 'volume', glusterVolumes}),
-  );
-  return {
-    ...snapshot,
-    hosts: {...snapshot.hosts, slurm, survey},
-    shared: {...snapshot.shared, glusterVolume},
-  };
 }

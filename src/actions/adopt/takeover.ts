@@ -8,7 +8,8 @@ import type {ExecOperation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {type StepSpec, shellProgram, step} from '../step.ts';
+import {shellProgram} from '../command-operations.ts';
+import {type StepSpec, step} from '../step.ts';
 
 export type Takeover = {
   readonly snapshot: Snapshot;

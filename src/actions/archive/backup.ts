@@ -7,11 +7,13 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {wrongInput} from '../action.ts';
+import {act, everyTime} from '../command-operations.ts';
+import {objection} from '../common-findings.ts';
 import type {Part} from '../compose.ts';
-import {act, everyTime, inOrder, objection, part} from '../compose.ts';
+import {inOrder, part} from '../compose.ts';
+import {wrongInput} from '../input-validation.ts';
 import {planBackup, upToDate} from '../mariadb/backup.ts';
-import {timeouts} from '../step.ts';
+import {timeouts} from '../timeouts.ts';
 import {archiveProgram, archivists} from './deploy.ts';
 
 /** Milliseconds: the first snapshot of a large volume. */

@@ -1,35 +1,33 @@
 // restore from a snapshot: a file, a database, a service, or the whole cluster onto bare machines.
 
 import {posix} from 'node:path';
-import {controllersOf, hasSlurmLease} from '../../config/order.ts';
+import {hasSlurmLease} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
-import type {Argv} from '../../core/argv.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, wrongInput} from '../action.ts';
-import {everyTime, inOrder, insertBefore, marksCleared, marksOn, objection, once, type Part, part} from '../compose.ts';
-import {knownVolume} from '../glusterfs/deploy-volume.ts';
-import {backupProgram, planRestore} from '../mariadb/backup.ts';
-import {fromBundle} from '../platform.ts';
-import {allPhases, planSetup} from '../setup.ts';
+import type {ActionContext} from '../action.ts';
+import {everyTime} from '../command-operations.ts';
+import {inOrder, type Part, part} from '../compose.ts';
+import {wrongInput} from '../input-validation.ts';
+import {planRestore} from '../mariadb/backup.ts';
 import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {stopSlurm} from '../slurm/leave.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {archivist, repositoryOpens, snapshotTimeoutMs} from './backup.ts';
-import {archiveProgram, archiveTools, archivists, restoreMark} from './deploy.ts';
+import {archiveProgram} from './deploy.ts';
 
-type Context = ActionContext<ActionInput>;
+export type Context = ActionContext<ActionInput>;
 
 /** Whether it is about the repository, not about a controller's own copy. A date is no id. */
 export function isOfSnapshot({from, path, service}: ActionInput): boolean {
   return Boolean(path || service) || /^(latest|(?!20\d\d[01]\d[0-3]\d)[0-9a-f]{8})$/.test(String(from));
 }
 
-function snapshotOf({from}: ActionInput): string {
+export function snapshotOf({from}: ActionInput): string {
   if (!from || isOfSnapshot({from})) return String(from || 'latest');
   throw wrongInput('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
 }
@@ -130,74 +128,4 @@ function pathOf(given: string, config: ClusterConfig): string {
       '--service slurm',
     );
   return path;
-}
-
-/** Two runs: the cluster's secrets have to be back before setup would make new ones. */
-export function planClusterRestore(context: Context): PlanResult {
-  const {snapshot, config, input} = context;
-  const from = snapshotOf(input);
-  const hosts = archivists(config);
-  const [first] = hosts;
-  if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository', {})]};
-  const setup = planSetup({...context, input: allPhases}, restoreMark);
-  if (setup.kind !== 'plan') return setup;
-  const head = {
-    ...setup.plan,
-    action: 'restore',
-    title: t('restore {database} from {name}', {database: config.cluster.name, name: from}),
-    danger: 'disruptive',
-    mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
-  } as const;
-  const back = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
-    on,
-    title: t('restore {database}', {database: what}),
-    operation: once(what, argv),
-    timeoutMs: snapshotTimeoutMs,
-  });
-  if (hosts.every((host) => marksOn(snapshot, host).includes(restoreMark))) {
-    const data = part('restore-data', t('restore the data'), [
-      back(first, 'files'),
-      back(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
-      back(first, 'accounts'),
-      ...(['redis', 'slurm'] as const)
-        .filter((service) => controllersOf(config, service).length > 0)
-        .map((service) => back(first, service)),
-    ]);
-    return {
-      kind: 'plan',
-      plan: {
-        ...head,
-        ...inOrder(insertBefore(setup.plan, /^(slurm-state|vip-|web-administrator)/, data), marksCleared(hosts)),
-      },
-    };
-  }
-  if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
-    return {kind: 'refusal', findings: [objection('RestoreNotBare', {})]};
-  return fromBundle(
-    {
-      ...head,
-      continues: true,
-      notes: [],
-      ...inOrder(
-        archiveTools(config, hosts, []),
-        part(
-          'archive-fetch',
-          t('fetch the snapshot'),
-          hosts.map((on) => ({
-            on,
-            title: t('fetch the snapshot'),
-            ...everyTime([archiveProgram, 'fetch', from]),
-            timeoutMs: snapshotTimeoutMs,
-          })),
-        ),
-        part(
-          'restore-secrets',
-          t('restore {database}', {database: 'secrets'}),
-          hosts.map((on) => ({...back(on, 'secrets'), operation: once(restoreMark, [archiveProgram, 'secrets'])})),
-        ),
-      ),
-    },
-    snapshot,
-    config,
-  );
 }

@@ -9,9 +9,11 @@ import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {converge} from '../command-operations.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
+import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
-import {converge, packageStep, step} from '../step.ts';
+import {step} from '../step.ts';
 
 /** As programs/host/users.sh takes them. A group without a number gets one from its name, so the same on a machine that comes later. */
 function userArgs({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {

@@ -1,14 +1,13 @@
 // Steps for the clock: chrony on every machine; controllers agree with each other also when no outside server answers.
 
-import {programText} from '../../assets.ts';
 import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {fileStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {fileStep} from '../web/deploy-files.ts';
 
 type TimeOptions = {
   readonly controller: boolean;
@@ -97,28 +96,4 @@ function inContainerStep(stage: string, on: HostName, unit: string): Step {
     '0644',
     [],
   );
-}
-
-// The step for the time zone: only where the configuration names one.
-
-const setZone = programText('host/set-zone.sh');
-
-export function timezoneSteps(stage: string, on: HostName, {cluster}: ClusterConfig): readonly Step[] {
-  if (cluster.timezone === undefined) return [];
-  return [
-    step({
-      stage,
-      on,
-      title: t('set the time zone'),
-      operation: {
-        kind: 'exec',
-        argv: ['sh', '-c', setZone, 'hpcha-timezone', cluster.timezone],
-        // The same file by whichever name: some zones have several.
-        unless: {
-          argv: ['test', '/etc/localtime', '-ef', `/usr/share/zoneinfo/${cluster.timezone}`],
-          expect: {kind: 'exit', codes: [0]},
-        },
-      },
-    }),
-  ];
 }

@@ -10,13 +10,16 @@ import {majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {act, converge, everyTime, shellProgram} from '../command-operations.ts';
+import {objection} from '../common-findings.ts';
 import type {Part} from '../compose.ts';
-import {act, everyTime, hostnames, inOrder, objection, part} from '../compose.ts';
+import {inOrder, part} from '../compose.ts';
 import {brickOwners, brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {brickName, healTimeoutMs, seenVolume} from '../glusterfs/volume.ts';
+import {hostnames} from '../hostnames.ts';
 import {surveyOf} from '../platform.ts';
-import {check, checkOn, converge, shellProgram} from '../step.ts';
+import {check, checkOn} from '../step.ts';
 import {back} from '../unit-steps.ts';
 
 /** `snapshot`: as it will be afterwards, for the phases that follow. */

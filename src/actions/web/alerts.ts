@@ -9,9 +9,10 @@ import {readingOf} from '../../core/snapshot.ts';
 import {silencesFolder} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {wrongInput} from '../action.ts';
+import {never} from '../command-operations.ts';
+import {wrongInput} from '../input-validation.ts';
 import type {StepSpec} from '../step.ts';
-import {check, never, step} from '../step.ts';
+import {check, step} from '../step.ts';
 import {program} from './paths.ts';
 
 export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {

@@ -1,197 +1,29 @@
 // Phase 6: the web services behind nginx on every controller, from the same program.
 
 import {controllersOf, observersOf} from '../../config/order.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {type CredentialName, sessionPackages, type WebServiceName, webServices} from '../../core/web/services.ts';
+import {sessionPackages, webServices} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
-import type {Phase, PhasePart} from '../action.ts';
-import {distributionOn, unreadableFiles} from '../platform.ts';
-import {render} from '../render.ts';
-import {check, packageStep, step} from '../step.ts';
-import {
-  alertSecrets,
-  appStages,
-  appSteps,
-  fileStep,
-  filesStep,
-  groundFiles,
-  groundSteps,
-  type RootFile,
-  servicesMark,
-} from './deploy-files.ts';
-import {deploysGrafana, grafanaNotes, grafanaSteps, historyFiles, historySteps} from './deploy-monitoring.ts';
-import {
-  authoritySteps,
-  certificateFiles,
-  certificateSteps,
-  proxyFiles,
-  proxyGroundSteps,
-  proxyRestarts,
-  proxyStart,
-} from './deploy-proxy.ts';
-import {
-  type HelperName,
-  helpersTarget,
-  inService,
-  peerPort,
-  program,
-  secrets,
-  system,
-  unitOf,
-  webTarget,
-} from './paths.ts';
+import {fileStep, filesStep} from '../file-steps.ts';
+import {packageStep} from '../package-step.ts';
+import type {Phase, PhasePart} from '../phase.ts';
+import {distributionOn} from '../platform.ts';
+import {unreadableFiles} from '../site-files.ts';
+import {check, step} from '../step.ts';
+import {appStages, appSteps} from './deploy-apps.ts';
+import {authoritySteps, certificateFiles, certificateSteps} from './deploy-certificate.ts';
+import {groundFiles, groundSteps} from './deploy-files.ts';
+import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
+import {historyFiles, historySteps} from './deploy-prometheus.ts';
+import {proxyFiles, proxyGroundSteps, proxyRestarts, proxyStart} from './deploy-proxy.ts';
+import {answers, helperSteps, restartSteps, startSteps, unitFiles} from './deploy-units.ts';
+import {administratorSteps} from './first-administrator.ts';
+import {inService} from './paths.ts';
 
-// The units of the web services and their helpers on one controller, and the steps that start and restart them.
-
-/** Each service is given its own secrets only; only Auth has the private key of the tokens and the database. */
-const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
-  auth: ['jwt_seed', 'session_key', 'db_auth', 'redis'],
-  jobs: ['redis'],
-  files: ['redis'],
-  metrics: ['redis', 'cluster_key'],
-  realtime: ['redis', 'cluster_key'],
-  dashboard: [],
-  monitoring: [],
-  admin: [],
-};
-
-/** `as` acts for Jobs and Files, `act` and `peer` for Metrics, `look` for the live view (docs/architecture.md#web-services). */
-export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
-
-/** A witness only watches, and tells. */
-function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
-  return services.web ? webServices.map(({name}) => name) : ['realtime'];
-}
-
-/** Pending restart of the helpers' sockets. */
-const helpersMark = 'hpcha-helpers';
-
-export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
-  const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
-  const given = (name: WebServiceName) => [
-    ...credentials[name],
-    ...(name === 'auth' ? oidc : []),
-    ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
-  ];
-  const names = servicesOn(controller);
-  const unit = (name: string, template: string, data: object, marks: readonly string[]): RootFile => ({
-    ...{path: `${system}/${name}`, content: render(template, data), mode: '0644', marks},
-  });
-  const mount = config.storage.gluster.mount_point;
-  return [
-    unit('hpcha-web@.service', 'web/service.service', {program}, [servicesMark]),
-    ...names
-      .filter((name) => given(name).length > 0)
-      .map((name) => {
-        const data = {credentials: given(name), secrets};
-        return unit(`${unitOf(name)}.d/credentials.conf`, 'web/service-credentials.conf', data, [servicesMark]);
-      }),
-    unit(webTarget, 'web/web.target', {services: names}, [servicesMark]),
-    ...helpers.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
-    unit(helpersTarget, 'web/helpers.target', {helpers}, [helpersMark]),
-    // Every connection starts a helper anew: it is the one that is written now.
-    ...helpers.map((name) => unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program, mount}, [])),
-  ];
-}
-
-function socketOf(name: HelperName, {ip_address}: ControllerConfig): object {
-  const local = name !== 'peer';
-  const listen = local ? `/run/hpcha/${name}.sock` : `${ip_address}:${peerPort}`;
-  return {name, local, listen, connections: name === 'as' ? 256 : 64};
-}
-
-function socketUnit(name: HelperName): string {
-  return `hpcha-${name}.socket`;
-}
-
-/** Sockets of the helpers: listening from now on, and after each boot. */
-export function helperSteps(stage: string, on: HostName): readonly Step[] {
-  const unit = helpersTarget;
-  const members = helpers.map(socketUnit);
-  return [
-    step({
-      stage,
-      on,
-      title: t('start the helper sockets'),
-      operation: {kind: 'unit', unit, members, state: 'started', enabled: true, clears: [helpersMark]},
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the helper sockets if their units changed'),
-      operation: {kind: 'restart', unit, members, mark: helpersMark, how: 'restart'},
-      after: members.map((each) => check('unit-active', {unit: each})),
-    }),
-  ];
-}
-
-/**
- * The target starts all of them at once, also one that was stopped by hand beside a running target. Whether they answer is not asked yet:
- * one whose restart is still due may be unable to (Redis has moved), and its restart comes after this.
- */
-export function startSteps(stage: string, controller: ControllerConfig): readonly Step[] {
-  const [on, names] = [controller.hostname, servicesOn(controller)];
-  const members = names.map(unitOf);
-  return [
-    step({
-      stage,
-      on,
-      title: t('start the web services'),
-      operation: {kind: 'unit', unit: webTarget, members, state: 'started', enabled: true, clears: [servicesMark]},
-    }),
-  ];
-}
-
-/** One controller at a time, and the next only when all services of this one answer: peers serve meanwhile. */
-export function restartSteps(stage: string, controller: ControllerConfig): readonly Step[] {
-  const [on, names] = [controller.hostname, servicesOn(controller)];
-  return [
-    step({
-      stage,
-      on,
-      title: t('restart the web services if their files changed'),
-      operation: {kind: 'restart', unit: webTarget, members: names.map(unitOf), mark: servicesMark, how: 'restart'},
-      after: [answers(names)],
-      timeoutMs: 120_000,
-    }),
-  ];
-}
-
-/** The services answer at their own ports on that controller, and call themselves healthy. */
-export function answers(services: readonly WebServiceName[]): Check {
-  const ports = webServices.filter(({name}) => services.includes(name)).map(({name, port}) => `${name}:${port}`);
-  return check('web-answers', {services: ports});
-}
-
-// The first administrator of the web services: made once, on one controller, with a password that only the operator sees.
-
-/** The one-time password, which is never kept: it is made by whoever starts the run, who shows it when the step has changed something. */
-export const firstPassword = 'once.web_administrator';
-export const administratorStep = t('create the first administrator');
-
-/** The program itself makes the tables of auth_db and, where there is no administrator yet, the first one. */
-export function administratorSteps(stage: string, config: ClusterConfig): readonly Step[] {
-  const host = controllersOf(config, 'web').find(({services}) => services.mariadb) ?? controllersOf(config, 'web')[0];
-  if (host === undefined) return [];
-  return [
-    step({
-      stage,
-      on: host.hostname,
-      title: administratorStep,
-      operation: {
-        kind: 'exec',
-        argv: [program, 'administrator', 'first'],
-        stdin: [{secret: firstPassword}],
-        unless: {argv: [program, 'administrator', 'exists'], expect: {kind: 'exit', codes: [0]}},
-      },
-    }),
-  ];
-}
+export {firstPassword} from './first-administrator.ts'; // FORWARD
 
 const stages: readonly Stage[] = [
   {id: 'web-files', title: t('Web: install packages, executable, files and certificate'), mode: 'parallel'},

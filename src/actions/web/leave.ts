@@ -6,10 +6,11 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {hostnames} from '../compose.ts';
+import {hostnames} from '../hostnames.ts';
 import {step} from '../step.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
-import {helpers} from './deploy.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {unitStops} from '../unit-steps.ts';
+import {helpers} from './deploy-units.ts';
 import {inService, prometheus, proxyUnit, webTarget} from './paths.ts';
 
 const away: Stage = {id: 'stop-web-mark', title: t('exclude nginx from the VIP health check'), mode: 'parallel'};

@@ -9,7 +9,8 @@ import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {check, never, step} from '../step.ts';
+import {never} from '../command-operations.ts';
+import {check, step} from '../step.ts';
 import {program} from './paths.ts';
 
 export type ResetInput = {readonly user: string};

@@ -1,7 +1,7 @@
 // A condition under which a phase warns or refuses: situations in which it holds, those so near that it must not, and its words.
 
 import {describe, expect, it} from 'vitest';
-import type {Phase} from '../../../src/actions/action.ts';
+import type {Phase} from '../../../src/actions/phase.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';

@@ -1,7 +1,7 @@
 // What a finding must say for itself: its place and facts, and in both languages the fault and what to do about it.
 
 import {expect} from 'vitest';
-import type {PhasePart} from '../../../src/actions/action.ts';
+import type {PhasePart} from '../../../src/actions/phase.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {Language} from '../../../src/core/message.ts';
 import type {PlanResult} from '../../../src/core/plan.ts';

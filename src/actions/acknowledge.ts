@@ -1,0 +1,46 @@
+// Plans `acknowledge`, which records that an operator has reviewed a failed run. This unblocks its class of operations.
+
+import type {ActionInput} from '../core/action-form.ts';
+import {asFinding, type FindingCode, type FindingParams} from '../core/finding.ts';
+import type {PlanResult} from '../core/plan.ts';
+import {endedBadly, isSettled} from '../core/run-event.ts';
+import {phraseOf, t} from '../text/phrases.ts';
+import type {ActionContext} from './action.ts';
+
+export const acknowledgeNeeds = ['reach'] as const;
+
+/** No step: what counts is the line in the audit journal, with who and why, which every run leaves on every controller. */
+export function planAcknowledge({input, past = []}: ActionContext<ActionInput>): PlanResult {
+  const given = String(input['run'] ?? '').trim();
+  const found = past.filter(({runId}) => given !== '' && runId.startsWith(given));
+  const [run] = found;
+  if (run === undefined || found.length > 1) {
+    const open = past.filter((each) => endedBadly(each) && !isSettled(each, past)).map(({runId}) => runId);
+    return refused('AcknowledgeUnknown', {run: given, open: open.join(', ') || t('none')});
+  }
+  if (!endedBadly(run) || isSettled(run, past)) return refused('AcknowledgeNothing', {run: run.runId});
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'acknowledge',
+      title: t('acknowledge run {run}: {title} ({result})', {
+        run: run.runId,
+        title: run.title,
+        result: phraseOf(run.result),
+      }),
+      danger: 'disruptive',
+      target: run.action,
+      stages: [],
+      steps: [],
+      mayLose: t('Nothing. {action} is allowed again, and will start from the state that this run left behind.', {
+        action: run.action,
+      }),
+      notes: [],
+      decidedBy: {acknowledges: run.runId},
+    },
+  };
+}
+
+function refused<Code extends FindingCode>(code: Code, params: FindingParams<Code>): PlanResult {
+  return {kind: 'refusal', findings: [asFinding({code, level: 'critical', where: 'cluster', params})]};
+}

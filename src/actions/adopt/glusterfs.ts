@@ -1,0 +1,57 @@
+// The stage that adds missing bricks to an adopted volume.
+
+import {t} from '../../text/phrases.ts';
+import {knownVolume, wantedShape} from '../glusterfs/deploy-volume.ts';
+import {surveyOf} from '../platform.ts';
+import {check} from '../step.ts';
+import {timeouts} from '../timeouts.ts';
+import {hostsWith, type Insertion, insertion, once, type Takeover} from './takeover.ts';
+
+/** Bricks that would give one replica set the wanted number of copies; none where the volume has another shape, or their places are in use. */
+export function missingBricks({snapshot, config}: Takeover): readonly string[] {
+  const known = knownVolume(snapshot, config);
+  const {bricks} = wantedShape(config);
+  if (
+    known === undefined ||
+    known.replica !== known.bricks.length ||
+    !known.bricks.every((each) => bricks.includes(each))
+  )
+    return [];
+  const missing = bricks.filter((each) => !known.bricks.includes(each));
+  return missing.every((each) => /absent|empty/.test(surveyOf(snapshot, each.split(':')[0] ?? '')?.brick ?? ''))
+    ? missing
+    : [];
+}
+
+export function volume(takeover: Takeover): readonly Insertion[] {
+  const missing = missingBricks(takeover);
+  const [on] = hostsWith(takeover, 'glusterfs');
+  if (on === undefined || missing.length === 0) return [];
+  const {volume_name: name, arbiter} = takeover.config.storage.gluster;
+  const {replica} = wantedShape(takeover.config);
+  const shape = ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
+  return [
+    insertion(
+      'glusterfs-volume',
+      {id: 'adopt-glusterfs', title: t('GlusterFS: add the missing bricks'), mode: 'parallel'},
+      [
+        {
+          on,
+          title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),
+          operation: once(`replica-${replica}`, [
+            'gluster',
+            '--mode=script',
+            'volume',
+            'add-brick',
+            name,
+            ...shape,
+            ...missing,
+            'force',
+          ]),
+          after: [check('gluster-heal-zero', {volume: name})],
+          timeoutMs: timeouts.packages,
+        },
+      ],
+    ),
+  ];
+}

@@ -1,0 +1,26 @@
+// Builds findings that several actions use in refusals and plan notes.
+
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
+import type {Reading} from '../core/reading.ts';
+import type {ServiceId} from '../core/service.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+
+export function objection<Code extends FindingCode>(
+  code: Code,
+  params: FindingParams<Code>,
+  where: Finding['where'] = 'cluster',
+): Finding {
+  return asFinding({code, level: 'critical', where, params});
+}
+
+/** On plans that have not come to their end on real services (docs/limits.md#not-covered). */
+export const untried: Finding = {code: 'NotTriedYet', level: 'warning', where: 'cluster', params: {}};
+
+/** Controllers on which that service could not be read. While there is one, no refusal may say that "nobody" has or does something. */
+export function unasked(snapshot: Snapshot, service: ServiceId): readonly Finding[] {
+  return Object.entries<Reading<unknown>>(snapshot.hosts[service]).flatMap(([where, reading]): readonly Finding[] =>
+    reading.kind === 'lost'
+      ? [{code: 'ReadingLost', level: 'unknown', where, service, params: {service, error: reading.error.what}}]
+      : [],
+  );
+}

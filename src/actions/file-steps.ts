@@ -1,0 +1,64 @@
+// Builds steps that create files and directories on a host.
+
+import type {Text} from '../core/message.ts';
+import type {Step} from '../core/plan.ts';
+import type {Content} from '../core/secret.ts';
+import type {HostName} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
+import {step} from './step.ts';
+
+/** Writes a file of root's that everybody may read. */
+export function writeStep(
+  stage: string,
+  on: HostName,
+  path: string,
+  content: Content,
+  marks: readonly string[] = [],
+  mode = '0644',
+): Step {
+  return step({
+    stage,
+    on,
+    title: t('write {path}', {path}),
+    operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
+  });
+}
+
+/** A file of root on a controller, with the pending restarts that a change of it leaves. */
+export type RootFile = {
+  readonly path: string;
+  readonly content: Content;
+  readonly mode: string;
+  readonly marks: readonly string[];
+};
+
+export function directory(stage: string, on: HostName, path: string, mode: string, owner = 'root'): Step {
+  return step({
+    stage,
+    on,
+    title: t('create the directory {path}', {path}),
+    operation: {kind: 'directory', path, mode, owner, group: owner},
+  });
+}
+
+export function fileStep(
+  stage: string,
+  on: HostName,
+  path: string,
+  content: Content,
+  mode: string,
+  marks: readonly string[],
+): Step {
+  return step({
+    stage,
+    on,
+    title: t('write {path}', {path}),
+    operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
+  });
+}
+
+/** One step for all of them: what a busy machine is short of is the starting of programs. */
+export function filesStep(stage: string, on: HostName, title: Text, files: readonly RootFile[]): Step {
+  const operation = {kind: 'files', files: files.map((file) => ({...file, owner: 'root', group: 'root'}))} as const;
+  return step({stage, on, title, operation});
+}

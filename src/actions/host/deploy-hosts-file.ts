@@ -1,0 +1,53 @@
+// Steps that list every host of the cluster in /etc/hosts, so that no service depends on DNS.
+
+import {hostsOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {memoized} from '../../core/many.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {step} from '../step.ts';
+
+const hostsText = memoized((config: ClusterConfig) => [
+  hostsOf(config)
+    .map(({hostname, ip_address}) => `${ip_address} ${names(hostname)}\n`)
+    .join(''),
+]);
+
+export function nameSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  return [
+    step({
+      stage,
+      on,
+      title: t('list all hosts in /etc/hosts'),
+      operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: hostsText(config)},
+    }),
+    loopbackNameStep(stage, on),
+  ];
+}
+
+/** A qualified name is also known by its first part. */
+function names(hostname: HostName): string {
+  const short = hostname.split('.')[0] ?? hostname;
+  return short === hostname ? hostname : `${hostname} ${short}`;
+}
+
+/**
+ * Debian's installer maps the machine's own name to 127.0.1.1. Gluster and Slurm would then announce an address that no other
+ * machine can reach, and the first line of the file wins.
+ */
+function loopbackNameStep(stage: string, on: HostName): Step {
+  return step({
+    stage,
+    on,
+    title: t('disable the 127.0.1.1 entry in /etc/hosts'),
+    operation: {
+      kind: 'exec',
+      argv: ['sed', '-i', '-E', 's/^[[:space:]]*127\\.0\\.1\\.1[[:space:]]/# hpcha: &/', '/etc/hosts'],
+      unless: {
+        argv: ['grep', '-qE', '^[[:space:]]*127\\.0\\.1\\.1[[:space:]]', '/etc/hosts'],
+        expect: {kind: 'exit', codes: [1]},
+      },
+    },
+  });
+}

@@ -1,0 +1,30 @@
+// The step that sets the time zone, if the configuration specifies one.
+
+import {programText} from '../../assets.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {step} from '../step.ts';
+
+const setZone = programText('host/set-zone.sh');
+
+export function timezoneSteps(stage: string, on: HostName, {cluster}: ClusterConfig): readonly Step[] {
+  if (cluster.timezone === undefined) return [];
+  return [
+    step({
+      stage,
+      on,
+      title: t('set the time zone'),
+      operation: {
+        kind: 'exec',
+        argv: ['sh', '-c', setZone, 'hpcha-timezone', cluster.timezone],
+        // The same file by whichever name: some zones have several.
+        unless: {
+          argv: ['test', '/etc/localtime', '-ef', `/usr/share/zoneinfo/${cluster.timezone}`],
+          expect: {kind: 'exit', codes: [0]},
+        },
+      },
+    }),
+  ];
+}

@@ -1,0 +1,54 @@
+// Reports controllers that are below the recommended hardware or number. These findings never refuse a plan, because
+// labs and small sites are smaller.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {SurveyFacts} from '../../core/facts/host.ts';
+import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {surveyOf} from '../platform.ts';
+
+/** 4 CPUs, 8 GB of memory, 100 GB of disk for a controller (reference README, requirements). */
+const minimum = {cpus: 4, memoryGb: 8, diskGb: 100};
+/** Machines sold as 8 GB or 100 GB show a little less. */
+const tolerated = 0.9;
+const gigabyte = 1e9;
+
+export function minimumFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const level: FindingLevel = config.lab ? 'info' : 'warning';
+  return [
+    ...config.nodes.controllers.flatMap(({hostname}) => {
+      const survey = surveyOf(snapshot, hostname);
+      return survey === undefined || hostname === config.nodes.witness?.hostname
+        ? []
+        : tooSmall(hostname, survey, level);
+    }),
+    ...fewControllers(config),
+  ];
+}
+
+function tooSmall(host: HostName, survey: SurveyFacts, level: FindingLevel): readonly Finding[] {
+  const measured: readonly (readonly [Text, number, number, string])[] = [
+    ['CPUs', survey.cpus, minimum.cpus, ''],
+    [t('memory'), Math.round(survey.memoryBytes / gigabyte), minimum.memoryGb, ' GB'],
+    [t('disk'), Math.round(survey.rootDiskBytes / gigabyte), minimum.diskGb, ' GB'],
+  ];
+  return measured
+    .filter(([, has, wants, unit]) => has < (unit === '' ? wants : wants * tolerated))
+    .map(([what, has, wants, unit]) => ({
+      code: 'BelowMinimum',
+      level,
+      where: host,
+      service: 'host' as const,
+      params: {what, has: `${has}${unit}`, wants: `${wants}${unit}`},
+    }));
+}
+
+/** One machine or two cannot outlive the loss of one with a majority (L20, docs/services.md#posture-lints). */
+function fewControllers(config: ClusterConfig): readonly Finding[] {
+  const count = config.nodes.controllers.length;
+  if (count >= 3) return [];
+  return [{code: 'FewControllers', level: 'warning', where: 'cluster', service: 'host', params: {count}}];
+}

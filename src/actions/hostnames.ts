@@ -1,0 +1,16 @@
+// Lists of host names for planning.
+
+import {controllersOf} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {HostName, ManagedService} from '../core/service.ts';
+
+export function hostnames(machines: readonly {readonly hostname: HostName}[]): readonly HostName[] {
+  return machines.map(({hostname}) => hostname);
+}
+
+/** Controllers with the service that would be left. */
+export function others(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
+  return controllersOf(config, service)
+    .map(({hostname}) => hostname)
+    .filter((each) => each !== host);
+}

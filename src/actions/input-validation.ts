@@ -1,0 +1,30 @@
+// Helpers that validate the input of an action and throw usage errors.
+
+import {hostOf, hostsOf} from '../config/order.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import {HpchaError} from '../core/error.ts';
+import type {Text} from '../core/message.ts';
+import type {HostName} from '../core/service.ts';
+import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
+
+export function wrongInput(action: string, what: Text, hint?: Text): HpchaError {
+  return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});
+}
+
+export function textOf(action: string, field: string, value: unknown): string {
+  if (typeof value === 'string' && value.trim() !== '') return value.trim();
+  throw wrongInput(action, t('--{flag} is required', {flag: field}));
+}
+
+/** The names of a list such as `node[01-08],gpu1`. HpchaError `usage` where the file lacks one. */
+export function knownHosts(config: ClusterConfig, list: string, action: string): readonly HostName[] {
+  const names = expandHosts(list);
+  const unknown = names.length === 0 ? list : names.find((name) => hostOf(config, name) === undefined);
+  if (unknown === undefined) return names;
+  throw wrongInput(
+    action,
+    t('the configuration has no host "{host}"', {host: unknown}),
+    t('one of: {names}', {names: foldHosts(hostsOf(config).map(({hostname}) => hostname))}),
+  );
+}

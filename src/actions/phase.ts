@@ -1,0 +1,25 @@
+// A phase of `setup`: its number, its name, and a pure function that plans its stages and steps.
+
+import type {ClusterConfig} from '../config/schema.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Stage, Step} from '../core/plan.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+
+/** The part of a plan that one phase contributes. A refusal stops the whole plan before anything is touched. */
+export type PhasePart =
+  | {
+      readonly kind: 'part';
+      readonly stages: readonly Stage[];
+      readonly steps: readonly Step[];
+      readonly notes: readonly Finding[];
+      readonly decidedBy: Readonly<Record<string, string | number | boolean>>;
+    }
+  | {readonly kind: 'refusal'; readonly findings: readonly Finding[]};
+
+export type Phase = {
+  readonly number: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7;
+  /** `glusterfs`; the log on the controllers is `phase1_glusterfs.log`. */
+  readonly name: string;
+  readonly title: {readonly en: string; readonly ko: string};
+  plan(snapshot: Snapshot, config: ClusterConfig): PhasePart;
+};

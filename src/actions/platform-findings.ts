@@ -1,0 +1,79 @@
+// Checks, before any phase is planned, that every controller is reachable and runs a supported distribution with recent
+// enough packages.
+
+import type {ClusterConfig} from '../config/schema.ts';
+import {tooOld} from '../core/capabilities.ts';
+import {type Distribution, distributionOf, supportedTitles} from '../core/distribution.ts';
+import type {SurveyFacts} from '../core/facts/host.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Text} from '../core/message.ts';
+import type {HostName, ServiceId} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
+import {distributionOn, surveyOf} from './platform.ts';
+
+/** Refusals: every controller must be seen (a cluster is never built around one that may be alive), known and sufficient. */
+export function platformRefusals(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  wanted: readonly ServiceId[],
+): readonly Finding[] {
+  return config.nodes.controllers.flatMap((controller) => {
+    const host = controller.hostname;
+    const survey = surveyOf(snapshot, host);
+    if (survey === undefined) return [unseen(snapshot, host)];
+    const distribution = distributionOf(survey);
+    if (distribution === undefined) return [unsupported(host, survey)];
+    return wanted
+      .filter((service) => service !== 'host' && controller.services[service])
+      .filter((service) => !(service === 'slurm' && config.slurm.prefix !== undefined))
+      .flatMap((service) => lacking(host, distribution, service));
+  });
+}
+
+/** Notes: compute nodes that are left out of this run. */
+export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  return config.nodes.compute_nodes
+    .filter(({hostname}) => hostname in snapshot.hosts.survey && distributionOn(snapshot, hostname) === undefined)
+    .map((node) => {
+      const survey = surveyOf(snapshot, node.hostname);
+      const why =
+        survey === undefined
+          ? lostReason(snapshot, node.hostname)
+          : t('it runs {os} {version}', {os: survey.os.id, version: survey.os.version});
+      return {code: 'ComputeNodeSkipped', level: 'warning', where: node.hostname, service: 'slurm', params: {why}};
+    });
+}
+
+function lostReason(snapshot: Snapshot, host: HostName): Text {
+  const reading = readingOf(snapshot, 'survey', host);
+  return reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
+}
+
+function unseen(snapshot: Snapshot, host: HostName): Finding {
+  const params = {why: lostReason(snapshot, host)};
+  return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params, remedy: 'status'};
+}
+
+function unsupported(host: HostName, survey: SurveyFacts): Finding {
+  const params = {found: `${survey.os.id} ${survey.os.version}`, supported: supportedTitles.join(', ')};
+  return {code: 'DistributionUnsupported', level: 'critical', where: host, service: 'host', params};
+}
+
+function lacking(host: HostName, distribution: Distribution, service: ServiceId): readonly Finding[] {
+  return tooOld(distribution.versions)
+    .map(({service, version}) => ({service, reason: t(lacks[service], {version})}))
+    .filter((lack) => lack.service === service)
+    .map(({reason}) => {
+      const params = {service, distribution: distribution.title, reason};
+      return {code: 'DistributionLacks', level: 'critical', where: host, service, params};
+    });
+}
+
+/** What a version lacks that `tooOld` names. */
+const lacks = {
+  mariadb:
+    'MariaDB {version}; 10.5 or later with Galera 4 is required for separate monitoring privileges and safe bootstrap',
+  redis: 'Redis {version}; 6.0 or later is required for ACLs',
+  slurm: 'Slurm {version}; 20.11 or later is required, or your own installation under slurm.prefix',
+} as const;

@@ -1,0 +1,135 @@
+// Parses the untyped input of actions. Every function throws an HpchaError with the code `usage` for invalid input.
+
+import type {ActionInput, ActionValue} from '../core/action-form.ts';
+import {services} from '../core/service.ts';
+import {t} from '../text/phrases.ts';
+import type {DrillInput} from './drill.ts';
+import {textOf, wrongInput} from './input-validation.ts';
+import type {MaintenanceInput} from './maintenance.ts';
+import {backupName, type RestoreInput} from './mariadb/backup.ts';
+import type {PhaseRange} from './setup.ts';
+import type {StopInput} from './stop-part.ts';
+import {testNames} from './test/scenario.ts';
+import type {TestInput} from './test.ts';
+import {isUserName, type ResetInput} from './web/reset-web-password.ts';
+
+/** `skip`: numbers with blanks between them, because a value of an input is no list. */
+export function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
+  const left = argsOf(skip).map(Number);
+  if (!left.every(isPhase))
+    throw wrongInput('phases', t('{given}: a phase must be a number from 0 to 7', {given: String(skip)}));
+  if (isPhase(from) && isPhase(to) && from <= to) return left.length === 0 ? {from, to} : {from, to, skip: left};
+  throw wrongInput(
+    'phases',
+    t('phases {from} to {to}: expected two numbers from 0 to 7 in ascending order', {
+      from: String(from),
+      to: String(to),
+    }),
+  );
+}
+
+function argsOf(value: ActionValue): readonly string[] {
+  return String(value)
+    .split(' ')
+    .filter((word) => word !== '');
+}
+
+function isPhase(value: unknown): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 7;
+}
+
+export function readStop({service}: ActionInput): StopInput {
+  if (service === undefined) return {};
+  const found = services.find((one) => one === service);
+  if (found !== undefined && found !== 'host') return {service: found};
+  const names = services.filter((one) => one !== 'host').join(', ');
+  throw wrongInput('stop', t('unknown service {service}', {service: String(service)}), t('one of: {names}', {names}));
+}
+
+export function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
+  const found = (['all', ...testNames] as const).find((one) => one === test);
+  if (found === undefined) {
+    throw wrongInput(
+      'test',
+      t('unknown test {test}', {test: String(test)}),
+      t('all, or one of: {names}', {names: testNames.join(', ')}),
+    );
+  }
+  const left = argsOf(skip).map((name) => {
+    const known = testNames.find((one) => one === name);
+    if (known !== undefined) return known;
+    throw wrongInput(
+      'test',
+      t('unknown test {test}', {test: name}),
+      t('one of: {names}', {names: testNames.join(', ')}),
+    );
+  });
+  const input = left.length === 0 ? {test: found} : {test: found, skip: left};
+  if (webUser === undefined || webUser === '') return input;
+  // As useradd(8) takes it: it becomes a word of commands and a folder's name.
+  if (typeof webUser === 'string' && /^[a-z_][a-z0-9_-]{0,31}$/.test(webUser)) return {...input, webUser};
+  throw wrongInput(
+    'test',
+    t('{account} is not a valid Unix account name', {account: String(webUser)}),
+    '--web-user NAME',
+  );
+}
+
+export function readTarget({to}: ActionInput): {readonly to?: string} {
+  return typeof to === 'string' && to !== '' ? {to} : {};
+}
+
+export function readDrill({drill, target}: ActionInput): DrillInput {
+  if (typeof drill !== 'string') throw wrongInput('drill', t('no drill was specified'), 'hpcha-tui drill list');
+  return {drill, ...(typeof target === 'string' ? {target} : {})};
+}
+
+/** Hours until the flag counts as forgotten; two where nothing is said. */
+export function readMaintenance({host, mode, hours}: ActionInput): MaintenanceInput {
+  if (typeof host !== 'string' || host === '')
+    throw wrongInput('maintenance', t('no controller was specified'), '--host HOST');
+  if (mode !== 'on' && mode !== 'off')
+    throw wrongInput(
+      'maintenance',
+      t('{given}: must be one of {names}', {given: `--mode ${String(mode)}`, names: 'on, off'}),
+    );
+  const wanted = hours ?? 2;
+  if (typeof wanted === 'number' && wanted > 0 && wanted <= 720) return {host, mode, hours: wanted};
+  throw wrongInput('maintenance', t('--hours {given}: must be greater than 0 and at most 720', {given: String(hours)}));
+}
+
+export function readUser({user}: ActionInput): ResetInput {
+  const name = textOf('reset-web-password', 'user', user).toLowerCase();
+  if (isUserName(name)) return {user: name};
+  throw wrongInput(
+    'reset-web-password',
+    t('--user {given}: use at most 64 lower-case letters, digits and . _ @ -', {given: name}),
+  );
+}
+
+/** Both become words of a script that runs as root: a copy's own form of name, and no database but a plain one. */
+export function readRestore({from, host, database}: ActionInput): RestoreInput {
+  const words = {
+    ...(typeof from === 'string' && from !== '' ? {from} : {}),
+    ...(typeof host === 'string' && host !== '' ? {host} : {}),
+    ...(typeof database === 'string' && database !== '' ? {database} : {}),
+  };
+  if (words.from !== undefined && !backupName.test(words.from))
+    throw wrongInput(
+      'restore',
+      t('--from {given}: not a valid backup name', {given: words.from}),
+      t('use a name such as 20261218T023000Z; restore --dry-run lists the backups'),
+    );
+  if (words.database !== undefined && !/^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/.test(words.database))
+    throw wrongInput('restore', t('--database {name}: use only letters, digits, _ and -', {name: words.database}));
+  return words;
+}
+
+export function readEntry({path, keep}: ActionInput): {readonly path: string; readonly keep: string} {
+  const text = textOf('settle-gluster-entry', 'path', path);
+  if (text.startsWith('/')) return {path: text, keep: textOf('settle-gluster-entry', 'keep', keep)};
+  throw wrongInput(
+    'settle-gluster-entry',
+    t('--path {given}: must start with / and be relative to the root of the volume', {given: text}),
+  );
+}

@@ -1,0 +1,40 @@
+// Saves a reference copy of each editable file that `setup` writes. A later run compares the file with that copy to
+// detect manual edits.
+
+import {basename} from 'node:path';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {ManagedFile} from '../core/operation.ts';
+import type {Step} from '../core/plan.ts';
+import {editableFiles, writtenFolder} from '../core/written-files.ts';
+import {t} from '../text/phrases.ts';
+import {succeeds} from './command-operations.ts';
+import {step} from './step.ts';
+
+export function filesOf({operation}: Step): readonly ManagedFile[] {
+  return operation.kind === 'files' ? operation.files : operation.kind === 'file' ? [operation] : [];
+}
+
+/** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
+export function withCopiesSaved(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
+  const editable = editableFiles(config.slurm.prefix);
+  const all: Step[] = [];
+  for (const each of steps) {
+    all.push(each);
+    for (const {path} of filesOf(each)) if (editable.includes(path)) all.push(copyStep(each, path));
+  }
+  return all;
+}
+
+function copyStep({stage, on}: Step, path: string): Step {
+  const copy = `${writtenFolder}/${basename(path)}`;
+  return step({
+    stage,
+    on,
+    title: t('save a reference copy of {path}', {path}),
+    operation: {
+      kind: 'exec',
+      argv: ['install', '-D', '-m', '0600', path, copy],
+      unless: succeeds(['cmp', '-s', path, copy]),
+    },
+  });
+}

@@ -1,0 +1,23 @@
+// Access to the local files that the configuration refers to. They are read before planning, as part of the snapshot.
+
+import type {Finding} from '../core/finding.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+
+/** Of a file that the configuration names; `unreadableFiles` has refused the plan where there is none. */
+export function siteText(snapshot: Snapshot, path: string): string {
+  return snapshot.siteFiles?.[path]?.text ?? '';
+}
+
+export function unreadableFiles(snapshot: Snapshot, paths: readonly (string | undefined)[]): readonly Finding[] {
+  return paths.flatMap((path): readonly Finding[] => {
+    if (path === undefined || snapshot.siteFiles?.[path]?.text !== undefined) return [];
+    return [
+      {
+        code: 'SiteFileUnreadable',
+        level: 'critical',
+        where: 'cluster',
+        params: {path, why: snapshot.siteFiles?.[path]?.unreadable ?? '?'},
+      },
+    ];
+  });
+}

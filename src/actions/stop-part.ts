@@ -1,0 +1,15 @@
+// The input of `stop`, and what each service contributes to its plan.
+
+import type {Finding} from '../core/finding.ts';
+import type {Stage, Step} from '../core/plan.ts';
+import type {ServiceId} from '../core/service.ts';
+
+/** Without a service: all of them. */
+export type StopInput = {readonly service?: ServiceId};
+
+export type StopPart = {
+  readonly stages: readonly Stage[];
+  readonly steps: readonly Step[];
+  readonly blockers: readonly Finding[];
+  readonly decidedBy: Readonly<Record<string, string>>;
+};

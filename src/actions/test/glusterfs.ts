@@ -1,0 +1,35 @@
+// The GlusterFS scenario of `test`.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {t} from '../../text/phrases.ts';
+import {check} from '../step.ts';
+import {act, nothing, type Scenario, stage} from './scenario.ts';
+
+const writeFile = 'mkdir -p "${1%/*}" && cat /proc/sys/kernel/random/uuid > "$1" && sync -d "$1"';
+
+/** A file with fresh content, written through each controller's mount and read through all. */
+export function glusterScenario(config: ClusterConfig): Scenario {
+  const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
+  const prove = stage('glusterfs', 'prove', t('write through each mount and read through all'));
+  const clean = stage('glusterfs', 'clean', t('delete the test files'));
+  const pathOf = (host: string) => `${config.storage.gluster.mount_point}/.hpcha/test-${host}`;
+  const steps = hosts.flatMap((on) => {
+    const path = pathOf(on);
+    return [
+      act(prove, {
+        on,
+        title: t('write a file on {host} and read it on every controller', {host: on}),
+        argv: ['sh', '-c', writeFile, 'hpcha-test-file', path],
+        after: [check('verify-same-file', {path, hosts})],
+      }),
+      act(clean, {
+        on,
+        title: t('delete the test file of {host}', {host: on}),
+        argv: ['rm', '-f', path],
+        after: [check('verify-no-file', {path, hosts})],
+      }),
+    ];
+  });
+  return {...nothing, stages: [prove, clean], steps};
+}

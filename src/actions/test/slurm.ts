@@ -1,0 +1,45 @@
+// The Slurm scenario of `test`: a job runs from every controller, and a job submitted on one is visible on all.
+
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {t} from '../../text/phrases.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {check} from '../step.ts';
+import {jobScript} from '../verify/proofs.ts';
+import {act, nothing, type Scenario, stage} from './scenario.ts';
+
+/** Without compute nodes in the configuration there is no Slurm to test. */
+export function slurmScenario(config: ClusterConfig): Scenario {
+  const hosts = controllersOf(config, 'slurm').map(({hostname}) => hostname);
+  const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
+  if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return nothing;
+  const {bin} = slurmPaths(config);
+  const prove = stage('slurm', 'prove', t('submit a job on each controller and find it on all'));
+  const run = stage('slurm', 'run', t('run a job from each controller'), 'rolling');
+  const clean = stage('slurm', 'clean', t('cancel the held jobs'));
+  const steps = hosts.flatMap((on) => {
+    const job = `hpcha-test-${on}`;
+    const held = ['--hold', `--job-name=${job}`, `--partition=${partition.name}`, '--output=/dev/null', '--wrap=true'];
+    return [
+      act(prove, {
+        on,
+        title: t('submit a held job on {host} and find it on every controller', {host: on}),
+        argv: [`${bin}sbatch`, ...held],
+        after: [check('slurm-queue-has', {bin, job, hosts, present: true})],
+      }),
+      act(run, {
+        on,
+        title: t('run a job from {host} on a compute node', {host: on}),
+        argv: ['sh', '-c', jobScript, 'hpcha-test-job', `${bin}sinfo`, `${bin}srun`, partition.name],
+        timeoutMs: 90_000,
+      }),
+      act(clean, {
+        on,
+        title: t('cancel the held job of {host}', {host: on}),
+        argv: [`${bin}scancel`, `--name=${job}`],
+        after: [check('slurm-queue-has', {bin, job, hosts, present: false})],
+      }),
+    ];
+  });
+  return {...nothing, stages: [prove, run, clean], steps};
+}

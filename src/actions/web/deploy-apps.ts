@@ -1,0 +1,71 @@
+// Deploys what browser apps need besides the web services: their directories on the volume, their packages, and each
+// node's software inventory.
+
+import {programText} from '../../assets.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Stage, Step} from '../../core/plan.ts';
+import type {Content} from '../../core/secret.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {appFolders, appPackages, sessionPackages} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
+import {converge} from '../command-operations.ts';
+import type {RootFile} from '../file-steps.ts';
+import {directory, filesStep} from '../file-steps.ts';
+import {packageStep} from '../package-step.ts';
+import {plannedComputeNodes} from '../platform.ts';
+import {render} from '../render.ts';
+import {step} from '../step.ts';
+import {scripts, system} from './paths.ts';
+
+const folders = 'web-app-folders';
+const nodes = 'web-app-nodes';
+const timer = 'hpcha-inventory.timer';
+
+export function appStages({web}: ClusterConfig): readonly Stage[] {
+  if (web.apps === undefined) return [];
+  return [
+    {id: folders, title: t('Web: create the directories for apps and templates'), mode: 'parallel'},
+    {id: nodes, title: t('Web: prepare the compute nodes for apps'), mode: 'parallel'},
+  ];
+}
+
+export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const {apps} = config.web;
+  const first = controllersOf(config, 'web')[0]?.hostname;
+  if (apps === undefined || first === undefined) return [];
+  const paths = appFolders(config.storage.gluster.mount_point);
+  const script = `${scripts}/inventory`;
+  const file = (path: string, content: Content): RootFile => ({path, content, mode: '0644', marks: []});
+  return [
+    ...Object.values(paths).map((path) => directory(folders, first, path, path === paths.templates ? '1777' : '0755')),
+    ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
+      const args = [paths.nodes, on, apps.images];
+      const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
+      return [
+        packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
+        directory(nodes, on, scripts, '0755'),
+        filesStep(nodes, on, t('write the software inventory script and units'), [
+          file(script, [programText('apps/inventory.sh'), '\n']),
+          file(
+            `${system}/hpcha-inventory.service`,
+            render('web/inventory.service', {words: [script, 'write', ...args]}),
+          ),
+          file(`${system}/${timer}`, render('web/inventory.timer', {})),
+        ]),
+        step({
+          stage: nodes,
+          on,
+          title: t('list the installed programs and images'),
+          operation: converge('apps/inventory', 'write', ...args),
+        }),
+        step({
+          stage: nodes,
+          on,
+          title: t('enable the software inventory timer'),
+          operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
+        }),
+      ];
+    }),
+  ];
+}

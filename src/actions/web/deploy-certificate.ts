@@ -1,0 +1,94 @@
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import {quote} from '../../core/quoting.ts';
+import type {Content} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {directory, type RootFile} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {check, step} from '../step.ts';
+import {acme, scripts, system, tls} from './paths.ts';
+import {siteAddresses, siteNames} from './settings-file.ts';
+
+const script = `${scripts}/web-certificate`;
+const timer = 'hpcha-web-certificate.timer';
+/** An authority answers within seconds, or not at all. */
+const acmeTimeoutMs = 180_000;
+
+export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
+  const file = (path: string, content: Content, mode: string): RootFile => ({path, content, mode, marks: []});
+  return [
+    file(script, certificateScript(config), '0755'),
+    // Made once for the cluster: a browser that trusts it trusts every controller.
+    file(`${tls}/ca.pem`, [{secret: 'generated.web_ca'}, '\n'], '0600'),
+    file(`${system}/hpcha-web-certificate.service`, render('web/certificate.service', {scripts}), '0644'),
+    file(`${system}/${timer}`, render('web/certificate.timer', {}), '0644'),
+  ];
+}
+
+/** A certificate that nginx can start with; with an authority that is one of our own at first. */
+export function certificateSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const byAcme = config.web.tls.mode === 'acme';
+  return [
+    ...(byAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
+      directory(stage, on, path, path === acme.root ? '0755' : '0700'),
+    ),
+    step({
+      stage,
+      on,
+      title: t('install the TLS certificate'),
+      operation: {
+        kind: 'exec',
+        argv: [script, 'make-startable'],
+        unless: {argv: [script, 'startable'], expect: {kind: 'exit', codes: [0]}},
+      },
+    }),
+    step({
+      stage,
+      on,
+      title: t('enable the certificate renewal timer'),
+      operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},
+      after: [check('unit-active', {unit: timer})],
+    }),
+  ];
+}
+
+/** Once nginx answers on every controller: the authority looks at whichever has the address. */
+export function authoritySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  if (config.web.tls.mode !== 'acme') return [];
+  return [
+    step({
+      stage,
+      on,
+      title: t('request the certificate from the ACME server'),
+      operation: {
+        kind: 'exec',
+        argv: [script, 'renew'],
+        unless: {argv: [script, 'check'], expect: {kind: 'exit', codes: [0]}},
+      },
+      timeoutMs: acmeTimeoutMs,
+    }),
+  ];
+}
+
+function certificateScript(config: ClusterConfig): Content {
+  const {mode, cert_file, key_file, acme: authority} = config.web.tls;
+  const names = siteNames(config);
+  const subjects = [...names.map((name) => `DNS:${name}`), ...siteAddresses(config).map((each) => `IP:${each}`)];
+  return render('web/certificate.sh', {
+    tls,
+    mode,
+    names: subjects.join(','),
+    common: names[0] ?? config.network.vip,
+    certFile: cert_file ?? '',
+    keyFile: key_file ?? '',
+    acmeDir: acme.config,
+    acmeRoot: acme.root,
+    acmeServer: authority.directory,
+    acmeAccount:
+      authority.email === undefined
+        ? '--register-unsafely-without-email'
+        : `--email ${quote.shellQuoted(authority.email)}`,
+    caFile: authority.ca_file ?? '',
+  });
+}

@@ -1,0 +1,60 @@
+// Deploys Prometheus on a controller, to keep the history of that controller's metrics.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {webServices} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
+import {directory, type RootFile} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {check, step} from '../step.ts';
+import {folder, prometheus, system} from './paths.ts';
+
+const mark = 'hpcha-prometheus';
+
+export function historyFiles(on: HostName, config: ClusterConfig): readonly RootFile[] {
+  if (!config.web.metrics.prometheus) return [];
+  const metrics = webServices.find(({name}) => name === 'metrics');
+  const {retention_days, retention_gb} = config.web.metrics;
+  const data = {
+    cluster: config.cluster.name,
+    host: on,
+    target: `127.0.0.1:${metrics?.port ?? 0}`,
+    path: `${metrics?.path ?? ''}/metrics`,
+    config: `${folder}/prometheus`,
+    ...prometheus,
+    days: retention_days,
+    gigabytes: retention_gb,
+  };
+  const file = (path: string, template: string): RootFile => ({
+    ...{path, content: render(template, data), mode: '0644', marks: [mark]},
+  });
+  return [
+    file(`${folder}/prometheus/prometheus.yml`, 'web/prometheus.yml'),
+    file(`${folder}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
+    file(`${system}/${prometheus.unit}`, 'web/prometheus.service'),
+  ];
+}
+
+export function historySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  if (!config.web.metrics.prometheus) return [];
+  const {unit} = prometheus;
+  return [
+    directory(stage, on, `${folder}/prometheus`, '0755'),
+    directory(stage, on, prometheus.data, '0750', 'prometheus'),
+    step({
+      stage,
+      on,
+      title: t('start Prometheus'),
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+      after: [check('unit-active', {unit})],
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart Prometheus if its files changed'),
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+      after: [check('unit-active', {unit})],
+    }),
+  ];
+}

@@ -1,0 +1,133 @@
+// The systemd units of the web services and their helpers on one controller, and the steps that start and restart them.
+
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Check} from '../../core/operation.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
+import {t} from '../../text/phrases.ts';
+import type {RootFile} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {check, step} from '../step.ts';
+import {alertSecrets, servicesMark} from './deploy-files.ts';
+import {type HelperName, helpersTarget, peerPort, program, secrets, system, unitOf, webTarget} from './paths.ts';
+
+/** Each service is given its own secrets only; only Auth has the private key of the tokens and the database. */
+const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
+  auth: ['jwt_seed', 'session_key', 'db_auth', 'redis'],
+  jobs: ['redis'],
+  files: ['redis'],
+  metrics: ['redis', 'cluster_key'],
+  realtime: ['redis', 'cluster_key'],
+  dashboard: [],
+  monitoring: [],
+  admin: [],
+};
+
+/** `as` acts for Jobs and Files, `act` and `peer` for Metrics, `look` for the live view (docs/architecture.md#web-services). */
+export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
+
+/** A witness only watches, and tells. */
+function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
+  return services.web ? webServices.map(({name}) => name) : ['realtime'];
+}
+
+/** Pending restart of the helpers' sockets. */
+const helpersMark = 'hpcha-helpers';
+
+export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
+  const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
+  const given = (name: WebServiceName) => [
+    ...credentials[name],
+    ...(name === 'auth' ? oidc : []),
+    ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
+  ];
+  const names = servicesOn(controller);
+  const unit = (name: string, template: string, data: object, marks: readonly string[]): RootFile => ({
+    ...{path: `${system}/${name}`, content: render(template, data), mode: '0644', marks},
+  });
+  const mount = config.storage.gluster.mount_point;
+  return [
+    unit('hpcha-web@.service', 'web/service.service', {program}, [servicesMark]),
+    ...names
+      .filter((name) => given(name).length > 0)
+      .map((name) => {
+        const data = {credentials: given(name), secrets};
+        return unit(`${unitOf(name)}.d/credentials.conf`, 'web/service-credentials.conf', data, [servicesMark]);
+      }),
+    unit(webTarget, 'web/web.target', {services: names}, [servicesMark]),
+    ...helpers.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
+    unit(helpersTarget, 'web/helpers.target', {helpers}, [helpersMark]),
+    // Every connection starts a helper anew: it is the one that is written now.
+    ...helpers.map((name) => unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program, mount}, [])),
+  ];
+}
+
+function socketOf(name: HelperName, {ip_address}: ControllerConfig): object {
+  const local = name !== 'peer';
+  const listen = local ? `/run/hpcha/${name}.sock` : `${ip_address}:${peerPort}`;
+  return {name, local, listen, connections: name === 'as' ? 256 : 64};
+}
+
+function socketUnit(name: HelperName): string {
+  return `hpcha-${name}.socket`;
+}
+
+/** Sockets of the helpers: listening from now on, and after each boot. */
+export function helperSteps(stage: string, on: HostName): readonly Step[] {
+  const unit = helpersTarget;
+  const members = helpers.map(socketUnit);
+  return [
+    step({
+      stage,
+      on,
+      title: t('start the helper sockets'),
+      operation: {kind: 'unit', unit, members, state: 'started', enabled: true, clears: [helpersMark]},
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart the helper sockets if their units changed'),
+      operation: {kind: 'restart', unit, members, mark: helpersMark, how: 'restart'},
+      after: members.map((each) => check('unit-active', {unit: each})),
+    }),
+  ];
+}
+
+/**
+ * The target starts all of them at once, also one that was stopped by hand beside a running target. Whether they answer is not asked yet:
+ * one whose restart is still due may be unable to (Redis has moved), and its restart comes after this.
+ */
+export function startSteps(stage: string, controller: ControllerConfig): readonly Step[] {
+  const [on, names] = [controller.hostname, servicesOn(controller)];
+  const members = names.map(unitOf);
+  return [
+    step({
+      stage,
+      on,
+      title: t('start the web services'),
+      operation: {kind: 'unit', unit: webTarget, members, state: 'started', enabled: true, clears: [servicesMark]},
+    }),
+  ];
+}
+
+/** One controller at a time, and the next only when all services of this one answer: peers serve meanwhile. */
+export function restartSteps(stage: string, controller: ControllerConfig): readonly Step[] {
+  const [on, names] = [controller.hostname, servicesOn(controller)];
+  return [
+    step({
+      stage,
+      on,
+      title: t('restart the web services if their files changed'),
+      operation: {kind: 'restart', unit: webTarget, members: names.map(unitOf), mark: servicesMark, how: 'restart'},
+      after: [answers(names)],
+      timeoutMs: 120_000,
+    }),
+  ];
+}
+
+/** The services answer at their own ports on that controller, and call themselves healthy. */
+export function answers(services: readonly WebServiceName[]): Check {
+  const ports = webServices.filter(({name}) => services.includes(name)).map(({name, port}) => `${name}:${port}`);
+  return check('web-answers', {services: ports});
+}

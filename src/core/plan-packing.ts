@@ -1,0 +1,81 @@
+// The compact form in which a large plan is hashed, sent and logged: a step that many hosts share is stored once, as a
+// model (docs/formats.md).
+
+import {memoized} from './many.ts';
+import type {Operation} from './operation.ts';
+import type {Plan, Step} from './plan.ts';
+import {isSame} from './plan-equality.ts';
+import type {HostName} from './service.ts';
+
+/** Some 150 machines. */
+export function isLarge({steps}: Plan): boolean {
+  return steps.length > 5000;
+}
+
+/** `order`: for each step the place of its model and the place of its host. */
+export type Packed = {
+  readonly format: 2;
+  readonly models: readonly Step[];
+  readonly hosts: readonly HostName[];
+  readonly order: readonly (readonly [number, number])[];
+};
+export type PackedPlan = Plan & {readonly packed?: Packed};
+
+export const packPlan = memoized((plan: Plan): PackedPlan => {
+  if (!isLarge(plan)) return plan;
+  const models: Step[] = [];
+  const hosts = new Map<HostName, number>();
+  const modelByOperation = new Map<Operation, number>();
+  const modelByName = new Map<string, number>();
+  const ifMatching = (index: number | undefined, step: Step): number | undefined => {
+    const model = index === undefined ? undefined : models[index];
+    return model !== undefined && isCopyOf(model, step) ? index : undefined;
+  };
+  const findOrAddModel = (step: Step): number => {
+    const name = idFor(step, '');
+    const index = ifMatching(modelByName.get(name), step) ?? models.push(step) - 1;
+    modelByName.set(name, index);
+    modelByOperation.set(step.operation, index);
+    return index;
+  };
+  const order = plan.steps.map((step) => {
+    // Most equal steps share one operation object, which is faster to look up than the name.
+    const index = ifMatching(modelByOperation.get(step.operation), step) ?? findOrAddModel(step);
+    const host = hosts.get(step.on) ?? hosts.size;
+    hosts.set(step.on, host);
+    return [index, host] as const;
+  });
+  return {...plan, steps: [], packed: {format: 2, models, hosts: [...hosts.keys()], order}};
+});
+
+export function unpackPlan({packed, ...plan}: PackedPlan): Plan {
+  if (packed === undefined) return plan;
+  return {
+    ...plan,
+    steps: packed.order.flatMap(([index, host]) => {
+      const model = packed.models[index];
+      return model === undefined ? [] : copyFor(model, packed.hosts[host] ?? '');
+    }),
+  };
+}
+
+/** For `--json`. From some thousand machines on, all operations would not fit into one text: each names the first step that has it. */
+export function operationJson(plan: Plan, step: Step, index: number): object {
+  const {packed} = packPlan(plan);
+  const model = plan.steps.length > 35_000 ? packed?.models[packed.order[index]?.[0] ?? -1] : undefined;
+  return model === undefined || model.id === step.id ? step.operation : {kind: step.operation.kind, sameAs: model.id};
+}
+
+export function copyFor(model: Step, on: HostName): Step {
+  return {...model, on, id: idFor(model, on)};
+}
+
+function idFor(model: Step, on: HostName): string {
+  return model.id.replace(`/${model.on}/`, `/${on}/`);
+}
+
+function isCopyOf(model: Step, step: Step): boolean {
+  return isSame(model, step, placement) && step.id === idFor(model, step.on);
+}
+
+const placement = ['id', 'on'];
