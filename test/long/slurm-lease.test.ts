@@ -32,6 +32,21 @@ afterAll(async () => {
 
 const voters = async () => JSON.parse(await slurm.on('server1', 'cat /run/hpcha-slurm/store.json')).votingHosts.length;
 
+// This test is first, because slurmctld writes its accounting cache on its own after five minutes.
+it('a cluster that was just deployed fails over while the database refuses every query', async () => {
+  const setOnAll = (sql: string) => Promise.all(controllers.map((host) => slurm.on(host, `mariadb -e "${sql}"`)));
+  const victim = await slurm.active();
+  await setOnAll('SET GLOBAL wsrep_reject_queries=ALL');
+  try {
+    await slurm.on(victim, 'kill -KILL $(pgrep -x slurmctld)');
+    await slurm.active(controllers.filter((host) => host !== victim));
+    await expectNothingLost();
+  } finally {
+    await setOnAll('SET GLOBAL wsrep_reject_queries=NONE');
+  }
+  await site.calm();
+});
+
 it('a standby takes over when the active controller loses power, and the one that returns stays a standby', async () => {
   const victim = await slurm.active();
   await site.lab.poweroff(victim);

@@ -1,5 +1,6 @@
 // One term: from taking the lease, through starting and guarding slurmctld, to its final save.
 
+import {existsSync} from 'node:fs';
 import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../../core/facts/slurm-lease.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
@@ -60,6 +61,7 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     failure = 'host';
     await gate.announceTerm();
     process.on('SIGHUP', forward).on('SIGUSR2', forward);
+    ensureAccountingCache(daemon);
     return await serveUntilEnd({...context, daemon, gate, saver});
   } catch (thrown) {
     return context.stop.aborted
@@ -98,6 +100,14 @@ async function confirmLoadedState(
     await pause(200, interrupted);
   }
   throw new Error(daemon.exited.aborted ? daemon.exitReason() : `the start did not finish: ${lastError}`);
+}
+
+/**
+ * Without slurmdbd, slurmctld starts only if its state has a cache of the accounting. It writes that cache every five minutes, when it
+ * stops and when it is reconfigured. A new state has none, so a successor could not start during a database outage.
+ */
+function ensureAccountingCache(daemon: Slurmctld): void {
+  if (!existsSync(`${leasePaths.liveState}/last_tres`)) daemon.signal('SIGHUP');
 }
 
 async function reportLostJobs(
