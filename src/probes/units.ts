@@ -137,7 +137,7 @@ class UnitQueryBatch {
       const [result] = await this.#inner.readAll([command], this.#signal);
       return result ?? missingResult(command, this.#inner.host);
     });
-    return {units, pendingResult: pendingResult};
+    return {units, pendingResult};
   }
 }
 

@@ -110,18 +110,18 @@ async function readKey({path, isExplicit}: {path: string; isExplicit: boolean}):
   try {
     text = await readOptional(path);
   } catch (error) {
-    return {path, isExplicit: isExplicit, problem: messageOf(error)};
+    return {path, isExplicit, problem: messageOf(error)};
   }
   if (text === undefined)
-    return isExplicit ? {path, isExplicit: isExplicit, problem: t('{path} does not exist', {path})} : undefined;
+    return isExplicit ? {path, isExplicit, problem: t('{path} does not exist', {path})} : undefined;
   const blob = publicBlob(await readOptional(`${path}.pub`).catch(() => undefined));
   const key = ssh2.utils.parseKey(text);
   if (key instanceof Error)
-    return {path, isExplicit: isExplicit, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
+    return {path, isExplicit, ...(blob === undefined ? {} : {blob}), problem: keyProblem(path, key)};
   const first = Array.isArray(key) ? (key[0] as ParsedKey | undefined) : key;
   if (first === undefined || !first.isPrivateKey())
-    return {path, isExplicit: isExplicit, problem: t('{path} is not a private key', {path})};
-  return {path, isExplicit: isExplicit, key: first, blob: first.getPublicSSH()};
+    return {path, isExplicit, problem: t('{path} is not a private key', {path})};
+  return {path, isExplicit, key: first, blob: first.getPublicSSH()};
 }
 
 function publicBlob(text: string | undefined): Buffer | undefined {

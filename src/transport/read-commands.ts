@@ -72,7 +72,7 @@ export class BatchedReads {
         }),
       );
     });
-    const pendingBatch: Batch = {commands: commands, stop, callers: 0, started};
+    const pendingBatch: Batch = {commands, stop, callers: 0, started};
     return pendingBatch;
   }
 

@@ -58,7 +58,7 @@ export function settingsFor(
     jump,
     ssh,
     options,
-    environment: environment,
+    environment,
   });
 }
 
@@ -79,7 +79,7 @@ export function settingsForJump(
     jump: first(options, 'proxyjump'),
     ssh,
     options,
-    environment: environment,
+    environment,
   });
 }
 

@@ -89,7 +89,7 @@ function controllerCell(
           },
         ]
       : [];
-    return {cell: noneCell('not-deployed'), extraFindings: extraFindings};
+    return {cell: noneCell('not-deployed'), extraFindings};
   }
   const member = view.members.find((each) => each.host === host);
   const main = mainView(view);
