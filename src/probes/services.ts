@@ -23,10 +23,11 @@ import {
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
 import {inventoryProbe} from './inventory.ts';
-import type {JudgeService} from './judge-kit.ts';
+import type {JudgeService} from './judge-types.ts';
 import {keepalivedChecks} from './keepalived/checks.ts';
+import {keepalivedCommands} from './keepalived/commands.ts';
 import {judgeKeepalived} from './keepalived/judge.ts';
-import {keepalivedCommands, keepalivedProbe} from './keepalived/read.ts';
+import {keepalivedProbe} from './keepalived/read.ts';
 import {galeraChecks} from './mariadb/checks.ts';
 import {galeraCommands, galeraRecoveryCommands, galeraStateCommand} from './mariadb/commands.ts';
 import {judgeGalera} from './mariadb/judge.ts';
@@ -35,8 +36,9 @@ import {galeraRecoveryProbe} from './mariadb/read-recovery.ts';
 import type {PerClusterProbeDefinition, PerHostProbeDefinition, ProbeDefinition} from './probe.ts';
 import {reachProbe} from './reach.ts';
 import {redisChecks} from './redis/checks.ts';
+import {redisUnitsCommand} from './redis/commands.ts';
 import {judgeRedis} from './redis/judge.ts';
-import {redisProbe, redisUnitsCommand} from './redis/read.ts';
+import {redisProbe} from './redis/read.ts';
 import {slurmChecks} from './slurm/checks.ts';
 import {slurmCommands} from './slurm/commands.ts';
 import {judgeSlurm} from './slurm/judge.ts';
@@ -44,8 +46,9 @@ import {slurmProbe} from './slurm/read.ts';
 import {slurmClusterProbe} from './slurm/read-cluster.ts';
 import {surveyProbe} from './survey/read.ts';
 import {webChecks} from './web/checks.ts';
+import {webCommands} from './web/commands.ts';
 import {judgeWeb} from './web/judge.ts';
-import {webCommands, webProbe} from './web/read.ts';
+import {webProbe} from './web/read.ts';
 
 export type WatchedService<Id extends ServiceId> = {
   readonly probe: PerHostProbeDefinition<Id>;

@@ -2,157 +2,18 @@
 // commands of a connection over one SSH channel.
 
 import type {Writable} from 'node:stream';
-import {programText} from '../assets.ts';
-import type {Argv, ReadCommand} from '../core/argv.ts';
-import {type HpchaError, toHpchaError} from '../core/error.ts';
+import type {Argv} from '../core/argv.ts';
+import {toHpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
-import {readTimeout, withEnvironment} from './command.ts';
+import type {AgentFrame} from './agent-protocol.ts';
+import {agentArgv, agentKill, agentProgram, agentRequest, FrameReader} from './agent-protocol.ts';
+import {readTimeout} from './command.ts';
 import {abortError, lastOutput, lostError, timeoutError} from './errors.ts';
-import {type Link, outputLimitBytes, type RawOutput} from './link.ts';
-import {BoundedBytes, cleanBytes} from './output.ts';
+import type {Link, RawOutput} from './link.ts';
+import {cleanBytes} from './output.ts';
+import type {CommandArgs, ReadOutcome} from './pending-read.ts';
+import {PendingRead} from './pending-read.ts';
 import {sudoRefusal} from './root-rights.ts';
-
-// Built-in versions of the most frequent read commands. They save starting a process for each.
-
-const builtinCommands = programText('agent/answers.pl');
-
-const script = programText('agent/loop.pl').replace('# answers.pl', () => builtinCommands);
-
-const boot = programText('agent/boot.pl');
-
-export const agentProgram: Buffer = Buffer.from(script, 'utf8');
-
-export function agentArgv(): Argv {
-  return withEnvironment(['perl', '-e', boot, '--', String(agentProgram.length), String(outputLimitBytes)]);
-}
-
-/** Encodes one read command as a request to the agent. */
-function agentRequest(id: number, argv: Argv, timeoutMs: number): Buffer {
-  const args = argv.map((word) => Buffer.from(word, 'utf8'));
-  const head = [id, Math.ceil(timeoutMs / 1000), ...args.map((word) => word.length)].join(' ');
-  return Buffer.concat([Buffer.from(`${head}\n`), ...args]);
-}
-
-/** Encodes a request to kill a running command. */
-function agentKill(id: number): Buffer {
-  return Buffer.from(`${id} k\n`);
-}
-
-/** The result of one read: its output or an error. `no-perl` means that the host cannot run the agent. */
-export type ReadOutcome =
-  | {readonly kind: 'raw'; readonly raw: RawOutput}
-  | {readonly kind: 'error'; readonly error: HpchaError}
-  | {readonly kind: 'no-perl'};
-
-/** A read command with the argv that the host will run, including any sudo prefix. */
-export type CommandArgs = {readonly command: ReadCommand; readonly argv: Argv};
-
-export class PendingRead {
-  readonly command: ReadCommand;
-  readonly argv: Argv;
-  readonly stdout = new BoundedBytes();
-  readonly stderr = new BoundedBytes();
-  /** When the request was sent. It is 0 while the agent is still starting. */
-  sentAt = 0;
-  #timer: NodeJS.Timeout | undefined;
-  #isSettled = false;
-  #hasExited = false;
-  readonly #result = Promise.withResolvers<ReadOutcome>();
-  readonly #exited = Promise.withResolvers<void>();
-
-  constructor({command, argv}: CommandArgs) {
-    this.command = command;
-    this.argv = argv;
-  }
-
-  /** Resolves as soon as this read has a result, independently of other reads. */
-  get result(): Promise<ReadOutcome> {
-    return this.#result.promise;
-  }
-
-  /** Resolves when the command no longer runs on the host. That may be long after it timed out. */
-  get exited(): Promise<void> {
-    return this.#exited.promise;
-  }
-
-  get isSettled(): boolean {
-    return this.#isSettled;
-  }
-
-  get hasExited(): boolean {
-    return this.#hasExited;
-  }
-
-  /** Replaces the current deadline. The first one is for the agent's start, and the second for the response. */
-  setDeadline(ms: number, onTimeout: () => void): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(onTimeout, ms);
-  }
-
-  settle(result: ReadOutcome): void {
-    clearTimeout(this.#timer);
-    this.#isSettled = true;
-    this.#result.resolve(result);
-  }
-
-  exit(exitCode: number): void {
-    const truncated = this.stdout.truncated || this.stderr.truncated;
-    const tookMs = performance.now() - this.sentAt;
-    this.settle({
-      kind: 'raw',
-      raw: {exitCode, stdout: this.stdout.bytes(), stderr: this.stderr.bytes(), tookMs, truncated},
-    });
-    this.markExited();
-  }
-
-  markExited(): void {
-    this.#hasExited = true;
-    this.#exited.resolve();
-  }
-}
-
-export type AgentFrame =
-  | {readonly kind: 'stdout' | 'stderr'; readonly id: number; readonly bytes: Buffer}
-  | {readonly kind: 'exit'; readonly id: number; readonly code: number}
-  | {readonly kind: 'deadline'; readonly id: number};
-
-/** Splits the agent's output into frames, regardless of how it is chunked. */
-export class FrameReader {
-  #rest: Buffer = Buffer.alloc(0);
-  #broken = false;
-
-  /** True after invalid data, such as a login script's greeting. Nothing after that is trusted. */
-  get broken(): boolean {
-    return this.#broken;
-  }
-
-  read(chunk: Buffer): readonly AgentFrame[] {
-    this.#rest = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
-    const frames: AgentFrame[] = [];
-    for (let frame = this.#next(); frame !== undefined; frame = this.#next()) frames.push(frame);
-    return frames;
-  }
-
-  #next(): AgentFrame | undefined {
-    const end = this.#rest.indexOf(10);
-    if (this.#broken || (end < 0 && this.#rest.length < 64)) return undefined;
-    const header = /^(\d{1,12}) ([oext]) (\d{1,8})$/.exec(end < 0 ? '' : this.#rest.toString('latin1', 0, end));
-    if (header === null) {
-      this.#broken = true;
-      return undefined;
-    }
-    const [, id = '', letter = '', number = ''] = header;
-    if (letter === 'x' || letter === 't') {
-      this.#rest = this.#rest.subarray(end + 1);
-      return letter === 'x' ? {kind: 'exit', id: Number(id), code: Number(number)} : {kind: 'deadline', id: Number(id)};
-    }
-    const until = end + 1 + Number(number);
-    if (this.#rest.length < until) return undefined;
-    const bytes = this.#rest.subarray(end + 1, until);
-    this.#rest = this.#rest.subarray(until);
-    return {kind: letter === 'o' ? 'stdout' : 'stderr', id: Number(id), bytes};
-  }
-}
 
 /** The longest possible timer. An agent that lives longer is restarted. */
 const maxAgentLifetimeMs = 2 ** 31 - 1;

@@ -6,8 +6,8 @@ import {quoteArgv} from '../core/argv.ts';
 import {t} from '../text/phrases.ts';
 import {lostError, messageOf} from './errors.ts';
 import type {ExecRequest, RawOutput} from './link.ts';
-import {BoundedBytes} from './output.ts';
-import type {LiveSsh} from './ssh-link.ts';
+import type {LiveSsh} from './ssh-session.ts';
+import {BoundedBytes} from './stream-buffers.ts';
 
 /** Channel open failure codes (RFC 4254 §5.1). */
 const connectFailed = 2;

@@ -4,11 +4,13 @@ import type {Argv, ReadCommand} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
 import {checkArgv, withEnvironment} from './command.ts';
-import {lastOutput, lostError, pauseUnlessAborted} from './errors.ts';
+import {pauseUnlessAborted} from './deadlines.ts';
+import {lastOutput, lostError} from './errors.ts';
 import type {StreamSink} from './host.ts';
 import type {Flow, Link, RawOutput} from './link.ts';
-import {cleanBytes, LineSplitter} from './output.ts';
+import {cleanBytes} from './output.ts';
 import {type RootRights, sudoRefusal} from './root-rights.ts';
+import {LineSplitter} from './stream-buffers.ts';
 
 /** The delay after each consecutive failure. It resets once a stream has stayed up for `stableAfterMs`. */
 const backoffMs: readonly number[] = [500, 1000, 2000, 5000, 10_000];

@@ -1,50 +1,21 @@
 // Builds the three interfaces of a host on one link. The reader runs probes, the inspector reads as root, and the
 // writer makes changes and requires a Permit.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {Permit} from '../core/operation.ts';
 import type {SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {followCommand} from './follow.ts';
-import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output, ReadResult} from './host.ts';
+import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output} from './host.ts';
 import {HostServices, queryMs} from './host-services.ts';
 import type {Link} from './link.ts';
-import {LineSplitter} from './output.ts';
+import {measurePing} from './ping.ts';
 import {Reads} from './read-commands.ts';
 import {readRootFiles, writeRootFiles} from './root-files.ts';
 import type {RootRights} from './root-rights.ts';
-
-const pingMs = 5000;
-const clockCommand: ReadCommand = {name: 'ping-clock', argv: ['date', '+%s%N'], privileged: false, timeoutMs: pingMs};
-const accountCommand: ReadCommand = {name: 'ping-account', argv: ['id', '-un'], privileged: false, timeoutMs: pingMs};
-
-/**
- * `clockOffsetMs` is remote minus local time, corrected by half the round trip. It is accurate to a few milliseconds.
- */
-export async function measurePing(
-  host: string,
-  reads: Pick<Reads, 'all'>,
-  signal: AbortSignal,
-): Promise<{readonly rttMs: number; readonly clockOffsetMs: number; readonly user: string}> {
-  const [time, name] = await reads.all([clockCommand, accountCommand], signal);
-  const clockOutput = requireOutput(time);
-  const user = requireOutput(name).stdout.trim();
-  const now = Date.now();
-  const nanoseconds = clockOutput.stdout.trim();
-  if (user === '' || !/^\d{16,20}$/.test(nanoseconds)) {
-    throw new HpchaError({code: 'parse', where: host, what: t('unexpected output from date or id')});
-  }
-  const remote = Number(BigInt(nanoseconds) / 1_000_000n);
-  return {rttMs: clockOutput.tookMs, clockOffsetMs: Math.round(remote - now + clockOutput.tookMs / 2), user};
-}
-
-function requireOutput(result: ReadResult | undefined) {
-  if (result === undefined) throw new HpchaError({code: 'bug', where: 'ping', what: 'a read command has no result'});
-  if (result.kind === 'error') throw result.error;
-  return result.output;
-}
+import {LineSplitter} from './stream-buffers.ts';
 
 /** A change that times out gets TERM first. A package manager then has this long to clean up before it is killed. */
 const changeGraceSeconds = 10;

@@ -8,9 +8,12 @@ import {lastOutput} from './errors.ts';
 import type {RedisReply, SqlRow} from './host.ts';
 import type {Link} from './link.ts';
 import type {Reads} from './read-commands.ts';
-import {assertReadOnlyRedis, RedisClient} from './redis.ts';
+import {RedisClient} from './redis.ts';
+import {assertReadOnlyRedis} from './redis-guard.ts';
 import type {RootRights} from './root-rights.ts';
-import {assertReadOnlySql, mariadbPort, mariadbSocket, parseSqlXml, SqlClient, type SqlLogin} from './sql.ts';
+import {mariadbPort, mariadbSocket, SqlClient, type SqlLogin} from './sql.ts';
+import {assertReadOnlySql} from './sql-guard.ts';
+import {parseSqlXml} from './sql-xml.ts';
 
 /** The default timeout for one query or command. */
 export const queryMs = 5000;

@@ -1,19 +1,16 @@
 // Finds the SSH keys to log in with, from ssh-agent and from files, and explains why a key cannot be used.
 
-import {mkdir, writeFile} from 'node:fs/promises';
-import {hostname, userInfo} from 'node:os';
-import {basename, dirname, join} from 'node:path';
 import type {AnyAuthMethod, IdentityCallback, KeyboardInteractiveAuthMethod, ParsedKey, PublicKeyEntry} from 'ssh2';
 import ssh2 from 'ssh2';
-import {HpchaError} from '../core/error.ts';
-import {joinTexts, type Text} from '../core/message.ts';
+import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {messageOf} from './errors.ts';
-import {fingerprint, keyType, readOptional} from './host-keys.ts';
-import {localSshEnvironment} from './open-transport.ts';
-import {identitiesOf} from './ssh-connect.ts';
-import {type SshNode, SshRoutes} from './ssh-routes.ts';
+import {fingerprint} from './known-hosts.ts';
+import {readOptional} from './read-optional.ts';
+
+export type {OwnKey} from './own-key.ts'; // FORWARD
+export {ownKey} from './own-key.ts'; // FORWARD
 
 export type IdentitySettings = {
   readonly user: string;
@@ -180,51 +177,4 @@ function publicBytes(key: ParsedKey | PublicKeyEntry): Buffer {
 
 export function newClient(): ssh2.Client {
   return new ssh2.Client();
-}
-
-export type OwnKey = {
-  /** One line of an authorized_keys file. */
-  readonly publicKey: string;
-  /** Present for a newly generated key: its path, and the function that writes it there. */
-  readonly made?: {readonly path: string; write(): Promise<void>};
-};
-
-/**
- * Returns the key that a login to this host offers first, or a new one if there is none. A new key has no passphrase,
- * because later runs need it unattended. Nothing is written until `write` is called. Throws `auth` if a key exists but
- * cannot be used, because an additional key would not be offered.
- */
-export async function ownKey(node: SshNode): Promise<OwnKey> {
-  const environment = localSshEnvironment();
-  const settings = new SshRoutes(environment).settings(node);
-  const identities = await findIdentities(identitiesOf(settings));
-  const [first] = await offeredKeys(identities);
-  const comment = `${userInfo().username}@${hostname()}`;
-  if (first !== undefined) return {publicKey: `${keyType(first) ?? ''} ${first.toString('base64')} ${comment}`};
-  const configuredPath = settings.identityFiles.find((file) => file.isExplicit)?.path;
-  const path = configuredPath ?? join(environment.home, '.ssh', 'id_ed25519');
-  const unusable = identities.skipped.filter(
-    (problem) => String(problem) !== String(t('{path} does not exist', {path})),
-  );
-  if (unusable.length > 0) {
-    const hint = t('load the key into ssh-agent (ssh-add), or set ssh.identity_file to another key');
-    throw new HpchaError({code: 'auth', where: 'ssh', what: joinTexts(unusable, '; '), hint});
-  }
-  // Configurations of the legacy scripts name ~/.ssh/id_rsa, and other programs infer the key type from that name.
-  const pair = basename(path).includes('rsa')
-    ? ssh2.utils.generateKeyPairSync('rsa', {bits: 3072, comment})
-    : ssh2.utils.generateKeyPairSync('ed25519', {comment});
-  return {publicKey: pair.public.trim(), made: {path, write: () => writePair(path, pair)}};
-}
-
-async function writePair(path: string, pair: {readonly private: string; readonly public: string}): Promise<void> {
-  try {
-    await mkdir(dirname(path), {recursive: true, mode: 0o700});
-    // Never overwrite a key that was created in the meantime.
-    await writeFile(path, pair.private, {mode: 0o600, flag: 'wx'});
-    await writeFile(`${path}.pub`, `${pair.public.trim()}\n`, {mode: 0o644});
-  } catch (cause) {
-    const what = t('the new key cannot be written to {path}: {why}', {path, why: messageOf(cause)});
-    throw new HpchaError({code: 'config', where: 'ssh', what, hint: t('set ssh.identity_file'), cause});
-  }
 }

@@ -6,9 +6,10 @@ import type {Duplex} from 'node:stream';
 import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
 import {exitNumber} from './channel-run.ts';
-import {abortError, bounded, messageOf, systemCode, timeoutError} from './errors.ts';
+import {bounded} from './deadlines.ts';
+import {abortError, messageOf, systemCode, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
-import {BoundedBytes} from './output.ts';
+import {BoundedBytes} from './stream-buffers.ts';
 
 const openStreamMs = 4000;
 

@@ -11,8 +11,9 @@ import {openFaces} from './host-connection.ts';
 import type {Link} from './link.ts';
 import {isLocalAddress, LocalLink} from './local-link.ts';
 import {type PeerAccess, PeerLink} from './peer-link.ts';
-import {type AskPassword, RootRights, SudoPasswords} from './root-rights.ts';
+import {RootRights} from './root-rights.ts';
 import {SshRoutes} from './ssh-routes.ts';
+import {type AskPassword, SudoPasswords} from './sudo-passwords.ts';
 
 export type TransportOptions = {
   readonly secrets: SecretValues;

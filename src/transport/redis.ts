@@ -6,11 +6,13 @@ import type {Redis} from 'ioredis';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
-import {lostError, messageOf, timeoutError, waitFor} from './errors.ts';
+import {waitFor} from './deadlines.ts';
+import {lostError, messageOf, timeoutError} from './errors.ts';
 import type {RedisReply} from './host.ts';
 import type {Link} from './link.ts';
 import {cleanText} from './output.ts';
-import {type OpenedClient, WarmConnection} from './warm-connection.ts';
+import type {OpenedClient} from './warm-connection.ts';
+import {WarmConnection} from './warm-connection.ts';
 
 const loginMs = 4000;
 
@@ -182,63 +184,4 @@ function toReply(value: unknown): RedisReply {
   if (Array.isArray(value)) return value.map(toReply);
   if (value instanceof Error) return cleanText(value.message);
   return cleanText(String(value));
-}
-
-/** The allowed subcommands of each command, or `any` if all its forms are read-only. */
-const readOnlyCommands: Readonly<Record<string, 'any' | readonly string[]>> = {
-  PING: 'any',
-  INFO: 'any',
-  ROLE: 'any',
-  DBSIZE: 'any',
-  LASTSAVE: 'any',
-  TIME: 'any',
-  EXISTS: 'any',
-  GET: 'any',
-  TTL: 'any',
-  TYPE: 'any',
-  STRLEN: 'any',
-  CONFIG: ['GET'],
-  ACL: ['LIST', 'USERS', 'GETUSER', 'WHOAMI'],
-  CLIENT: ['LIST', 'INFO', 'ID'],
-  CLUSTER: [
-    'INFO',
-    'NODES',
-    'SHARDS',
-    'SLOTS',
-    'MYID',
-    'MYSHARDID',
-    'KEYSLOT',
-    'COUNTKEYSINSLOT',
-    'REPLICAS',
-    'SLAVES',
-    'LINKS',
-  ],
-  SENTINEL: [
-    'MASTERS',
-    'MASTER',
-    'REPLICAS',
-    'SLAVES',
-    'SENTINELS',
-    'CKQUORUM',
-    'GET-MASTER-ADDR-BY-NAME',
-    'MYID',
-    'INFO-CACHE',
-    'PENDING-SCRIPTS',
-  ],
-  LATENCY: ['LATEST', 'HISTORY'],
-  SLOWLOG: ['GET', 'LEN'],
-  MEMORY: ['STATS', 'USAGE'],
-};
-
-/** Throws `refused` for a command that is not on the list. */
-export function assertReadOnlyRedis(command: readonly [string, ...string[]], where: string): void {
-  const [name, sub] = command;
-  const rule = readOnlyCommands[name.toUpperCase()];
-  if (rule === 'any' || rule?.includes((sub ?? '').toUpperCase()) === true) return;
-  const shown = Array.isArray(rule) ? `${name} ${sub ?? ''}` : name;
-  throw new HpchaError({
-    code: 'refused',
-    where,
-    what: `${shown.trim()} is not allowed on a read-only Redis connection`,
-  });
 }

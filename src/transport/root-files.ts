@@ -1,6 +1,6 @@
 // Reads and writes files as root. Any number of files takes one small shell script.
 
-import {Buffer, isUtf8} from 'node:buffer';
+import type {Buffer} from 'node:buffer';
 import {randomBytes} from 'node:crypto';
 import {programText} from '../assets.ts';
 import {withConstants} from '../core/argv.ts';
@@ -9,7 +9,9 @@ import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
 import {lastOutput} from './errors.ts';
-import {outputLimitBytes, type RawOutput} from './link.ts';
+import type {RawOutput} from './link.ts';
+import {outputLimitBytes} from './link.ts';
+import {bytesOfText, textOfBytes} from './lossless-text.ts';
 import {cleanBytes} from './output.ts';
 import type {RootRights} from './root-rights.ts';
 
@@ -169,28 +171,4 @@ export async function writeRootFiles(
 
 function diskHint(output: string): {hint?: Text} {
   return /No space left/i.test(output) ? {hint: t('the disk is full; check df -h and df -i on that host')} : {};
-}
-
-/**
- * Decodes bytes losslessly. In a line that is not UTF-8, such as a comment in CP949, each high byte becomes an unpaired
- * surrogate. `bytesOfText` restores the original bytes.
- */
-export function textOfBytes(bytes: Buffer): string {
-  if (isUtf8(bytes)) return bytes.toString('utf8');
-  const lines = bytes
-    .toString('latin1')
-    .split('\n')
-    .map((line) => {
-      const raw = Buffer.from(line, 'latin1');
-      return isUtf8(raw)
-        ? raw.toString('utf8')
-        : line.replaceAll(/[\x80-\xff]/g, (char) => String.fromCharCode(0xdc00 + char.charCodeAt(0)));
-    });
-  return lines.join('\n');
-}
-
-export function bytesOfText(text: string): Buffer {
-  return Buffer.concat(
-    text.split(/([\udc80-\udcff]+)/u).map((piece, index) => Buffer.from(piece, index % 2 === 0 ? 'utf8' : 'latin1')),
-  );
 }

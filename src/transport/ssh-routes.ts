@@ -6,19 +6,13 @@ import type {SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
-import {bounded, lostError, messageOf, timeoutError} from './errors.ts';
+import {bounded} from './deadlines.ts';
+import {lostError, messageOf, timeoutError} from './errors.ts';
+import {emptySshConfig, readSshConfig, type SshConfigFile} from './ssh-config-file.ts';
 import {connectSsh, type OpenVia} from './ssh-connect.ts';
-import {SshLink, SshSession} from './ssh-link.ts';
-import {
-  emptySshConfig,
-  type JumpSpec,
-  readSshConfig,
-  type SshConfigFile,
-  type SshEnvironment,
-  type SshSettings,
-  settingsFor,
-  settingsForJump,
-} from './ssh-settings.ts';
+import {SshLink} from './ssh-link.ts';
+import {SshSession} from './ssh-session.ts';
+import {type JumpSpec, type SshEnvironment, type SshSettings, settingsFor, settingsForJump} from './ssh-settings.ts';
 
 const openStreamMs = 4000;
 /** Stops a loop of jump hosts. */

@@ -5,7 +5,8 @@ import type {Duplex} from 'node:stream';
 import type {HpchaError} from '../core/error.ts';
 import {concat, type Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
-import {bounded, lostError, timeoutError, waitFor} from './errors.ts';
+import {bounded, waitFor} from './deadlines.ts';
+import {lostError, timeoutError} from './errors.ts';
 
 /** The timeout for SSH, the stream and the login together. */
 const openMs = 12_000;

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {Reading} from '../../src/core/reading.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
-import type {JudgeService} from '../../src/probes/judge-kit.ts';
+import type {JudgeService} from '../../src/probes/judge-types.ts';
 import {judgeKeepalived} from '../../src/probes/keepalived/judge.ts';
 import {judgeRedis} from '../../src/probes/redis/judge.ts';
 import {judgeSlurm} from '../../src/probes/slurm/judge.ts';

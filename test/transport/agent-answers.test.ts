@@ -9,7 +9,8 @@ import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {Reads} from '../../src/transport/read-commands.ts';
-import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
+import {RootRights} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 // Not below /tmp, which may be a filesystem of its own: there the command is started anyway.

@@ -9,7 +9,8 @@ import {processStart} from '../../src/runner/record/run-directory.ts';
 import {followCommand} from '../../src/transport/follow.ts';
 import type {StreamState} from '../../src/transport/host.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
-import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
+import {RootRights} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const link = new LocalLink('server1', '10.0.0.1');
 const way = {link, rights: new RootRights(link, 'none', new SudoPasswords(undefined))};

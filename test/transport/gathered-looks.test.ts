@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../src/core/argv.ts';
-import type {ReadOutcome} from '../../src/transport/agent.ts';
-import {BatchedReads} from '../../src/transport/read-commands.ts';
+import {BatchedReads} from '../../src/transport/batched-reads.ts';
+import type {ReadOutcome} from '../../src/transport/pending-read.ts';
 
 const look = (name: string, timeoutMs = 1000): ReadCommand => ({name, argv: [name], privileged: false, timeoutMs});
 const raw = (text: string): ReadOutcome => ({

@@ -1,8 +1,8 @@
 // A reader cannot change anything, whatever it is told to send.
 
 import {describe, expect, it} from 'vitest';
-import {assertReadOnlyRedis} from '../../src/transport/redis.ts';
-import {assertReadOnlySql} from '../../src/transport/sql.ts';
+import {assertReadOnlyRedis} from '../../src/transport/redis-guard.ts';
+import {assertReadOnlySql} from '../../src/transport/sql-guard.ts';
 
 describe('a reader of SQL', () => {
   it.each([

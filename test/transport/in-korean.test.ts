@@ -7,8 +7,8 @@ import {Secret} from '../../src/core/secret.ts';
 import {t} from '../../src/text/phrases.ts';
 import {lostError} from '../../src/transport/errors.ts';
 import {passwordIdentity} from '../../src/transport/identities.ts';
-import {SudoPasswords} from '../../src/transport/root-rights.ts';
-import {authFailure, type ConnectStage, connectFailure, connectTimeout} from '../../src/transport/ssh-connect.ts';
+import {authFailure, type ConnectStage, connectFailure, connectTimeout} from '../../src/transport/ssh-errors.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const place = {host: 'server1', address: '10.0.0.1', port: 22, user: 'kim'};
 const system = (code: string): Error => Object.assign(new Error(code), {code});

@@ -6,12 +6,13 @@ import {join} from 'node:path';
 import {PassThrough, type Writable} from 'node:stream';
 import {describe, expect, it} from 'vitest';
 import type {Argv, ReadCommand} from '../../src/core/argv.ts';
-import {agentArgv, FrameReader} from '../../src/transport/agent.ts';
+import {agentArgv, FrameReader} from '../../src/transport/agent-protocol.ts';
 import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {Reads} from '../../src/transport/read-commands.ts';
-import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
+import {RootRights} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-batch-'));
 const never = new AbortController().signal;

@@ -8,7 +8,8 @@ import type {Argv} from '../../src/core/argv.ts';
 import type {ExecRequest, Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {readRootFiles, writeRootFiles} from '../../src/transport/root-files.ts';
-import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
+import {RootRights} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-file-'));
 const never = new AbortController().signal;

@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
 import type {ExecRequest, Link, RawOutput} from '../../src/transport/link.ts';
-import {RootRights, SudoPasswords} from '../../src/transport/root-rights.ts';
+import {RootRights} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 const password = 'p4ss w0rd';

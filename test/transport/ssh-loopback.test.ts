@@ -10,7 +10,7 @@ import {isHpchaError} from '../../src/core/error.ts';
 import {translate} from '../../src/core/message.ts';
 import {Secret} from '../../src/core/secret.ts';
 import {isFirstSight} from '../../src/transport/host-keys.ts';
-import {takesNoPassword} from '../../src/transport/ssh-connect.ts';
+import {takesNoPassword} from '../../src/transport/ssh-errors.ts';
 import type {SshLink} from '../../src/transport/ssh-link.ts';
 import {SshRoutes} from '../../src/transport/ssh-routes.ts';
 import type {Keys, Sshd, SshdOptions} from './loopback-sshd.ts';

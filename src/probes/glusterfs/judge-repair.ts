@@ -6,7 +6,7 @@ import {asFinding, type Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import type {JudgeInput} from '../judge-kit.ts';
+import type {JudgeInput} from '../judge-types.ts';
 import {repairReportFile} from './repair-report.ts';
 
 /** A pass starts every 20 s. It takes long only while it compares large directories after a power failure. */

@@ -5,21 +5,15 @@ import {brickSets, hasQuorum} from '../../cluster/glusterfs.ts';
 import {witnessOf} from '../../cluster/presence.ts';
 import {brickControllers, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
-import {
-  asFinding,
-  type Evidence,
-  type Finding,
-  type FindingCode,
-  type FindingLevel,
-  type FindingParams,
-} from '../../core/finding.ts';
+import type {Evidence, Finding, FindingCode, FindingLevel, FindingParams} from '../../core/finding.ts';
+import {asFinding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {confirmation, type JudgeInput, type LostReading} from '../judge-kit.ts';
-
-export type Volume = NonNullable<GlusterVolumeFacts['volume']>;
+import {readingOf} from '../../core/snapshot.ts';
+import type {LostReading} from '../cells.ts';
+import {confirmation} from '../debounce.ts';
+import type {JudgeInput} from '../judge-types.ts';
+import type {ReportedVolume, Volume} from './brick-states.ts';
 
 export function volumeFindings(input: JudgeInput, {volume, unseen}: ReportedVolume): readonly Finding[] {
   if (!volume.started)
@@ -165,74 +159,6 @@ function glusterFinding<Code extends FindingCode>(
   remedy?: string,
 ): Finding {
   return asFinding({code, level, where, service: 'glusterfs', params, ...(remedy === undefined ? {} : {remedy})});
-}
-
-export type ReportedVolume = {
-  readonly volume: Volume;
-  /** Controllers whose brick state is unknown. These bricks count neither as online nor as down. */
-  readonly unseen: readonly HostName[];
-};
-
-/**
- * Derives the brick states that clients experience. For a brick that the observer did not list, the process list of its
- * own controller decides. If that controller was not read either, the brick is down only if peers confirm that the host
- * is down. Otherwise its state is unknown.
- */
-export function resolveBrickStates(
-  given: {readonly snapshot: Snapshot; readonly config: ClusterConfig},
-  volume: Volume,
-): ReportedVolume {
-  const unseen: HostName[] = [];
-  const bricks = volume.bricks.map((brick) => {
-    // The volume reading may be up to 20 s older than the peers' confirmation that the host is down.
-    if (brick.online && witnessOf(given, brick.host).presence === 'lost') return {...brick, online: false};
-    // The process runs, but clients cannot connect to it, so it is down for the volume.
-    if (brick.untold !== true && brick.clientsConnect === false) return {...brick, online: false};
-    if (brick.untold !== true) return brick;
-    const facts = seenValue(readingOf(given.snapshot, 'glusterfs', brick.host));
-    if (facts !== undefined) return {...brick, online: facts.brickProcesses.includes(brick.path)};
-    if (witnessOf(given, brick.host).presence !== 'lost') unseen.push(brick.host);
-    return brick;
-  });
-  return {volume: {...volume, bricks}, unseen};
-}
-
-export type SeenBrick = {
-  readonly path: string;
-  readonly online: boolean;
-  readonly healPending: number | null;
-  readonly splitBrain: number | null;
-};
-
-export type BrickView = {
-  readonly total: number;
-  readonly online: number;
-  readonly byHost: ReadonlyMap<HostName, SeenBrick>;
-};
-
-/**
- * Uses the volume reading if there is one. Otherwise uses each controller's processes; an unread one counts as down.
- */
-export function brickView(input: JudgeInput, volume: Volume | null): BrickView {
-  if (volume !== null) {
-    return {
-      total: volume.bricks.length,
-      online: volume.bricks.filter((brick) => brick.online).length,
-      // If a controller has several bricks, an offline one represents it.
-      byHost: new Map(
-        volume.bricks.toSorted((a, b) => Number(b.online) - Number(a.online)).map((brick) => [brick.host, brick]),
-      ),
-    };
-  }
-  const path = input.config.storage.gluster.brick_path;
-  const byHost = new Map<HostName, SeenBrick>();
-  for (const {hostname} of brickControllers(input.config)) {
-    const facts = seenValue(readingOf(input.snapshot, 'glusterfs', hostname));
-    if (facts === undefined) continue;
-    byHost.set(hostname, {path, online: facts.brickProcesses.includes(path), healPending: null, splitBrain: null});
-  }
-  const online = [...byHost.values()].filter((brick) => brick.online).length;
-  return {total: byHost.size === 0 ? 0 : brickControllers(input.config).length, online, byHost};
 }
 
 /**

@@ -1,239 +1,30 @@
 // Judges GlusterFS: the pool from every controller, the volume from one observer, and each mount separately
 // (docs/services.md#gluster-thresholds).
 
-import {
-  areApart,
-  brickSets,
-  hostSlack,
-  isAsymmetric,
-  mountFault,
-  type Pair,
-  type PeerMatrix,
-  pairsOf,
-  peerMatrix,
-  poolSlack,
-} from '../../cluster/glusterfs.ts';
 import {controllersOf} from '../../config/order.ts';
 import type {GlusterFacts} from '../../core/facts/services.ts';
-import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {seenValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
+import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {joined, word} from '../../text/cells.ts';
-import {
-  confirmation,
-  inactiveServiceLine,
-  type JudgeInput,
-  type JudgePart,
-  lostCell,
-  noneCell,
-  serviceJudgement,
-  votesAboveMajority,
-  worstLevelOn,
-} from '../judge-kit.ts';
+import {lostCell, noneCell} from '../cells.ts';
+import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
+import type {BrickView, ReportedVolume, Volume} from './brick-states.ts';
+import {brickView, resolveBrickStates} from './brick-states.ts';
+import {memberFindings} from './judge-member.ts';
+import {peerFindings} from './judge-pool.ts';
 import {repairFindings} from './judge-repair.ts';
-import {
-  type BrickView,
-  brickView,
-  countEntries,
-  lostVolumeFindings,
-  type ReportedVolume,
-  resolveBrickStates,
-  type Volume,
-  volumeFindings,
-} from './judge-volume.ts';
-
-export function peerFindings(input: JudgeInput): readonly Finding[] {
-  const members = controllersOf(input.config, 'glusterfs');
-  const matrix = peerMatrix(input.snapshot, members);
-  const before = input.history[0] === undefined ? undefined : peerMatrix(input.history[0], members);
-  return [
-    ...pairsOf(matrix.voices).flatMap((pair) => pairFindings(input, matrix, before, pair)),
-    ...members.flatMap(({hostname}) => rejectedFindings(input, hostname)),
-  ];
-}
-
-function pairFindings(
-  input: JudgeInput,
-  matrix: PeerMatrix,
-  before: PeerMatrix | undefined,
-  pair: Pair,
-): readonly Finding[] {
-  const [a, b] = pair;
-  const isConfirmed = (rule: (matrix: PeerMatrix, pair: Pair) => boolean): boolean =>
-    confirmation(input, () => (before === undefined ? undefined : rule(before, pair))) === 'confirmed';
-  const evidence = {
-    command: 'gluster pool list',
-    raw: `${a} sees ${b}: ${matrix.see(a, b)}\n${b} sees ${a}: ${matrix.see(b, a)}`,
-  };
-  const peerFinding = (code: CodeWith<'peer'>, level: Finding['level']): readonly Finding[] => [
-    asFinding({code, level, where: b, service: 'glusterfs', params: {peer: a}, evidence, remedy: 'start'}),
-  ];
-  if (matrix.see(a, b) === 'absent' || matrix.see(b, a) === 'absent')
-    return peerFinding('GlusterPeerMissing', 'critical');
-  // The two daemons are not read at the same instant, so they disagree briefly while a link goes down or comes up.
-  if (isAsymmetric(matrix, pair))
-    return peerFinding('GlusterPeerAsymmetry', isConfirmed(isAsymmetric) ? 'critical' : 'warning');
-  return areApart(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
-}
-
-function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[] {
-  const reading = readingOf(input.snapshot, 'glusterfs', host);
-  if (reading.kind !== 'seen') return [];
-  return reading.value.peers
-    .filter((peer) => /Rejected/i.test(peer.state))
-    .map((peer) => ({
-      code: 'GlusterPeerRejected',
-      level: 'critical',
-      where: host,
-      service: 'glusterfs',
-      params: {peer: peer.hostname, state: peer.state},
-      evidence: {command: 'gluster pool list', raw: `${peer.hostname} ${peer.uuid} ${peer.state}`, at: reading.at},
-    }));
-}
-
-/** The write check runs every 10 s and may take 5 s. This threshold means that three checks were missed. */
-const writeCheckWarningSeconds = 35;
-
-type MountFinding = <Code extends FindingCode>(
-  code: Code,
-  level: Finding['level'],
-  params: FindingParams<Code, 'path'>,
-  raw: string,
-) => Finding;
-
-export function memberFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
-  return [
-    ...daemonFindings(host, facts),
-    ...selfHealFindings(input, host, facts),
-    ...mountFindings(input, host, facts),
-  ];
-}
-
-function daemonFindings(host: HostName, facts: GlusterFacts): readonly Finding[] {
-  if (isRunning(facts.unit)) return [];
-  const evidence = {command: 'systemctl show glusterd', raw: `${facts.unit.active} (${facts.unit.sub})`};
-  const params = {state: facts.unit.active};
-  return [
-    {code: 'GlusterdDown', level: 'warning', where: host, service: 'glusterfs', params, evidence, remedy: 'start'},
-  ];
-}
-
-/** Every host with a brick needs a self-heal daemon, or its replicas are not repaired. The process list shows it. */
-function selfHealFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
-  const {volume_name, replica_count} = input.config.storage.gluster;
-  if (facts.selfHealProcess || facts.brickProcesses.length === 0 || replica_count < 2) return [];
-  const params = {volume: volume_name};
-  return [{code: 'GlusterSelfHealDown', level: 'warning', where: host, service: 'glusterfs', params, remedy: 'start'}];
-}
-
-function mountFindings(input: JudgeInput, host: HostName, facts: GlusterFacts): readonly Finding[] {
-  const path = input.config.storage.gluster.mount_point;
-  const finding: MountFinding = (code, level, params, raw) => {
-    const evidence = {command: 'grep /proc/mounts; stat -f', raw};
-    return asFinding({
-      code,
-      level,
-      where: host,
-      service: 'glusterfs',
-      params: {path, ...params},
-      evidence,
-      remedy: 'start',
-    });
-  };
-  if (facts.mount === null)
-    return [finding('GlusterMountMissing', slurmRunsOn(input, host) ? 'critical' : 'warning', {}, 'not mounted')];
-  if (facts.mount.fstype !== 'fuse.glusterfs') {
-    return [
-      finding(
-        'GlusterMountForeign',
-        'critical',
-        {fstype: facts.mount.fstype},
-        `${facts.mount.source} ${facts.mount.fstype}`,
-      ),
-    ];
-  }
-  if (facts.mountAnswers === false)
-    return [finding('GlusterMountHung', 'critical', {error: facts.mountError ?? ''}, String(facts.mountError ?? ''))];
-  return [
-    ...writeCheckFindings(facts, finding),
-    ...(facts.mountInFstab
-      ? singleVolfileServerFindings(input, facts, finding)
-      : [finding('GlusterMountNotInFstab', 'info', {}, '')]),
-  ];
-}
-
-/**
- * L17: mount.glusterfs fetches the volume file from one server, unless backup servers are listed (mount.glusterfs(8)).
- */
-function singleVolfileServerFindings(
-  {config}: JudgeInput,
-  {fstabOptions = ''}: GlusterFacts,
-  finding: MountFinding,
-): readonly Finding[] {
-  const alone = config.nodes.controllers.filter(({services}) => services.glusterfs).length < 2;
-  if (alone || fstabOptions === '' || /(^|,)backup-?volfile-servers?=/.test(fstabOptions)) return [];
-  return [finding('GlusterMountOneServer', 'info', {}, fstabOptions)];
-}
-
-function writeCheckFindings(facts: GlusterFacts, finding: MountFinding): readonly Finding[] {
-  const age = facts.writeCheckAgeSeconds;
-  if (age === null || age < writeCheckWarningSeconds) return [];
-  const level = mountFault(facts)?.kind === 'refuses-writes' ? 'critical' : 'warning';
-  return [finding('GlusterWriteCheckStale', level, {seconds: Math.round(age)}, `last success ${age} s ago`)];
-}
-
-/** Whether slurmctld is active or standby on the host. Without the mount it would run without its state. */
-function slurmRunsOn({snapshot}: JudgeInput, host: HostName): boolean {
-  const reading = readingOf(snapshot, 'slurm', host);
-  return reading.kind === 'seen' && isRunning(reading.value.slurmctld);
-}
+import {countEntries, lostVolumeFindings, volumeFindings} from './judge-volume.ts';
+import {glusterTolerance} from './tolerance.ts';
 
 /** A mount is expected only once the volume exists or fstab lists it. */
 export function isDeployed(facts: GlusterFacts): boolean {
   return facts.peers.length > 0 || facts.mountInFstab || facts.brickProcesses.length > 0 || facts.mount !== null;
-}
-
-/**
- * Returns null if unknown. With stale replicas the tolerance is 0, because the next failure may hit the only good one.
- */
-export function glusterTolerance(input: JudgeInput, volume: Volume | null, bricks: BrickView): number | null {
-  const pool = poolTolerance(input);
-  if (volume === null) return toleranceFromProcesses(input, bricks, pool);
-  if (!volume.started) return 0;
-  const pending = countEntries(volume, (brick) => brick.healPending);
-  const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostSlack(set, volume));
-  const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
-  // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
-  // tolerance is unknown.
-  if (slack === 0 || (pending ?? 0) > 0) return 0;
-  return pending === null ? null : slack;
-}
-
-/** The volume reading may predate a controller failure, so bricks on unreachable controllers count as offline. */
-function reachedBricks({snapshot}: JudgeInput, {bricks}: Volume): Volume['bricks'] {
-  return bricks.map((brick) =>
-    readingOf(snapshot, 'reach', brick.host).kind === 'lost' ? {...brick, online: false} : brick,
-  );
-}
-
-/** The volume could not be read, but its processes were. A conservative estimate is more useful than none. */
-function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
-  if (input.snapshot.shared.glusterVolume.kind !== 'lost' || bricks.total === 0) return null;
-  return Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
-}
-
-/** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */
-function poolTolerance(input: JudgeInput): number | null {
-  const members = controllersOf(input.config, 'glusterfs');
-  const matrix = peerMatrix(input.snapshot, members);
-  const counts = matrix.voices.map(
-    (from: HostName) => 1 + members.filter((to) => matrix.see(from, to.hostname) === 'connected').length,
-  );
-  if (counts.length === 0) return null;
-  return Math.max(0, poolSlack(Math.max(...counts), members.length));
 }
 
 export function judgeGluster(input: JudgeInput): JudgePart {

@@ -4,17 +4,20 @@
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
-import type {Instant, Reading} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
+import type {HostName} from '../../core/service.ts';
+import {isRunning} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {withAliases} from '../host-names.ts';
-import {type ClusterProbeContext, type OwnReports, type PerClusterProbeDefinition, pause} from '../probe.ts';
+import {pause} from '../pause.ts';
+import type {PerClusterProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
+import {inferHealCounts} from './infer-heal-counts.ts';
+import type {HealCounts, VolumeInfo, VolumeStatus} from './parse.ts';
 import {
-  type HealCounts,
   healthyVolumeFromHealCounts,
   hostNamer,
   joinVolume,
@@ -22,68 +25,7 @@ import {
   parseVolumeFiles,
   parseVolumeInfo,
   parseVolumeStatus,
-  type VolumeInfo,
-  type VolumeStatus,
 } from './parse.ts';
-
-/** Older per-host readings are not trusted. This is twice the interval of the per-host probe. */
-const maxReadingAgeMs = 10_000;
-
-/** Files being written also appear in the index. glfsheal runs this often to find entries left by a crashed writer. */
-const writesTrustedMs = 30_000;
-
-export type InferredHealCounts = {
-  readonly counts: ReadonlyMap<string, HealCounts>;
-  /** The last time at which it was certain that no heal was pending. */
-  readonly since: Instant;
-};
-
-type VolumeProbeContext = Pick<ClusterProbeContext<'glusterVolume'>, 'config' | 'now' | 'before'>;
-
-/**
- * Infers the heal summary of a healthy volume without running glfsheal. It requires that every brick process runs, that
- * no brick's index lists a missed write, and that the observer's mount is connected to every brick. Otherwise it
- * returns null, and the caller runs glfsheal. Writes in progress are accepted only if nothing was pending a short time
- * ago.
- */
-export function inferHealCounts(
-  volumes: readonly VolumeInfo[],
-  own: OwnReports,
-  observer: HostName,
-  {config, now, before}: VolumeProbeContext,
-): InferredHealCounts | null {
-  const info = volumes.find((volume) => volume.name === config.storage.gluster.volume_name);
-  if (info === undefined) return null;
-  const fresh = (host: HostName): GlusterFacts | null => freshFacts(own[host], now());
-  const links = fresh(observer)?.brickLinks ?? [];
-  if (links.length !== info.bricks.length || links.includes(false)) return null;
-  const nameOf = hostNamer(config, observer);
-  const counts = new Map<string, HealCounts>();
-  let hasWritesInProgress = false;
-  for (const brick of info.bricks) {
-    const cut = brick.indexOf(':');
-    const host = brick.slice(0, cut);
-    const inferred = cleanBrickIndex(fresh(nameOf(host)), brick.slice(cut + 1));
-    if (inferred === null) return null;
-    hasWritesInProgress ||= inferred.pending === 'writes';
-    counts.set(`${host}:${inferred.path}`, {connected: true, pending: 0, splitBrain: 0});
-  }
-  if (counts.size !== info.bricks.length) return null;
-  if (!hasWritesInProgress) return {counts, since: now()};
-  const since = before?.nothingPendingAt;
-  return since !== undefined && now() - since <= writesTrustedMs ? {counts, since} : null;
-}
-
-function freshFacts(reading: Reading<GlusterFacts> | undefined, now: Instant): GlusterFacts | null {
-  return reading?.kind === 'seen' && now - reading.at <= maxReadingAgeMs ? reading.value : null;
-}
-
-/** Returns the brick's index if the brick runs and lists no missed write. glusterd's files replace `/` with `-`. */
-function cleanBrickIndex(facts: GlusterFacts | null, dashed: string): GlusterFacts['brickIndex'] {
-  const path = facts?.brickProcesses.find((each) => each.replaceAll('/', '-') === dashed);
-  if (path === undefined || facts?.brickIndex?.path !== path) return null;
-  return facts.brickIndex.pending === 'entries' ? null : facts.brickIndex;
-}
 
 const maxLockAttempts = 4;
 

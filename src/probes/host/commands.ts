@@ -3,7 +3,7 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ReadCommand} from '../../core/argv.ts';
 import {services, serviceTable} from '../../core/service.ts';
-import {addressesCommand} from '../keepalived/read.ts';
+import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 

@@ -5,15 +5,9 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
-import {pause} from '../probe.ts';
-import {
-  addressesCommand,
-  parseAddresses,
-  parseNeighbour,
-  vipNeighbourCommand,
-  vrrpMaintenancePath,
-  vrrpStatePath,
-} from './read.ts';
+import {pause} from '../pause.ts';
+import {addressesCommand, vipNeighbourCommand, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';
+import {parseAddresses, parseNeighbour} from './parse.ts';
 
 type Args = Check['args'];
 

@@ -15,8 +15,8 @@ import {
   galeraStateCommand,
   galeraStatusQuery,
 } from './commands.ts';
-import {parseDatadir, parseGrastate} from './read.ts';
-import {parseGaleraRecords} from './read-recovery.ts';
+import {parseDatadir, parseGrastate} from './parse-datadir.ts';
+import {parseGaleraRecords} from './parse-recovery.ts';
 
 type Status = Readonly<Record<string, string>>;
 

@@ -8,8 +8,9 @@ import type {GaleraFacts} from '../../core/facts/services.ts';
 import {asFinding, type Finding, type FindingCode, type FindingLevel, type FindingParams} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import {confirmation, type JudgeInput} from '../judge-kit.ts';
-import {findingBuilder} from './judge-node.ts';
+import {confirmation} from '../debounce.ts';
+import type {JudgeInput} from '../judge-types.ts';
+import {findingBuilder} from './findings.ts';
 
 export function postureFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   return [

@@ -19,18 +19,13 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {verbatim, word} from '../../text/cells.ts';
-import {
-  confirmation,
-  inactiveServiceLine,
-  type JudgeInput,
-  type JudgePart,
-  lostCell,
-  noneCell,
-  serviceJudgement,
-  worstLevelOn,
-} from '../judge-kit.ts';
+import {lostCell, noneCell} from '../cells.ts';
+import {confirmation} from '../debounce.ts';
+import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
+import {flowControlShare} from './flow-control.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
-import {flowControlShare, nodeFindings} from './judge-node.ts';
+import {nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';
 
 export function judgeGalera(input: JudgeInput): JudgePart {

@@ -5,15 +5,8 @@ import type {Check, CheckResult} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, yes} from '../check-group.ts';
-import {
-  parseClusterNodes,
-  parseInfo,
-  parsePairs,
-  redisClusterInfoQuery,
-  redisClusterNodesQuery,
-  redisInfoQuery,
-  sentinelQuery,
-} from './read.ts';
+import {redisClusterInfoQuery, redisClusterNodesQuery, redisInfoQuery, sentinelQuery} from './commands.ts';
+import {parseClusterNodes, parseInfo, parsePairs} from './parse.ts';
 
 type Args = Check['args'];
 

@@ -14,7 +14,8 @@ import {
 } from '../../cluster/redis-cluster.ts';
 import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {isRunning, majorityOf} from '../../core/service.ts';
-import {conditionDurationMs, type JudgeInput} from '../judge-kit.ts';
+import {conditionDurationMs} from '../debounce.ts';
+import type {JudgeInput} from '../judge-types.ts';
 
 const allSlots = 16384;
 

@@ -2,175 +2,48 @@
 
 import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
-import type {
-  RedisClusterNodeFacts,
-  RedisFacts,
-  RedisInstanceFacts,
-  SentinelFacts,
-  SentinelPeerFacts,
-} from '../../core/facts/services.ts';
+import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/services.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, RedisReply} from '../../transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {parseUnitShow, unitShowCommand} from '../units.ts';
+import {parseUnitShow} from '../units.ts';
+import type {RedisQuery} from './commands.ts';
+import {
+  redisClusterInfoQuery,
+  redisClusterNodesQuery,
+  redisInfoQuery,
+  redisPort,
+  redisSecondPort,
+  redisSecondUnit,
+  redisSentinelUnit,
+  redisServerUnit,
+  redisSettingQuery,
+  redisSettings,
+  redisUnits,
+  redisUnitsCommand,
+  sentinelInfoQuery,
+  sentinelPort,
+  sentinelQuery,
+} from './commands.ts';
+import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from './parse.ts';
 
-export type RedisQuery = readonly [string, ...string[]];
-
-/** The settings that decide how much data a failure loses (docs/services.md#loss-windows). Passwords are never read. */
-export const redisSettings = [
-  'maxmemory-policy',
-  'min-replicas-to-write',
-  'appendonly',
-  'save',
-  'stop-writes-on-bgsave-error',
-  'cluster-require-full-coverage',
-] as const;
-
-/** Each setting has its own query, because CONFIG GET accepts several patterns only since Redis 7. */
-export function redisSettingQuery(setting: (typeof redisSettings)[number]): RedisQuery {
-  return ['CONFIG', 'GET', setting];
-}
-
-export const redisInfoQuery: RedisQuery = ['INFO'];
-export const redisClusterInfoQuery: RedisQuery = ['CLUSTER', 'INFO'];
-export const redisClusterNodesQuery: RedisQuery = ['CLUSTER', 'NODES'];
-
-export const sentinelInfoQuery: RedisQuery = ['INFO', 'sentinel'];
-
-export function sentinelQuery(word: 'MASTER' | 'SENTINELS' | 'REPLICAS' | 'CKQUORUM', master: string): RedisQuery {
-  return ['SENTINEL', word, master];
-}
-
-/**
- * The unit names of the Debian and Ubuntu packages. Cluster mode's second instance uses the package's template unit.
- */
-export const redisServerUnit = 'redis-server.service';
-export const redisSentinelUnit = 'redis-sentinel.service';
-export const redisSecondUnit = 'redis-server@6380.service';
-
-export const redisPort = 6379;
-export const redisSecondPort = 6380;
-export const sentinelPort = 26379;
-
-export function redisUnits(config: ClusterConfig): readonly [string, ...string[]] {
-  return [redisServerUnit, config.redis.mode === 'cluster' ? redisSecondUnit : redisSentinelUnit];
-}
-
-export function redisUnitsCommand(config: ClusterConfig): ReadCommand {
-  return unitShowCommand('redis-units', redisUnits(config));
-}
-
-/** Parses the `key:value` lines of INFO and CLUSTER INFO. Throws `parse` if there are none. */
-export function parseInfo(reply: RedisReply, where: string): Readonly<Record<string, string>> {
-  const lines = replyText(reply, where)
-    .split(/\r?\n/)
-    .filter((line) => line !== '' && !line.startsWith('#'));
-  const info = Object.fromEntries(
-    lines.flatMap((line): readonly (readonly [string, string])[] => {
-      const at = line.indexOf(':');
-      return at <= 0 ? [] : [[line.slice(0, at), line.slice(at + 1)]];
-    }),
-  );
-  if (Object.keys(info).length === 0) throw unexpectedReply(where, 'INFO is empty');
-  // Up to Redis 6.0, a replica that never had a link counts its downtime from 1970.
-  const uptime = info['uptime_in_seconds'] ?? '';
-  return uptime !== '' && Number(info['master_link_down_since_seconds']) > Number(uptime) + 1e9
-    ? {...info, master_link_down_since_seconds: uptime}
-    : info;
-}
-
-/** Parses `[key, value, key, value …]`, as returned by CONFIG GET and SENTINEL MASTER, and for RESP3 maps. */
-export function parsePairs(reply: RedisReply, where: string): Readonly<Record<string, string>> {
-  if (!Array.isArray(reply) || reply.length % 2 !== 0)
-    throw unexpectedReply(where, 'expected a list of key-value pairs');
-  const words: readonly RedisReply[] = reply;
-  const pairs: [string, string][] = [];
-  for (let index = 0; index < words.length; index += 2) {
-    pairs.push([replyText(words[index] ?? null, where), replyText(words[index + 1] ?? null, where)]);
-  }
-  return Object.fromEntries(pairs);
-}
-
-/** Parses SENTINEL SENTINELS and SENTINEL REPLICAS, which return a list of maps. An empty list is valid. */
-export function parseSentinelPeers(reply: RedisReply, where: string): readonly SentinelPeerFacts[] {
-  if (!Array.isArray(reply)) throw unexpectedReply(where, 'expected a list of peers');
-  const entries: readonly RedisReply[] = reply;
-  return entries.map((entry) => {
-    const pairs = parsePairs(entry, where);
-    const {ip, port, flags} = pairs;
-    if (ip === undefined || port === undefined || flags === undefined) {
-      throw unexpectedReply(where, 'a peer has no address or no flags');
-    }
-    // A peer without a run id has not responded since it was registered, as after a failover. Its ping time counts from
-    // the registration, so it is ignored.
-    const ping = pairs['runid'] === '' ? undefined : pairs['last-ok-ping-reply'];
-    return {
-      ip,
-      port: parseInteger(port, where),
-      flags: flags.split(',').filter((flag) => flag !== ''),
-      lastOkPingMs: ping === undefined ? null : parseInteger(ping, where),
-    };
-  });
-}
-
-/**
- * Parses CLUSTER NODES: `id ip:port@bus[,host] flags master ping pong epoch link slot…`. Empty output is invalid,
- * because a node always lists itself.
- */
-export function parseClusterNodes(reply: RedisReply, where: string): readonly RedisClusterNodeFacts[] {
-  const lines = replyText(reply, where)
-    .split(/\r?\n/)
-    .filter((line) => line.trim() !== '');
-  if (lines.length === 0) throw unexpectedReply(where, 'CLUSTER NODES is empty');
-  return lines.map((line) => parseClusterNode(line, where));
-}
-
-function parseClusterNode(line: string, where: string): RedisClusterNodeFacts {
-  const [id, address, flags, master, , , epoch, linkState, ...slotWords] = line.trim().split(' ');
-  const endpoint = /^(.*):(\d+)(?:@\d+)?(?:,.*)?$/.exec(address ?? '');
-  if (id === undefined || endpoint === null || flags === undefined || linkState === undefined) {
-    throw unexpectedReply(where, `malformed CLUSTER NODES line: ${line.slice(0, 80)}`);
-  }
-  // `[93-<-id]` and `[77->-id]` mark migrating slots and do not imply ownership.
-  const owned = slotWords.filter((word) => /^\d+(-\d+)?$/.test(word));
-  return {
-    id,
-    ip: endpoint[1] ?? '',
-    port: parseInteger(endpoint[2] ?? '', where),
-    flags: flags.split(',').filter((flag) => flag !== '' && flag !== 'noflags'),
-    masterId: master === undefined || master === '-' ? null : master,
-    linkState,
-    epoch: parseInteger(epoch ?? '', where),
-    slots: owned.reduce((sum, word) => sum + slotCount(word), 0),
-    slotRanges: owned.join(','),
-  };
-}
-
-function slotCount(range: string): number {
-  const [first, last] = range.split('-').map(Number);
-  return first === undefined ? 0 : (last ?? first) - first + 1;
-}
-
-function replyText(reply: RedisReply, where: string): string {
-  if (typeof reply === 'string') return reply;
-  if (typeof reply === 'number') return String(reply);
-  throw unexpectedReply(where, 'expected a string');
-}
-
-function parseInteger(text: string, where: string): number {
-  if (!/^-?\d+$/.test(text)) throw unexpectedReply(where, `expected a number, got ${text.slice(0, 40)}`);
-  return Number(text);
-}
-
-function unexpectedReply(where: string, what: Text): HpchaError {
-  return new HpchaError({code: 'parse', where, what: t('unexpected response from Redis: {what}', {what})});
-}
+export {
+  redisClusterInfoQuery,
+  redisClusterNodesQuery,
+  redisInfoQuery,
+  redisPort,
+  redisSecondPort,
+  redisSettingQuery,
+  redisSettings,
+  sentinelInfoQuery,
+  sentinelPort,
+  sentinelQuery,
+} from './commands.ts'; // FORWARD
 
 /**
  * Includes the login. A healthy instance responds in a millisecond; a stopped or swapping one must not delay the rest.

@@ -9,7 +9,7 @@ import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {slurmLeaseChecks} from './lease-checks.ts';
-import {parsePing} from './read.ts';
+import {parsePing} from './parse.ts';
 
 type Args = Check['args'];
 

@@ -8,7 +8,7 @@ import {type LostJobsReport, timeText} from '../../core/facts/slurm-lease.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import {leaseSeconds} from '../../core/slurm-lease.ts';
-import type {JudgeInput} from '../judge-kit.ts';
+import type {JudgeInput} from '../judge-types.ts';
 
 const service = 'slurm';
 const onCluster = {service, where: 'cluster'} as const;

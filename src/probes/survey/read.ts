@@ -1,24 +1,16 @@
 // Surveys a host before and between phases: its system, its packages, and existing data that must not be overwritten.
 
-import {basename} from 'node:path';
-import {userNames} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv, ReadCommand} from '../../core/argv.ts';
 import type {GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
-import {editableFiles, underWayFolder, writtenFolder} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
-import {countCpus, parseMemory, parseOsRelease, parseTables} from '../host/read.ts';
+import {parseTables} from '../host/parse.ts';
+import {countCpus, parseMemory, parseOsRelease} from '../host/parse-system-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
-import {
-  defineCommand,
-  linesByFile,
-  outputIfInstalled,
-  type ResultsByName,
-  requiredOutput,
-  resultsByName,
-} from '../read-kit.ts';
+import type {ResultsByName} from '../read-kit.ts';
+import {linesByFile, outputIfInstalled, requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
 import * as parse from './parse.ts';
+import {readSite} from './read-site.ts';
 
 export const surveyProbe: PerHostProbeDefinition<'survey'> = {
   per: 'host',
@@ -150,76 +142,4 @@ function prefixVersion(results: ResultsByName, reader: HostReader, config: Clust
   if (config.slurm.prefix === undefined) return null;
   const output = outputIfInstalled(results, catalogue.surveySlurmPrefixCommand(config.slurm.prefix), reader.host);
   return output === null ? null : (/slurm\S* (\S+)/.exec(output.stdout)?.[1] ?? null);
-}
-
-type SiteFacts = Pick<SurveyFacts, 'edited' | 'users' | 'gpuDevices' | 'underWay' | 'glusterOpVersion'>;
-
-const glusterInfo = '/var/lib/glusterd/glusterd.info';
-
-const passwordLinePattern = '^[[:space:]]*[a-z_-]*(pass|password|_auth)[[:space:]]*=';
-
-/** This is not in the sudoers catalogue, because only accounts that may change a host need it. */
-export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
-  return defineCommand(
-    'survey-site-files',
-    [
-      'find',
-      ...editableFiles(slurm.prefix),
-      writtenFolder,
-      underWayFolder,
-      glusterInfo,
-      '/dev',
-      '/dev/dri',
-      '-maxdepth',
-      '1',
-    ],
-    {privileged: true, answers: [0, 1, 2]},
-  );
-}
-
-/** Exit code 2 means that the file, or our saved copy of it, does not exist. */
-function addedLinesCommand(path: string): ReadCommand {
-  return defineCommand('survey-added-lines', ['grep', '-avxFf', `${writtenFolder}/${basename(path)}`, path], {
-    privileged: true,
-    answers: [0, 1, 2],
-  });
-}
-
-/** Rejects if a file cannot be read, because a plan would otherwise overwrite content that was never inspected. */
-async function readSite(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<SiteFacts> {
-  const runAsRoot = async (name: string, ...argv: Argv): Promise<string> =>
-    (await reader.read(defineCommand(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
-  const files = editableFiles(config.slurm.prefix);
-  const names = userNames(config);
-  const existingPaths = (await reader.read(siteFilesCommand(config), signal)).stdout.split('\n');
-  const edited = await Promise.all(
-    files
-      .filter((path) => existingPaths.includes(path))
-      .map(async (path) => {
-        const isCompared = existingPaths.includes(`${writtenFolder}/${basename(path)}`);
-        const text = isCompared
-          ? (await reader.read(addedLinesCommand(path), signal)).stdout
-          : await runAsRoot('whole-file', 'grep', '-aviE', passwordLinePattern, path);
-        const lines = text.split('\n').filter((line) => !/^\s*(#|$|[\w-]*(pass|password|_auth)\s*=)/i.test(line));
-        return lines.length === 0 ? [] : [{path, isCompared, text: lines.join('\n')}];
-      }),
-  );
-  const devices = (pattern: RegExp) =>
-    existingPaths.filter((path) => pattern.test(path)).sort((a, b) => a.length - b.length || a.localeCompare(b));
-  const nvidia = devices(/^\/dev\/nvidia\d+$/);
-  const passwd = names.length === 0 ? '' : await runAsRoot('users', 'getent', 'passwd', ...names);
-  return {
-    edited: edited.flat(),
-    underWay: existingPaths.filter((path) => path.startsWith(`${underWayFolder}/`)).map((path) => basename(path)),
-    ...(existingPaths.includes(glusterInfo) && {
-      glusterOpVersion: (await runAsRoot('op-version', 'grep', '^operating-version=', glusterInfo)).replaceAll(
-        /\D/g,
-        '',
-      ),
-    }),
-    gpuDevices: nvidia.length > 0 || !existingPaths.includes('/dev/kfd') ? nvidia : devices(/^\/dev\/dri\/renderD\d+$/),
-    users: Object.fromEntries(
-      [...passwd.matchAll(/^([^:\n]+):[^:]*:(\d+:\d+):/gm)].map(([, name, numbers]) => [name, numbers]),
-    ),
-  };
 }

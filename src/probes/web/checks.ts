@@ -4,7 +4,8 @@
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
-import {parseHealthReports, parseResponses, webFrontArgv, webHealthArgv, webSiteArgv} from './read.ts';
+import {webFrontArgv, webHealthArgv, webSiteArgv} from './commands.ts';
+import {parseHealthReports, parseResponses} from './parse.ts';
 
 const timeoutMs = 10_000;
 

@@ -1,7 +1,7 @@
 // What a controller tells of its own accord, and which questions that wakes. Lines as real controllers wrote them.
 
 import {describe, expect, it} from 'vitest';
-import {tasksOf, wakeOfAddress, wakeOfJournal} from '../../../src/probes/streams.ts';
+import {tasksOf, wakeOfAddress, wakeOfJournal} from '../../../src/probes/change-events.ts';
 
 const hosts = ['server1', 'server2', 'server3'];
 const line = (fields: Readonly<Record<string, unknown>>): string =>

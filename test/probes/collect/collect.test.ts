@@ -8,7 +8,7 @@ import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
 import {hostCommands} from '../../../src/probes/host/commands.ts';
 import {galeraCommands} from '../../../src/probes/mariadb/commands.ts';
 import {surveyCommands} from '../../../src/probes/survey/commands.ts';
-import {siteFilesCommand} from '../../../src/probes/survey/read.ts';
+import {siteFilesCommand} from '../../../src/probes/survey/read-site.ts';
 import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/transport/host.ts';
 import {configOf} from '../support/readings.ts';
 

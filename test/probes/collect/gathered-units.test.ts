@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../../src/core/argv.ts';
 import {defineCommand} from '../../../src/probes/read-kit.ts';
-import {gatherUnits, parseUnitShow, unitShowCommand} from '../../../src/probes/units.ts';
+import {gatherUnits} from '../../../src/probes/unit-batching.ts';
+import {parseUnitShow, unitShowCommand} from '../../../src/probes/units.ts';
 import type {HostReader} from '../../../src/transport/host.ts';
 
 const one = unitShowCommand('one', ['a.service', 'b.service']);

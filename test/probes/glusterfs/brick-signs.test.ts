@@ -3,9 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
 import type {Reading} from '../../../src/core/reading.ts';
+import {inferHealCounts} from '../../../src/probes/glusterfs/infer-heal-counts.ts';
 import type {VolumeInfo} from '../../../src/probes/glusterfs/parse.ts';
-import {brickIndex, brickLinks} from '../../../src/probes/glusterfs/read.ts';
-import {inferHealCounts} from '../../../src/probes/glusterfs/read-volume.ts';
+import {brickIndex, brickLinks} from '../../../src/probes/glusterfs/parse-local.ts';
 import {configOf, gluster} from '../support/readings.ts';
 
 const config = configOf();

@@ -1,10 +1,11 @@
 // What gluster's command line says at its worst: errors, `-`, missing rows, other names for hosts.
 
 import {describe, expect, it} from 'vitest';
+import {parseCliOutput} from '../../../src/probes/glusterfs/cli-xml.ts';
+import {inferConnectedPeers} from '../../../src/probes/glusterfs/infer-peers.ts';
 import {
   hostNamer,
   joinVolume,
-  parseCliOutput,
   parseHealSummary,
   parsePool,
   parseVolumeInfo,
@@ -13,11 +14,10 @@ import {
 import {
   glusterdInfo,
   inFstab,
-  inferConnectedPeers,
   mountAt,
   parseGlusterProcesses,
   writeCheckAge,
-} from '../../../src/probes/glusterfs/read.ts';
+} from '../../../src/probes/glusterfs/parse-local.ts';
 import {withAliases} from '../../../src/probes/host-names.ts';
 import {fileHost} from '../../support/file-host.ts';
 import {configOf} from '../support/readings.ts';

@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import type {HostFacts} from '../../../src/core/facts/host.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {judge} from '../../../src/monitor/judge.ts';
-import {backupFindings} from '../../../src/probes/host/judge.ts';
+import {backupFindings} from '../../../src/probes/host/judge-backups.ts';
 import {type HostTranscript, replay, type Transcript} from '../../support/transcript.ts';
 import {codesOf, configOf, healthy, hostFacts, seen, unit, withHost} from '../support/readings.ts';
 

@@ -7,7 +7,7 @@ import {
   parseEvents,
   parseNeighbour,
   parseVrrpStateFiles,
-} from '../../../src/probes/keepalived/read.ts';
+} from '../../../src/probes/keepalived/parse.ts';
 
 const wanted = {vip: '10.0.0.100', own: '10.0.0.1'};
 

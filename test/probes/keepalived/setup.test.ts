@@ -2,14 +2,10 @@
 
 import {describe, expect, it} from 'vitest';
 import type {VipHost, VipView} from '../../../src/cluster/keepalived.ts';
+import {keepalivedConfCommand, keepalivedSetupCommand} from '../../../src/probes/keepalived/commands.ts';
 import {keepalivedConfPath, keepalivedInclude, parseSetup} from '../../../src/probes/keepalived/conf.ts';
-import {judgeSetup} from '../../../src/probes/keepalived/judge.ts';
-import {
-  eventsOfJournal,
-  keepalivedConfCommand,
-  keepalivedSetupCommand,
-  parseEvents,
-} from '../../../src/probes/keepalived/read.ts';
+import {judgeSetup} from '../../../src/probes/keepalived/judge-setup.ts';
+import {eventsOfJournal, parseEvents} from '../../../src/probes/keepalived/parse.ts';
 import {withIncludes} from '../../../src/probes/option-files.ts';
 import {linesByFile} from '../../../src/probes/read-kit.ts';
 import {fileHost} from '../../support/file-host.ts';

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {newLines} from '../../../src/cli/logs.ts';
-import {maxLogTextLength, parseLogLine} from '../../../src/probes/streams.ts';
+import {maxLogTextLength, parseLogLine} from '../../../src/probes/parse-log-line.ts';
 
 const told = (more: Readonly<Record<string, unknown>>): string =>
   JSON.stringify({__REALTIME_TIMESTAMP: '1795425421320847', __CURSOR: 's=39;i=409', PRIORITY: '6', ...more});

@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {option} from '../../../src/cluster/galera-figures.ts';
 import {addressMembers} from '../../../src/cluster/mariadb.ts';
-import {gvwstateOf, parseDatadir, parseGaleraConfig, parseGrastate} from '../../../src/probes/mariadb/read.ts';
+import {parseGaleraConfig} from '../../../src/probes/mariadb/conf.ts';
+import {gvwstateOf, parseDatadir, parseGrastate} from '../../../src/probes/mariadb/parse-datadir.ts';
 import {uuidA} from '../support/readings.ts';
 
 const text = (seqno: string, safe = 'safe_to_bootstrap: 0') => [

@@ -1,7 +1,7 @@
 // What Redis writes on the wire, edge cases included, becomes facts or an error, never an empty answer.
 
 import {describe, expect, it} from 'vitest';
-import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from '../../../src/probes/redis/read.ts';
+import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from '../../../src/probes/redis/parse.ts';
 
 describe('INFO', () => {
   it('reads key and value with CRLF, comments and colons in values', () => {

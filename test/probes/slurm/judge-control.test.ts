@@ -3,9 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
-import type {JudgePart} from '../../../src/probes/judge-kit.ts';
+import type {JudgePart} from '../../../src/probes/judge-types.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
-import {parseNodes} from '../../../src/probes/slurm/read-cluster.ts';
+import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {unit, withHost} from '../support/readings.ts';

@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {parseSlurmConf} from '../../../src/probes/slurm/conf.ts';
-import {fstypeOf, parseDigest, parseHeartbeat, parsePing, parseVersion} from '../../../src/probes/slurm/read.ts';
-import {parseControlHost, parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/read-cluster.ts';
+import {fstypeOf, parseDigest, parseHeartbeat, parsePing, parseVersion} from '../../../src/probes/slurm/parse.ts';
+import {parseControlHost, parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/parse-cluster.ts';
 
 describe('scontrol ping', () => {
   it('reads one, two and three controllers, up and down', () => {

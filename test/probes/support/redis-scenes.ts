@@ -8,7 +8,7 @@ import type {
 } from '../../../src/core/facts/services.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
-import type {JudgePart} from '../../../src/probes/judge-kit.ts';
+import type {JudgePart} from '../../../src/probes/judge-types.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';

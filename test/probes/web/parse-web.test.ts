@@ -1,7 +1,7 @@
 // What reading the services' answers promises: each answer to its own service, and nothing taken for health that is none.
 
 import {expect, test} from 'vitest';
-import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/read.ts';
+import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/parse.ts';
 import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;

@@ -1,0 +1,60 @@
+// Judges the Gluster pool: asymmetric or missing connections between peers, and rejected peers.
+
+import type {Pair, PeerMatrix} from '../../cluster/glusterfs.ts';
+import {areApart, isAsymmetric, pairsOf, peerMatrix} from '../../cluster/glusterfs.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {CodeWith, Finding} from '../../core/finding.ts';
+import {asFinding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import {confirmation} from '../debounce.ts';
+import type {JudgeInput} from '../judge-types.ts';
+
+export function peerFindings(input: JudgeInput): readonly Finding[] {
+  const members = controllersOf(input.config, 'glusterfs');
+  const matrix = peerMatrix(input.snapshot, members);
+  const before = input.history[0] === undefined ? undefined : peerMatrix(input.history[0], members);
+  return [
+    ...pairsOf(matrix.voices).flatMap((pair) => pairFindings(input, matrix, before, pair)),
+    ...members.flatMap(({hostname}) => rejectedFindings(input, hostname)),
+  ];
+}
+
+function pairFindings(
+  input: JudgeInput,
+  matrix: PeerMatrix,
+  before: PeerMatrix | undefined,
+  pair: Pair,
+): readonly Finding[] {
+  const [a, b] = pair;
+  const isConfirmed = (rule: (matrix: PeerMatrix, pair: Pair) => boolean): boolean =>
+    confirmation(input, () => (before === undefined ? undefined : rule(before, pair))) === 'confirmed';
+  const evidence = {
+    command: 'gluster pool list',
+    raw: `${a} sees ${b}: ${matrix.see(a, b)}\n${b} sees ${a}: ${matrix.see(b, a)}`,
+  };
+  const peerFinding = (code: CodeWith<'peer'>, level: Finding['level']): readonly Finding[] => [
+    asFinding({code, level, where: b, service: 'glusterfs', params: {peer: a}, evidence, remedy: 'start'}),
+  ];
+  if (matrix.see(a, b) === 'absent' || matrix.see(b, a) === 'absent')
+    return peerFinding('GlusterPeerMissing', 'critical');
+  // The two daemons are not read at the same instant, so they disagree briefly while a link goes down or comes up.
+  if (isAsymmetric(matrix, pair))
+    return peerFinding('GlusterPeerAsymmetry', isConfirmed(isAsymmetric) ? 'critical' : 'warning');
+  return areApart(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
+}
+
+function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[] {
+  const reading = readingOf(input.snapshot, 'glusterfs', host);
+  if (reading.kind !== 'seen') return [];
+  return reading.value.peers
+    .filter((peer) => /Rejected/i.test(peer.state))
+    .map((peer) => ({
+      code: 'GlusterPeerRejected',
+      level: 'critical',
+      where: host,
+      service: 'glusterfs',
+      params: {peer: peer.hostname, state: peer.state},
+      evidence: {command: 'gluster pool list', raw: `${peer.hostname} ${peer.uuid} ${peer.state}`, at: reading.at},
+    }));
+}

@@ -1,0 +1,50 @@
+// Computes how many more controllers Gluster can lose, from its weakest replica set and the pool's quorum.
+
+import {brickSets, hostSlack, peerMatrix, poolSlack} from '../../cluster/glusterfs.ts';
+import {controllersOf} from '../../config/order.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import type {JudgeInput} from '../judge-types.ts';
+import {votesAboveMajority} from '../tolerance.ts';
+import type {BrickView, Volume} from './brick-states.ts';
+import {countEntries} from './judge-volume.ts';
+
+/**
+ * Returns null if unknown. With stale replicas the tolerance is 0, because the next failure may hit the only good one.
+ */
+export function glusterTolerance(input: JudgeInput, volume: Volume | null, bricks: BrickView): number | null {
+  const pool = poolTolerance(input);
+  if (volume === null) return toleranceFromProcesses(input, bricks, pool);
+  if (!volume.started) return 0;
+  const pending = countEntries(volume, (brick) => brick.healPending);
+  const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostSlack(set, volume));
+  const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
+  // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
+  // tolerance is unknown.
+  if (slack === 0 || (pending ?? 0) > 0) return 0;
+  return pending === null ? null : slack;
+}
+
+/** The volume reading may predate a controller failure, so bricks on unreachable controllers count as offline. */
+function reachedBricks({snapshot}: JudgeInput, {bricks}: Volume): Volume['bricks'] {
+  return bricks.map((brick) =>
+    readingOf(snapshot, 'reach', brick.host).kind === 'lost' ? {...brick, online: false} : brick,
+  );
+}
+
+/** The volume could not be read, but its processes were. A conservative estimate is more useful than none. */
+function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
+  if (input.snapshot.shared.glusterVolume.kind !== 'lost' || bricks.total === 0) return null;
+  return Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
+}
+
+/** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */
+function poolTolerance(input: JudgeInput): number | null {
+  const members = controllersOf(input.config, 'glusterfs');
+  const matrix = peerMatrix(input.snapshot, members);
+  const counts = matrix.voices.map(
+    (from: HostName) => 1 + members.filter((to) => matrix.see(from, to.hostname) === 'connected').length,
+  );
+  if (counts.length === 0) return null;
+  return Math.max(0, poolSlack(Math.max(...counts), members.length));
+}

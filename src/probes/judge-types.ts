@@ -1,0 +1,20 @@
+// The input and output types of a service's judge: the pure function that turns readings into findings and a verdict.
+
+import type {ClusterConfig} from '../config/schema.ts';
+import type {Finding} from '../core/finding.ts';
+import type {Snapshot} from '../core/snapshot.ts';
+import type {ServiceVerdict} from '../core/verdict.ts';
+
+export type JudgeInput = {
+  readonly snapshot: Snapshot;
+  readonly config: ClusterConfig;
+  /**
+   * A few earlier snapshots, newest first. They are used to compute rates and to confirm a first bad sample
+   * (docs/services.md#second-sample).
+   */
+  readonly history: readonly Snapshot[];
+};
+
+export type JudgePart = {readonly verdict: ServiceVerdict; readonly findings: readonly Finding[]};
+
+export type JudgeService = (input: JudgeInput) => JudgePart;

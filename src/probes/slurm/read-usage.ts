@@ -1,0 +1,55 @@
+// Reads GPU usage, usage per user and why jobs are pending. This is displayed, but never affects the verdict.
+
+import {hasGpus} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {ReadCommand} from '../../core/argv.ts';
+import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import {parseGpus} from '../../core/slurm-conf.ts';
+import {usageOf} from '../../core/slurm-job.ts';
+import type {HostReader} from '../../transport/host.ts';
+import {wholeText} from '../option-files.ts';
+import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
+import {sum} from './parse-cluster.ts';
+
+/** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
+const maxJobsForQueue = 2000;
+const maxQueueRows = 15;
+
+/** Omits any part whose command failed. */
+export async function readUsage(
+  reader: HostReader,
+  {slurm, nodes}: ClusterConfig,
+  before: SlurmClusterFacts | null,
+  signal: AbortSignal,
+): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
+  const rows = async (command: ReadCommand) =>
+    wholeText((await reader.readAll([command], signal))[0])
+      ?.split('\n')
+      .map((line) => line.split('|').map((word) => word.trim()));
+  const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
+  const [groups, queue] = await Promise.all([
+    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm)) : undefined,
+    before !== null && jobs <= maxJobsForQueue ? rows(slurmQueueCommand(slurm)) : undefined,
+  ]);
+  const gpus = (column: number): number =>
+    (groups ?? [])
+      .flatMap((row) => parseGpus(row[column] ?? '').map(({count}) => count * Number(row[0])))
+      .reduce((sum, count) => sum + count, 0);
+  const inState = (state: string) => (queue ?? []).filter((row) => row[2] === state);
+  return {
+    ...(groups && {gpus: {total: gpus(1), used: gpus(2)}}),
+    ...(queue && {
+      queue: {
+        waiting: inState('PENDING')
+          .slice(0, maxQueueRows)
+          .map(([id = '', user = '', , start = '', , reason = '']) => ({
+            id,
+            user,
+            start: start.slice(5, 16).replace('T', ' '),
+            reason,
+          })),
+        users: usageOf(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(0, maxQueueRows),
+      },
+    }),
+  };
+}

@@ -1,0 +1,22 @@
+// Reads a local file that may be missing.
+
+import {readFile} from 'node:fs/promises';
+import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
+import {messageOf, systemCode} from './errors.ts';
+
+/** Returns the file's text, or undefined if it does not exist. Throws `config` if it cannot be read. */
+export async function readOptional(path: string): Promise<string | undefined> {
+  try {
+    return await readFile(path, 'utf8');
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
+    throw new HpchaError({
+      code: 'config',
+      where: path,
+      what: t('cannot be read: {why}', {why: messageOf(error)}),
+      cause: error,
+    });
+  }
+}
