@@ -8,8 +8,9 @@ import {type ServiceId, services} from '../core/service.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
-import {type ConsoleState, type Effect, notify, type Reduction, withEffect, withoutEffects} from './console-state.ts';
+import {type ConsoleState, notify} from './console-state.ts';
 import {type AcknowledgeLayer, atStart, popLayer, pushLayer, replaceTop} from './layers.ts';
+import {type Effect, type Reduction, withEffect, withoutEffects} from './reduction.ts';
 
 export type AlertSubject = 'cluster' | ServiceId;
 

@@ -1,28 +1,22 @@
 // The state of the console, and its initial value.
 
-import type {ActionRequest} from '../core/action-form.ts';
 import type {Exchange} from '../core/argv.ts';
-import type {CommandId} from '../core/command.ts';
-import type {LogLine} from '../core/facts/host.ts';
 import type {CellLevel} from '../core/finding.ts';
 import type {Incident} from '../core/incident.ts';
 import type {Language, Message, Params, Text} from '../core/message.ts';
-import type {Plan} from '../core/plan.ts';
-import type {Instant, ReadError} from '../core/reading.ts';
-import type {RunEvent} from '../core/run-event.ts';
+import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement, VipLocation} from '../core/verdict.ts';
 import type {UiTextId} from '../text/console.ts';
-import type {Alert, AlertRecord, LastBell} from './alerts.ts';
-import type {ActionPlan, ConsoleSummary, PlanStage, RunSummary} from './console-deps.ts';
+import type {Alert, LastBell} from './alerts.ts';
+import type {ConsoleSummary, RunSummary} from './console-deps.ts';
 import type {FeedEntry} from './feed.ts';
 import {atStart, type Layer, type ReadingRef} from './layers.ts';
-import type {LineMeaning} from './line-meaning.ts';
-import {type LogSpan, type Logs, noLogs} from './logs.ts';
-import type {PendingAction} from './reduce-plan.ts';
-import type {Prompt} from './reduce-text.ts';
-import type {ReplayControl, ReplayView, ReplayWorld} from './replay.ts';
+import {type Logs, noLogs} from './logs.ts';
+import type {Prompt} from './prompt.ts';
+import type {PendingAction} from './reduce-evidence.ts';
+import type {ReplayView} from './replay.ts';
 import type {RunView} from './run-view.ts';
 import {type AllSeries, noSeries} from './series.ts';
 
@@ -173,74 +167,6 @@ export type SiteSummary = {
   readonly operating: boolean;
 };
 
-/** The range in which the cursor of the top layer can move. Only the view knows it, so it comes with the command. */
-export type Extent = {
-  /** The keys of the selectable items, in order. Null for a text that is scrolled by lines. */
-  readonly items: readonly string[] | null;
-  /** The largest scroll offset of a text. */
-  readonly last: number;
-  /** The number of lines that Page Up and Page Down move. */
-  readonly page: number;
-};
-
-export type ConsoleEvent =
-  /** The snapshot holds 64-bit seqnos as bigint. A recording may omit it, and the pages then show less detail. */
-  | {readonly type: 'judged'; readonly judgement: Judgement; readonly snapshot?: Snapshot}
-  | {readonly type: 'recalled'; readonly about: ReadingRef; readonly exchanges: readonly Exchange[]}
-  /** A controller's event streams opened or closed. While they are closed, it is only polled. */
-  | {
-      readonly type: 'heard';
-      readonly at: Instant;
-      readonly host: HostName;
-      readonly open: boolean;
-      readonly why: Text | null;
-    }
-  /** The replay moved to another time. `rewound` means an earlier one. */
-  | {
-      readonly type: 'replayed';
-      readonly view: ReplayView;
-      readonly world: ReplayWorld;
-      readonly rewound: boolean;
-    }
-  | {readonly type: 'logged'; readonly lines: readonly LogLine[]}
-  | {readonly type: 'log-source'; readonly host: HostName; readonly open: boolean; readonly why: Text | null}
-  | {readonly type: 'ticket-saved'; readonly path: string}
-  | {readonly type: 'tick'; readonly at: Instant; readonly zoneOffsetMinutes: number}
-  | {readonly type: 'resized'; readonly columns: number; readonly rows: number}
-  | {readonly type: 'command'; readonly id: CommandId; readonly at: Instant; readonly extent: Extent}
-  | {readonly type: 'typed'; readonly text: string; readonly at: Instant}
-  | {readonly type: 'pasted'; readonly text: string; readonly at: Instant}
-  | {readonly type: 'plan-progress'; readonly ticket: number; readonly stage: PlanStage}
-  | {readonly type: 'planned'; readonly at: Instant; readonly ticket: number; readonly plan: ActionPlan}
-  | {readonly type: 'plan-failed'; readonly ticket: number; readonly error: ReadError}
-  | {readonly type: 'run-accepted'; readonly ticket: number; readonly runId: string}
-  | {readonly type: 'run-declined'; readonly ticket: number; readonly error: ReadError}
-  | {readonly type: 'runs-listed'; readonly runs: readonly RunSummary[]}
-  | {readonly type: 'run-event'; readonly runId: string; readonly event: RunEvent}
-  | {readonly type: 'run-lost'; readonly runId: string; readonly error: ReadError}
-  | {readonly type: 'line-read'; readonly line: string; readonly meaning: LineMeaning}
-  | {readonly type: 'completed'; readonly text: string; readonly candidates: readonly string[]}
-  | {readonly type: 'sites-seen'; readonly sites: readonly SiteSummary[]}
-  | {readonly type: 'failed'; readonly error: ReadError};
-
-/** The operator's input is drawn immediately. Updates from the cluster may be batched. */
-export function isUrgent(event: ConsoleEvent): boolean {
-  if (event.type === 'replayed') return !event.view.playing;
-  return !['judged', 'heard', 'logged', 'log-source', 'tick', 'run-event', 'runs-listed', 'sites-seen'].includes(
-    event.type,
-  );
-}
-
-export type Reduction = {readonly state: ConsoleState; readonly effects: readonly Effect[]};
-
-export function withoutEffects(state: ConsoleState): Reduction {
-  return {state, effects: []};
-}
-
-export function withEffect(state: ConsoleState, ...effects: readonly Effect[]): Reduction {
-  return {state, effects};
-}
-
 /** Shows one line for a few seconds or until the next key. */
 export function notify(state: ConsoleState, text: UiTextId, params: Params = {}): ConsoleState {
   return {...state, notice: {text, params, until: state.now + noticeMs}};
@@ -252,27 +178,6 @@ export function withFeed(state: ConsoleState, entries: readonly FeedEntry[]): Co
   return {...state, feed: [...[...entries].reverse(), ...state.feed].slice(0, feedLimit)};
 }
 
-export type Effect =
-  | {readonly type: 'refresh'}
-  | {readonly type: 'plan-action'; readonly ticket: number; readonly request: ActionRequest}
-  | {readonly type: 'abandon-plan'; readonly ticket: number}
-  | {readonly type: 'start-run'; readonly ticket: number; readonly plan: Plan; readonly reason: string | null}
-  | {readonly type: 'cancel-run'; readonly runId: string}
-  | {readonly type: 'attach-run'; readonly runId: string}
-  | {readonly type: 'detach-run'}
-  | {readonly type: 'list-runs'}
-  | {readonly type: 'read-line'; readonly line: string}
-  | {readonly type: 'complete-line'; readonly line: string}
-  | {readonly type: 'keep-line'; readonly line: string}
-  | {readonly type: 'keep-alert'; readonly record: AlertRecord}
-  | {readonly type: 'keep-incident'; readonly incident: Incident}
-  | {readonly type: 'ring'; readonly text: string}
-  | {readonly type: 'enter-site'; readonly name: string}
-  /** Fetches the commands and raw output behind a reading. */
-  | {readonly type: 'recall'; readonly about: ReadingRef}
-  | {readonly type: 'replay'; readonly control: ReplayControl}
-  | {readonly type: 'save-ticket'}
-  | {readonly type: 'follow-logs'; readonly span: LogSpan}
-  | {readonly type: 'close-logs'}
-  | {readonly type: 'redraw'}
-  | {readonly type: 'quit'};
+export type {ConsoleEvent} from './console-event.ts'; // FORWARD
+
+export type {Effect} from './reduction.ts'; // FORWARD

@@ -9,7 +9,7 @@ import type {HostName, ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {ActionPlan, PhaseRange, PlanStage} from './console-deps.ts';
 import type {ConsoleState} from './console-state.ts';
-import type {LogFilter} from './logs.ts';
+import type {LogFilter} from './log-filter.ts';
 
 /**
  * The cursor of a layer. In a list it is the key of an item, so that it follows the item when a refresh reorders the

@@ -4,13 +4,15 @@
 import type {ActionRequest} from '../core/action-form.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
-import {type ConsoleState, notify, type Reduction, withEffect, withoutEffects} from './console-state.ts';
+import {type ConsoleState, notify} from './console-state.ts';
 import {atStart, openPage} from './layers.ts';
+import {addToHistory, type CommandPrompt} from './prompt.ts';
 import {beginAction} from './reduce-action.ts';
 import {toggleOperate} from './reduce-mode.ts';
 import {openPageByName, type PageWord, quit} from './reduce-pages.ts';
-import {openRun, requestPlan} from './reduce-plan.ts';
-import {addToHistory, type CommandPrompt} from './reduce-text.ts';
+import {requestPlan} from './reduce-plan.ts';
+import {openRun} from './reduce-run.ts';
+import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 
 export type LineMeaning =
   | {readonly kind: 'page'; readonly page: PageWord}

@@ -1,46 +1,10 @@
-// Sorting, filtering and cursor movement in lists, and the findings that each page lists.
+// The findings that each page lists, with stable keys.
 
-import type {CommandId} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
 import {consequencesOf, headlines} from '../incidents/story.ts';
-import type {UiTextId} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
-import {type ConsoleState, type Extent, topLayer} from './console-state.ts';
-import {type Cursor, type Layer, replaceTop} from './layers.ts';
-import {moveInLog} from './reduce-logs.ts';
-
-export type ListOrder = 'worst' | 'place' | 'service' | 'newest' | 'result' | 'actor' | 'name';
-
-/** The sort orders that `s` cycles through. The first is the default. */
-const ordersByList: Partial<Readonly<Record<Layer['kind'], readonly ListOrder[]>>> = {
-  overview: ['worst', 'place', 'service'],
-  service: ['worst', 'place'],
-  controller: ['worst', 'service'],
-  runs: ['newest', 'result', 'actor'],
-  events: ['newest', 'worst', 'place'],
-  sites: ['worst', 'name'],
-};
-
-/** The current sort order of the layer, or undefined if its list cannot be sorted. */
-export function currentSortOrder(layer: Layer): ListOrder | undefined {
-  const orders = ordersByList[layer.kind] ?? [];
-  return orders[layer.cursor.order % Math.max(1, orders.length)];
-}
-
-export function orderText(order: ListOrder): UiTextId {
-  return `order.${order}`;
-}
-
-/**
- * A case-insensitive substring match, which a leading `!` inverts. An empty filter or a lone `!` matches everything,
- * because it is still being typed.
- */
-export function matchesFilter(filter: string, text: string): boolean {
-  const inverse = filter.startsWith('!');
-  const matching = (inverse ? filter.slice(1) : filter).trim().toLowerCase();
-  if (matching === '') return true;
-  return text.toLowerCase().includes(matching) !== inverse;
-}
+import {type ConsoleState, topLayer} from './console-state.ts';
+import {currentSortOrder, matchesFilter} from './list-order.ts';
 
 /** A finding with a stable key, so that the cursor and an open details page stay on it across refreshes. */
 export type KeyedFinding = {readonly key: string; readonly finding: Finding};
@@ -80,55 +44,6 @@ export function listedFindings(state: ConsoleState): readonly KeyedFinding[] {
 
 function searchableText(finding: Finding, {language}: ConsoleState): string {
   return `${finding.code} ${finding.where} ${finding.service ?? ''} ${finding.level} ${findingText(finding, language)}`;
-}
-
-const moves: Partial<Readonly<Record<CommandId, (extent: Extent) => number>>> = {
-  up: () => -1,
-  down: () => 1,
-  'page-up': (extent) => -Math.max(1, extent.page),
-  'page-down': (extent) => Math.max(1, extent.page),
-  top: () => Number.NEGATIVE_INFINITY,
-  bottom: () => Number.POSITIVE_INFINITY,
-};
-
-/** Returns undefined if the command does not move the cursor. */
-export function moveCursor(state: ConsoleState, id: CommandId, extent: Extent): ConsoleState | undefined {
-  const move = moves[id];
-  if (move === undefined) return undefined;
-  const layer = topLayer(state);
-  const cursor = movedBy(layer.cursor, move(extent), extent);
-  if (layer.kind === 'logs') {
-    // While the log is followed, the view is at the end, so manual movement starts there.
-    const from = layer.held === null ? {...layer.cursor, line: extent.last} : layer.cursor;
-    return moveInLog(state, layer, movedBy(from, move(extent), extent), id);
-  }
-  const moved = replaceTop(state, {...layer, cursor});
-  // Moving the cursor on a run page stops following the running step.
-  return layer.kind === 'run' ? replaceTop(state, {...layer, cursor, follow: false}) : moved;
-}
-
-function movedBy(cursor: Cursor, delta: number, extent: Extent): Cursor {
-  if (extent.items === null) {
-    return {...cursor, line: clamp(Math.min(cursor.line, extent.last) + delta, extent.last)};
-  }
-  const index = clamp(indexOfItem(cursor, extent.items) + delta, extent.items.length - 1);
-  return {...cursor, item: extent.items[index] ?? null};
-}
-
-/** Selects the next or the previous controller column. Column 0 is the whole row. */
-export function moveColumn(state: ConsoleState, step: 1 | -1): ConsoleState {
-  const layer = topLayer(state);
-  const column = clamp(layer.cursor.column + step, state.summary.controllers.length);
-  return replaceTop(state, {...layer, cursor: {...layer.cursor, column}});
-}
-
-/** The index of the selected item, or 0 if that item no longer exists. */
-export function indexOfItem(cursor: Cursor, items: readonly string[]): number {
-  return cursor.item === null ? 0 : Math.max(0, items.indexOf(cursor.item));
-}
-
-function clamp(value: number, last: number): number {
-  return Math.max(0, Math.min(value, Math.max(0, last)));
 }
 
 /** Finds a finding by key among those that the top layer lists. */

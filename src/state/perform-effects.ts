@@ -4,7 +4,9 @@
 import {toHpchaError} from '../core/error.ts';
 import type {ReadError} from '../core/reading.ts';
 import type {ConsoleDeps, Stop} from './console-deps.ts';
-import type {ConsoleEvent, ConsoleState, Effect} from './console-state.ts';
+import type {ConsoleEvent} from './console-event.ts';
+import type {ConsoleState} from './console-state.ts';
+import type {Effect} from './reduction.ts';
 
 export type EffectTargets = {
   readonly deps: ConsoleDeps;

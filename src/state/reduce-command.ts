@@ -4,35 +4,24 @@ import type {CommandId} from '../core/command.ts';
 import type {Finding} from '../core/finding.ts';
 import {services} from '../core/service.ts';
 import {acknowledge} from './alerts.ts';
-import {
-  type ConsoleEvent,
-  type ConsoleState,
-  type Extent,
-  notify,
-  type Reduction,
-  topLayer,
-  withEffect,
-  withoutEffects,
-} from './console-state.ts';
+import type {ConsoleEvent, Extent} from './console-event.ts';
+import {type ConsoleState, notify, topLayer} from './console-state.ts';
+import {indexOfItem, moveColumn, moveCursor} from './cursor.ts';
 import {atStart, type LayerOf, openPage, popLayer, pushLayer, replaceTop} from './layers.ts';
-import {currentSortOrder, findingByKey, indexOfItem, moveColumn, moveCursor, orderText} from './lists.ts';
-import {acceptField, chooseRange, openActions, openPhases, overrideRefusal, planRemedy} from './reduce-action.ts';
+import {currentSortOrder, orderText} from './list-order.ts';
+import {findingByKey} from './lists.ts';
+import {openCommandPrompt, openFilterPrompt} from './prompt.ts';
+import {readingOfFinding, readingOfItem} from './reading-items.ts';
+import {acceptField, openActions, overrideRefusal, planRemedy} from './reduce-action.ts';
+import {acceptPlan, otherField, planBeneath, submitConfirmation} from './reduce-confirmation.ts';
 import {reduceLogs} from './reduce-logs.ts';
 import {enterOperate, toggleOperate} from './reduce-mode.ts';
-import {goBack, openItem, openPageByName, openReading, quit, readingOfFinding, readingOfItem} from './reduce-pages.ts';
-import {
-  acceptPlan,
-  askToCancel,
-  followed,
-  openRun,
-  otherField,
-  planBeneath,
-  planOf,
-  requestPlan,
-  submitConfirmation,
-  undoRun,
-} from './reduce-plan.ts';
-import {editText, openCommandPrompt, openFilterPrompt, reducePrompt} from './reduce-text.ts';
+import {goBack, openItem, openPageByName, openReading, quit} from './reduce-pages.ts';
+import {chooseRange, openPhases} from './reduce-phases.ts';
+import {planOf, requestPlan} from './reduce-plan.ts';
+import {askToCancel, followed, openRun, undoRun} from './reduce-run.ts';
+import {editText, reducePrompt} from './reduce-text.ts';
+import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {reduceReplay} from './replay.ts';
 
 type Command = Extract<ConsoleEvent, {type: 'command'}>;

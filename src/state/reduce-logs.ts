@@ -1,15 +1,8 @@
 // Key handling of the log page: following, pausing, filtering and the period. Closing the page stops the log streams.
 
 import type {CommandId} from '../core/command.ts';
-import {
-  type ConsoleEvent,
-  type ConsoleState,
-  type Effect,
-  type Reduction,
-  topLayer,
-  withEffect,
-  withoutEffects,
-} from './console-state.ts';
+import type {ConsoleEvent} from './console-event.ts';
+import {type ConsoleState, topLayer} from './console-state.ts';
 import {
   atStart,
   type Cursor,
@@ -20,7 +13,9 @@ import {
   pushLayer,
   replaceTop,
 } from './layers.ts';
-import {addLines, allLines, type LogFilter, type LogSpan, logSpans, noLogs} from './logs.ts';
+import {allLines, type LogFilter} from './log-filter.ts';
+import {addLines, type LogSpan, logSpans, noLogs} from './logs.ts';
+import {type Effect, type Reduction, withEffect, withoutEffects} from './reduction.ts';
 
 /** The syslog priorities that `w` cycles through: all, notices, warnings, errors. */
 const severities = [7, 5, 4, 3] as const;

@@ -1,17 +1,20 @@
 // Navigation: opening a page by name or from the selected item, going back, and quitting.
 
 import type {Finding} from '../core/finding.ts';
-import {type HostName, type ServiceId, services, serviceTable} from '../core/service.ts';
-import type {Cell} from '../core/verdict.ts';
+import {type ServiceId, services} from '../core/service.ts';
 import {consequencesOf} from '../incidents/story.ts';
 import {openAcknowledge} from './alerts.ts';
-import {type ConsoleState, type Reduction, topLayer, withEffect, withoutEffects} from './console-state.ts';
+import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, openPage, popLayer, pushLayer, type ReadingRef} from './layers.ts';
 import {findingByKey} from './lists.ts';
-import {beginAction, choose, openActions, openPhases} from './reduce-action.ts';
+import {withFilter} from './prompt.ts';
+import {readingOfFinding, readingOfItem} from './reading-items.ts';
+import {beginAction, choose, openActions} from './reduce-action.ts';
+import {openDrill} from './reduce-drill.ts';
 import {openLogs} from './reduce-logs.ts';
-import {openDrill, openRun} from './reduce-plan.ts';
-import {withFilter} from './reduce-text.ts';
+import {openPhases} from './reduce-phases.ts';
+import {openRun} from './reduce-run.ts';
+import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {isInProgress} from './run-view.ts';
 
 /** The pages that can be opened by name after `:`. */
@@ -149,29 +152,6 @@ function openStep(state: ConsoleState, step: string): ConsoleState {
   return layer.kind === 'plan' ? pushLayer(state, {kind: 'plan-step', cursor: atStart, step}) : state;
 }
 
-/**
- * In a row key, this stands for the controller of the selected column, or for the least healthy one if no column is
- * selected.
- */
-export const anyHost = '*';
-
-/** The key of a row that shows data from that reading. `row` distinguishes rows of the same reading. */
-export function readingItem(service: ServiceId, host: HostName | 'cluster' | typeof anyHost, row: string): string {
-  return `ask:${service}@${host}#${row}`;
-}
-
-/** Parses a row key. Returns undefined if the item does not refer to a reading. */
-export function readingOfItem(state: ConsoleState, item: string): ReadingRef | undefined {
-  const [, name, location] = /^ask:(\w+)@([^#]+)#/.exec(item) ?? /^service:(\w+)()$/.exec(item) ?? [];
-  const service = services.find((one) => one === name);
-  if (service === undefined || location === undefined) return undefined;
-  if (location === 'cluster') return {service, host: 'cluster', probe: serviceTable[service].clusterProbe ?? service};
-  const layer = topLayer(state);
-  const here = layer.kind === 'controller' ? layer.host : undefined;
-  const host = location !== anyHost && location !== '' ? location : (here ?? chosenHost(state, service));
-  return host === undefined ? undefined : {service, host, probe: service};
-}
-
 /** Opens the page with the commands and raw output of a reading. */
 export function openReading(state: ConsoleState, about: ReadingRef | undefined): Reduction {
   if (about === undefined) return withoutEffects(state);
@@ -184,26 +164,4 @@ function openFinding(state: ConsoleState, finding: Finding): Reduction {
   const opened = pushLayer({...state, recalled: null}, {kind: 'evidence', cursor: atStart, finding});
   const about = readingOfFinding(finding);
   return about === undefined ? withoutEffects(opened) : withEffect(opened, {type: 'recall', about});
-}
-
-/** Returns undefined if the finding is based on the readings of several controllers. */
-export function readingOfFinding({service, where}: Finding): ReadingRef | undefined {
-  if (service === undefined) return undefined;
-  const shared = serviceTable[service].clusterProbe;
-  if (where !== 'cluster') return {service, host: where, probe: service};
-  return shared === undefined ? undefined : {service, host: 'cluster', probe: shared};
-}
-
-/** The controller of the selected column, or else the first one with the most severe level. */
-function chosenHost(state: ConsoleState, service: ServiceId): HostName | undefined {
-  const {controllers} = state.summary;
-  const {column} = topLayer(state).cursor;
-  if (column > 0) return controllers[column - 1];
-  const cells = state.judgement?.services[service].controllers;
-  const rank = ({level}: Cell): number => ['critical', 'unknown', 'warning', 'ok', 'none'].indexOf(level);
-  return [...controllers].sort((a, b) => rankOf(cells?.[a], rank) - rankOf(cells?.[b], rank))[0];
-}
-
-function rankOf(cell: Cell | undefined, rank: (cell: Cell) => number): number {
-  return cell === undefined ? 9 : rank(cell);
 }

@@ -8,36 +8,22 @@ import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {raiseAlerts} from './alerts.ts';
 import type {RunSummary} from './console-deps.ts';
-import {
-  type ConsoleEvent,
-  type ConsoleState,
-  calmSnapshotMaxAgeMs,
-  notify,
-  type Reduction,
-  topLayer,
-  withEffect,
-  withFeed,
-  withoutEffects,
-} from './console-state.ts';
+import type {ConsoleEvent} from './console-event.ts';
+import {type ConsoleState, calmSnapshotMaxAgeMs, notify, topLayer, withFeed} from './console-state.ts';
 import {judgementFeedEntries, runFeedEntries} from './feed.ts';
 import {rememberCells} from './last-seen.ts';
 import {replaceTop} from './layers.ts';
 import {handleParsedLine} from './line-meaning.ts';
+import {applyCompletion} from './prompt.ts';
 import {reduceCommand} from './reduce-command.ts';
+import {showDrill} from './reduce-drill.ts';
+import {replanAfterEvidence} from './reduce-evidence.ts';
 import {receiveLogEvent, releaseClosedLog} from './reduce-logs.ts';
 import {afterKeyPress, afterTick} from './reduce-mode.ts';
-import {
-  announceEarlierRun,
-  followShownRun,
-  planArrived,
-  planFailed,
-  planProgress,
-  replanAfterEvidence,
-  runAccepted,
-  runDeclined,
-  showDrill,
-} from './reduce-plan.ts';
-import {applyCompletion, pasteText, resetCaretOnFocusChange, typeText} from './reduce-text.ts';
+import {planArrived, planFailed, planProgress} from './reduce-plan.ts';
+import {announceEarlierRun, followShownRun, runAccepted, runDeclined} from './reduce-run.ts';
+import {pasteText, resetCaretOnFocusChange, typeText} from './reduce-text.ts';
+import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {replayed} from './replay.ts';
 import {foldRun} from './run-view.ts';
 import {recordSeries} from './series.ts';

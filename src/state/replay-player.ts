@@ -2,7 +2,8 @@
 
 import type {Instant} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
-import {type ConsoleEvent, type ConsoleState, initialState} from './console-state.ts';
+import type {ConsoleEvent} from './console-event.ts';
+import {type ConsoleState, initialState} from './console-state.ts';
 import type {RecordingHead} from './recording.ts';
 import {reduce} from './reduce.ts';
 import {type ReplayMark, type ReplayWorld, worldOf} from './replay.ts';

@@ -3,7 +3,8 @@
 import type {CommandId} from '../core/command.ts';
 import type {CellLevel} from '../core/finding.ts';
 import type {Instant} from '../core/reading.ts';
-import {type ConsoleState, type Reduction, withEffect, withoutEffects} from './console-state.ts';
+import type {ConsoleState} from './console-state.ts';
+import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {emptyRunView} from './run-view.ts';
 
 export type ReplayMark = {readonly at: Instant; readonly level: CellLevel};

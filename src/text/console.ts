@@ -1,10 +1,15 @@
 // The console's own texts in English and Korean. The messages of findings are in findings.ts.
 
 import {fill, type Language, type Message, type Params} from '../core/message.ts';
-import {actionTexts, dialogTexts, drillTexts, runTexts} from './console/actions.ts';
+import {actionTexts} from './console/actions.ts';
+import {dialogTexts} from './console/dialogs.ts';
+import {factTexts} from './console/facts.ts';
 import {keyTexts} from './console/keys.ts';
-import {logTexts, moveTexts, overviewTexts, replayTexts} from './console/overview.ts';
-import {factTexts, serviceTexts} from './console/services.ts';
+import {logTexts} from './console/logs.ts';
+import {moveTexts} from './console/navigation.ts';
+import {overviewTexts, replayTexts} from './console/overview.ts';
+import {drillTexts, runTexts} from './console/runs.ts';
+import {serviceTexts} from './console/services.ts';
 
 export const uiTexts = {
   ...overviewTexts,

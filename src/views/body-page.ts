@@ -1,23 +1,28 @@
 // Chooses the page to draw for the top layer.
 
 import {topLayer} from '../state/console-state.ts';
-import {actionsPage, choosePage, fieldPage, phasesPage} from './actions-page.ts';
-import {confirmPage, questionPage} from './confirm-page.ts';
+import {acknowledgePage} from './acknowledge-page.ts';
+import {actionsPage, choosePage, fieldPage} from './actions-page.ts';
+import {commandsPage} from './commands-page.ts';
+import {confirmPage} from './confirm-page.ts';
 import {controllerPage} from './controller-page.ts';
 import {drillPage} from './drill-page.ts';
-import {acknowledgePage, eventsPage} from './events-page.ts';
-import {evidencePage, readingPage} from './evidence-page.ts';
+import {eventsPage} from './events-page.ts';
+import {evidencePage} from './evidence-page.ts';
 import {helpPage} from './help-page.ts';
 import {incidentPage, incidentsPage} from './incidents-page.ts';
 import {logsPage} from './logs-page.ts';
 import {overviewPage} from './overview-page.ts';
 import type {Page, PageContext} from './page.ts';
+import {phasesPage} from './phases-page.ts';
 import {planPage} from './plan-page.ts';
+import {questionPage} from './question-page.ts';
+import {readingPage} from './reading-page.ts';
 import {runPage} from './run-page.ts';
 import {runsPage} from './runs-page.ts';
 import {servicePage} from './services/service-page.ts';
 import {sitesPage} from './sites-page.ts';
-import {commandsPage, planStepPage, stepPage} from './step-page.ts';
+import {planStepPage, stepPage} from './step-page.ts';
 
 let lastPage: (PageContext & {readonly page: Page}) | undefined;
 

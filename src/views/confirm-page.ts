@@ -1,16 +1,15 @@
-// Confirmation dialogs: yes/no questions, and the dialog in which the operator types a name and a reason.
+// The dialog in which the operator confirms a plan by typing a name and a reason.
 
 import type {Plan} from '../core/plan.ts';
 import type {ConsoleState} from '../state/console-state.ts';
-import type {ConfirmLayer, LayerOf} from '../state/layers.ts';
-import {nameToType, planBeneath, planOf} from '../state/reduce-plan.ts';
-import type {UiTextId} from '../text/console.ts';
-import {typedText} from './hints.ts';
+import type {ConfirmLayer} from '../state/layers.ts';
+import {nameToType, planBeneath} from '../state/reduce-confirmation.ts';
+import {planOf} from '../state/reduce-plan.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf, wrap} from './kit/text-width.ts';
-import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
+import {typedText} from './prompt-line.ts';
 
 export function confirmPage({state, style, size}: PageContext, layer: ConfirmLayer): Page {
   const plan = plannedBeneath(state);
@@ -63,41 +62,4 @@ function fieldRow(
 function faultRow(layer: ConfirmLayer, target: string, style: Style): Row {
   if (layer.fault === 'name') return [span(style.text('confirm.wrong', {target}), 'critical')];
   return layer.fault === 'reason' ? [span(style.text('confirm.no-reason'), 'critical')] : [];
-}
-
-type Question = {
-  readonly title: UiTextId;
-  readonly lines: readonly UiTextId[];
-  readonly keys: UiTextId;
-  readonly tone: Tone;
-};
-
-const questions: Readonly<Record<'operate' | 'cancel' | 'quit' | 'attach', Question>> = {
-  operate: {
-    title: 'operate.title',
-    lines: ['operate.ask', 'operate.explain'],
-    keys: 'operate.keys',
-    tone: 'operate',
-  },
-  cancel: {title: 'cancel.title', lines: ['cancel.ask', 'cancel.explain'], keys: 'cancel.keys', tone: 'warning'},
-  attach: {title: 'attach.title', lines: ['attach.ask', 'attach.explain'], keys: 'attach.keys', tone: 'accent'},
-  quit: {title: 'quit.title', lines: ['quit.ask', 'quit.attach'], keys: 'quit.keys', tone: 'accent'},
-};
-
-export function questionPage(
-  {style, size}: PageContext,
-  layer: LayerOf<'operate' | 'cancel' | 'quit' | 'attach'>,
-): Page {
-  const {title, lines, keys, tone} = questions[layer.kind];
-  const params = layer.kind === 'operate' ? {} : {run: layer.runId};
-  const width = Math.min(size.width, 84);
-  const rows: readonly Row[] = [
-    [],
-    ...lines
-      .flatMap((line) => wrap(style.text(line, params), width - frameCost.columns))
-      .map((line): Row => [span(line)]),
-    [],
-    [span(style.text(keys), 'strong')],
-  ];
-  return {rows: frameRows({left: style.text(title), tone}, rows, width, style), items: [], last: 0};
 }

@@ -1,17 +1,16 @@
-// The events page, with unacknowledged alerts first, and the dialog that acknowledges an alert.
+// The events page: unacknowledged alerts first, then all other events.
 
 import {compareLevels, type FindingLevel} from '../core/finding.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
-import {type Alert, alertsRaisedTogether, isUnacknowledged, openAlerts} from '../state/alerts.ts';
+import {type Alert, isUnacknowledged, openAlerts} from '../state/alerts.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FeedEntry} from '../state/feed.ts';
-import type {AcknowledgeLayer, LayerOf} from '../state/layers.ts';
-import {currentSortOrder} from '../state/lists.ts';
-import {typedText} from './hints.ts';
+import type {LayerOf} from '../state/layers.ts';
+import {currentSortOrder} from '../state/list-order.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
-import {cell, frameCost, frameRows, type Row, ruleRow, span, spread} from './kit/row.ts';
+import {cell, type Row, ruleRow, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
@@ -127,37 +126,4 @@ function acknowledgedText({acknowledged}: Alert, state: ConsoleState, style: Sty
   if (acknowledged === null) return '';
   const {by, at, comment} = acknowledged;
   return style.text('alerts.acknowledged', {by, clock: formatClock(at, state.zoneOffsetMinutes), comment});
-}
-
-export function acknowledgePage({state, style, size}: PageContext, layer: AcknowledgeLayer): Page {
-  const alert = state.alerts.find((one) => one.id === layer.alert);
-  const width = Math.min(size.width, 84);
-  const inner = width - frameCost.columns;
-  const text = alert === undefined || alert.finding === null ? '' : style.finding(alert.finding);
-  const together = alert === undefined ? [] : alertsRaisedTogether(state, alert).map(({subject}) => subject);
-  const others: readonly Row[] =
-    together.length < 2
-      ? []
-      : wrap(style.text('alerts.together', {subjects: together.join(', ')}), inner).map(
-          (line): Row => [span(line, 'dim')],
-        );
-  const rows: readonly Row[] = [
-    ...wrap(text, inner)
-      .filter((line) => line !== '')
-      .slice(0, 3)
-      .map((line): Row => [span(line)]),
-    ...others,
-    [],
-    [span(style.text('alerts.comment'), 'strong')],
-    [span(`${style.glyphs.cursor} `, 'accent'), ...typedText(layer.text, state.afterCaret, style)],
-    [],
-    layer.fault
-      ? [span(style.text('alerts.comment-needed'), 'critical')]
-      : [span(style.text('alerts.explain', {by: state.summary.actor}), 'dim')],
-  ];
-  return {
-    rows: frameRows({left: style.text('crumb.acknowledge'), tone: 'accent'}, rows, width, style),
-    items: [],
-    last: 0,
-  };
 }

@@ -1,11 +1,7 @@
-// The lines around a page: the header with health and fault tolerance, the breadcrumb, and the timeline of a replay.
+// The two header lines: health, fault tolerance and mode, then the VIP owner and the host counts.
 
-import {formatClock} from '../core/quantity.ts';
 import {type Judgement, vipLocationOf} from '../core/verdict.ts';
-import {openAlerts} from '../state/alerts.ts';
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import type {Layer} from '../state/layers.ts';
-import type {ReplayMark, ReplayView} from '../state/replay.ts';
+import type {ConsoleState} from '../state/console-state.ts';
 import {cell, type Row, rowWidth, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';
@@ -91,94 +87,4 @@ function countSpans(state: ConsoleState, style: Style): readonly Span[] {
     ...(polledOnly === 0 ? [] : [span(style.text('header.unheard', {count: polledOnly}), 'dim')]),
     ...(summary.computeNodes > 0 ? [span(nodes)] : []),
   ];
-}
-
-/** A rule of exactly the screen's width, with the path of open pages, the filter and the number of open alerts. */
-export function breadcrumbRow(state: ConsoleState, style: Style, width: number): Row {
-  const {rule} = style.glyphs;
-  const left: Row = [span(rule.repeat(2), 'dim'), ...pathSpans(state, style), ...filterSpans(state, style)];
-  const alerts = openAlerts(state);
-  const right: Row =
-    alerts === 0
-      ? []
-      : [span(` ${style.glyphs.level.warning} ${style.text('alerts.open', {count: alerts})} `, 'warning')];
-  const between = width - rowWidth(left) - rowWidth(right) - 1;
-  if (between < 0) return [...left];
-  return [...left, span(rule.repeat(between), 'dim'), ...right, span(rule, 'dim')];
-}
-
-function pathSpans(state: ConsoleState, style: Style): Row {
-  const names = state.layers.slice(1).map((layer) => layerName(layer, style));
-  // The overview alone needs no path: the header names the cluster.
-  if (names.length === 0) return [];
-  const path = [style.text('crumb.overview'), ...names];
-  return [
-    span(' '),
-    ...path.flatMap((name, index): Row => {
-      const last = index === path.length - 1;
-      const next: Row = last ? [] : [span(` ${style.glyphs.cursor} `, 'dim')];
-      return [span(name, last ? 'strong' : 'dim'), ...next];
-    }),
-    span(' '),
-  ];
-}
-
-function filterSpans(state: ConsoleState, style: Style): Row {
-  const {filter} = topLayer(state).cursor;
-  if (filter === '' || state.prompt !== null) return [];
-  return [span(` /${filter} `, 'accent'), span(`${style.text('prompt.filtered')} `, 'dim')];
-}
-
-export function layerName(layer: Layer, style: Style): string {
-  switch (layer.kind) {
-    case 'service':
-      return layer.service;
-    case 'controller':
-      return layer.host;
-    case 'run':
-    case 'step':
-      return style.text('run.title', {run: layer.runId});
-    case 'reading':
-      return `${layer.about.service} ${layer.about.host}`;
-    case 'plan':
-      return `${style.text('plan.title')} ${layer.request.action}`;
-    case 'choose':
-    case 'field':
-      return layer.request.action;
-    default:
-      return style.text(`crumb.${layer.kind}`);
-  }
-}
-
-/** One line of exactly `width` cells. */
-export function replayTimeline(view: ReplayView, zoneOffsetMinutes: number, width: number, style: Style): Row {
-  const clock = (at: number): string => formatClock(at, zoneOffsetMinutes);
-  const state = style.text(view.playing ? 'replay.playing' : 'replay.paused', {speed: view.speed});
-  const left: Row = [span(` ${state} `, 'accent'), span(` ${clock(view.at)}  `, 'strong')];
-  const right: Row = [span(`  ${clock(view.until)} `, 'dim')];
-  const room = width - rowWidth(left) - rowWidth(right);
-  return room < 10 ? left : [...left, ...track(view, room, style), ...right];
-}
-
-/** Each event is drawn with the symbol of its level. The part that has been played is highlighted. */
-function track(view: ReplayView, width: number, style: Style): readonly Span[] {
-  const length = Math.max(1, view.until - view.from);
-  const column = (at: number): number => Math.min(width - 1, Math.floor(((at - view.from) / length) * (width - 1)));
-  const here = column(view.at);
-  const marks = new Map<number, ReplayMark>();
-  // If two events fall into one column, the more severe one is shown.
-  for (const mark of view.marks) {
-    const before = marks.get(column(mark.at));
-    if (before === undefined || severityRank(mark) >= severityRank(before)) marks.set(column(mark.at), mark);
-  }
-  return Array.from({length: width}, (_, index) => {
-    if (index === here) return span(style.glyphs.cursor, 'strong');
-    const mark = marks.get(index);
-    if (mark !== undefined) return span(style.glyphs.level[mark.level], toneOfLevel(mark.level));
-    return span(style.glyphs.rule, index < here ? 'accent' : 'dim');
-  });
-}
-
-function severityRank({level}: ReplayMark): number {
-  return {none: 0, ok: 1, warning: 2, unknown: 3, critical: 4}[level];
 }

@@ -6,7 +6,7 @@ import {type CommandEntry, commandsIn, commandTable} from '../keys/command-table
 import {keyName} from '../keys/key-press.ts';
 import {keyTextId} from '../keys/key-text.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {matchesFilter} from '../state/lists.ts';
+import {matchesFilter} from '../state/list-order.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {type Page, type PageContext, textPage} from './page.ts';

@@ -4,13 +4,13 @@ import {type LogLine, priorityNames} from '../core/facts/host.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LogsLayer} from '../state/layers.ts';
-import {matchingLines} from '../state/logs.ts';
-import {typedText} from './hints.ts';
+import {matchingLines} from '../state/log-filter.ts';
 import {cell, type Row, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
+import {typedText} from './prompt-line.ts';
 
 export function logsPage(context: PageContext, layer: LogsLayer, typing: boolean): Page {
   const {state, style, size} = context;

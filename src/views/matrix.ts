@@ -1,16 +1,14 @@
 // The matrix of the overview: one row per service, one column per controller, and each service's fault tolerance.
 
-import type {Message} from '../core/message.ts';
-import {formatAge} from '../core/quantity.ts';
-import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
 import type {Cell, ServiceVerdict} from '../core/verdict.ts';
 import type {ConsoleState} from '../state/console-state.ts';
-import {cellKey, displayedAge} from '../state/last-seen.ts';
-import {cell, fitRow, type Row, rowWidth, span} from './kit/row.ts';
+import {cellKey} from '../state/last-seen.ts';
+import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';
 import {toneOfLevel} from './kit/theme.ts';
+import {cellSpans} from './matrix-cell.ts';
 import {factSummary} from './services/facts.ts';
 
 const labelWidth = 14;
@@ -174,49 +172,4 @@ function bestTolerance(service: ServiceId, verdict: ServiceVerdict | undefined):
   const members = Object.values(verdict?.controllers ?? {}).filter((cell) => cell.level !== 'none').length;
   const takesOver = service === 'slurm' || service === 'keepalived' || service === 'web';
   return Math.max(0, takesOver ? members - 1 : Math.floor((members - 1) / 2));
-}
-
-export type CellOptions = {
-  readonly now: Instant;
-  readonly style: Style;
-  readonly width: number;
-  /** The label of the last successful probe. */
-  readonly lastWord?: Message | undefined;
-  /** Extra facts, shown dimmed in a wide column. */
-  readonly more?: string;
-};
-
-/** One matrix cell of exactly `width` columns, the last one blank. It is never empty, even before the first probe. */
-export function cellSpans(seen: Cell | undefined, options: CellOptions): Row {
-  const {style, width} = options;
-  return [...fitRow(contents(seen, options), width - 1, style), span(' ')];
-}
-
-function contents(seen: Cell | undefined, {now, style, more, lastWord, width}: CellOptions): Row {
-  if (seen === undefined || (seen.reading === 'none' && seen.word.en === '')) {
-    return [span(`${style.glyphs.level.unknown} `, 'dim'), span(style.text('cell.asking'), 'dim')];
-  }
-  const sign = `${style.glyphs.level[seen.level]} `;
-  if (seen.reading === 'lost') return staleSpans(seen, sign, {now, style, width, lastWord});
-  if (seen.level === 'none') {
-    const word = style.read(seen.word) || style.text('cell.off');
-    // A narrow column only shows that there is nothing. The service page gives the reason.
-    return [span(`${sign}${widthOf(word) + 3 <= width ? word : style.text('cell.nothing')}`, 'dim')];
-  }
-  const tone = toneOfLevel(seen.level);
-  // A stale result shows its age, so that it is not taken for a current one.
-  const stale = displayedAge(seen, now);
-  const age: Row = stale === null ? [] : [span(` ${stale}`, 'unknown')];
-  const facts: Row = more === undefined || more === '' ? [] : [span('  '), span(more, 'dim')];
-  return [span(sign, seen.level === 'ok' ? 'ok' : tone), span(style.read(seen.word), tone), ...age, ...facts];
-}
-
-/** `? stale 12s Synced`: the age of the last result, followed by its dimmed label if enough of it fits. */
-function staleSpans(seen: Cell, sign: string, {now, style, width, lastWord}: CellOptions): Row {
-  const tone = seen.level === 'none' ? 'unknown' : toneOfLevel(seen.level);
-  if (seen.at === null) return [span(sign, tone), span(style.text('cell.lost-never'), tone)];
-  const head: Row = [span(sign, tone), span(style.text('cell.lost', {age: formatAge(now - seen.at)}), tone)];
-  const last = lastWord === undefined ? '' : style.read(lastWord);
-  const left = width - 2 - rowWidth(head);
-  return left >= Math.min(6, widthOf(last)) ? [...head, span(` ${last}`, 'dim')] : head;
 }

@@ -5,14 +5,11 @@ import {type ReactNode, useState, useSyncExternalStore} from 'react';
 import type {ThemeName} from '../core/command.ts';
 import type {Language} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
-import {findCommand, takesText} from '../keys/command-table.ts';
-import {isUnmarkedPaste, type KeyPress, readKeys} from '../keys/key-press.ts';
-import type {ConsoleEvent, ConsoleState, Extent} from '../state/console-state.ts';
-import {keyScope} from '../state/reduce-text.ts';
+import {isUnmarkedPaste, readKeys} from '../keys/key-press.ts';
 import type {Store} from '../state/store.ts';
-import {bodyPage} from './body-page.ts';
-import {type GlyphSetName, makeStyle, type Style} from './kit/style.ts';
-import {screenLayout} from './page.ts';
+import {eventOfPress} from './key-event.ts';
+import type {GlyphSetName} from './kit/glyphs.ts';
+import {makeStyle, type Style} from './kit/style.ts';
 import {Screen} from './screen.tsx';
 import {screenText, stablePicture} from './screen-text.ts';
 
@@ -95,26 +92,4 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
       });
     },
   };
-}
-
-/** The event for this key press on the top layer, or null if the key has no meaning there. */
-export function eventOfPress(state: ConsoleState, press: KeyPress, style: Style, at: Instant): ConsoleEvent | null {
-  const scope = keyScope(state);
-  const entry = findCommand(scope, press);
-  if (entry !== undefined) return {type: 'command', id: entry.id, at, extent: extentOf(state, style)};
-  return takesText(scope) && press.text !== '' ? {type: 'typed', text: press.text, at} : null;
-}
-
-/** The range of the top layer's cursor. It is empty for a page that cannot be drawn. */
-function extentOf(state: ConsoleState, style: Style): Extent {
-  const layout = screenLayout(state.size.columns, state.size.rows);
-  const nowhere = {items: null, last: 0, page: 1} as const;
-  if (layout === null) return nowhere;
-  try {
-    const {items, last} = bodyPage({state, style, size: layout.body});
-    return {items, last, page: Math.max(1, layout.body.height - 2)};
-  } catch {
-    // PaneBoundary displays the error. The keys that leave the page must still work.
-    return nowhere;
-  }
 }

@@ -1,86 +1,21 @@
 // The overview, which is the first page: the matrix, the findings by severity, and the latest events.
 
-import type {Finding} from '../core/finding.ts';
 import {formatClock} from '../core/quantity.ts';
 import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import {indexOfItem, listedFindings} from '../state/lists.ts';
-import {wideColumns} from '../state/store.ts';
+import {indexOfItem} from '../state/cursor.ts';
+import {listedFindings} from '../state/lists.ts';
+import {wideColumns} from '../state/visible-change.ts';
+import {bannerRows} from './banners.ts';
 import {rootCauseSentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';
-import {findingRows, findingSentence} from './kit/finding-rows.ts';
+import {findingRows} from './kit/finding-rows.ts';
 import {windowOf} from './kit/list.ts';
 import {fitRow, type Row, ruleRow, type Size, span} from './kit/row.ts';
-import {type Section, sectionRows} from './kit/sections.ts';
 import type {Style} from './kit/style.ts';
-import {widthOf} from './kit/text-width.ts';
 import {matrixRows} from './matrix.ts';
+import {serviceDetailRows} from './overview-details.ts';
 import type {Page, PageContext} from './page.ts';
-import type {SectionContext} from './services/figures.ts';
-import {glusterSections} from './services/glusterfs.ts';
-import {hostSections} from './services/host.ts';
-import {transitionLines} from './services/keepalived.ts';
-import {galeraSections} from './services/mariadb.ts';
-import {redisSections} from './services/redis.ts';
-import {slurmSections} from './services/slurm.ts';
-
-/** Findings that result from an operator's action and are easily forgotten. They get a banner, in this order. */
-const bannerCodes = ['DrillResidue', 'VipMaintenance', 'OperationLockHeld', 'RestartPending'] as const;
-
-/** At most two lines. Further banners are only counted, because they are also listed as findings. */
-export function bannerRows({judgement}: ConsoleState, style: Style, width: number): readonly Row[] {
-  const found = bannerCodes.flatMap((code) => (judgement?.findings ?? []).filter((finding) => finding.code === code));
-  const [first, second, ...others] = found;
-  if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `  ${style.text('banner.more', {count: others.length})}`;
-  if (second === undefined) return [bannerRow(first, '', style, width)];
-  return [bannerRow(first, '', style, width), bannerRow(second, more, style, width)];
-}
-
-function bannerRow(finding: Finding, more: string, style: Style, width: number): Row {
-  const tone = finding.level === 'info' ? 'accent' : 'operate';
-  const sign = finding.level === 'info' ? style.glyphs.running : style.glyphs.level.warning;
-  const text = `${sign} ${findingSentence(finding, style)}${more}`;
-  return [span(` ${text}${' '.repeat(Math.max(0, width - widthOf(text) - 1))}`, tone)];
-}
-
-/**
- * The service details that a large screen shows below the findings, in at most `size.height` rows. They do not change
- * while the cluster is idle.
- */
-export function serviceDetailRows(state: ConsoleState, style: Style, size: Size): readonly Row[] {
-  if (state.calm === null) return [];
-  // A sparkline changes with time, so this block is drawn without history.
-  const still: ConsoleState = {...state, snapshot: state.calm, series: {series: {}, counts: {}}};
-  const context: SectionContext = {state: still, style, hosts: state.summary.controllers, column: 0};
-  return sectionRows(detailSections(context), size, null, style);
-}
-
-function detailSections(context: SectionContext): readonly Section[] {
-  const {style} = context;
-  const title = (
-    service: 'mariadb' | 'redis' | 'slurm' | 'glusterfs' | 'keepalived' | 'host',
-    section: Section,
-  ): Section => ({
-    ...section,
-    title: `${service} ${style.glyphs.dot} ${section.title}`,
-    lines: section.lines.map((line) => ({...line, key: null})),
-  });
-  const [, bricks] = glusterSections(context);
-  const [, rejoin] = galeraSections(context);
-  const [, sentinels] = redisSections(context);
-  const [, , accounting, nodes, badNodes, jobs] = slurmSections(context);
-  const [, disks] = hostSections(context);
-  const transitions: Section = {title: style.text('vip.transitions'), lines: transitionLines(context, false)};
-  return [
-    ...(bricks === undefined ? [] : [title('glusterfs', bricks)]),
-    ...(rejoin === undefined ? [] : [title('mariadb', rejoin)]),
-    ...(sentinels === undefined ? [] : [title('redis', sentinels)]),
-    title('keepalived', transitions),
-    ...[nodes, badNodes, jobs, accounting].flatMap((one) => (one === undefined ? [] : [title('slurm', one)])),
-    ...(disks === undefined ? [] : [title('host', disks)]),
-  ];
-}
 
 /** The minimum heights on a wide screen: for findings and events, and for the service details to be shown at all. */
 const minFindingsHeight = 9;

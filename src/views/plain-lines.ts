@@ -4,10 +4,12 @@ import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {findingsOnTop, keyFindings} from '../state/lists.ts';
 import {findingText} from '../text/findings.ts';
 import {bodyPage} from './body-page.ts';
-import {headerRows, layerName} from './header.ts';
+import {layerName} from './breadcrumb.ts';
+import {headerRows} from './header.ts';
 import {feedRow} from './kit/feed-rows.ts';
+import {toAscii} from './kit/glyphs.ts';
 import type {Row} from './kit/row.ts';
-import {type Style, toAscii} from './kit/style.ts';
+import type {Style} from './kit/style.ts';
 
 /** Wide enough that little is cut, and tall enough that nothing scrolls. */
 const page = {width: 120, height: 300} as const;

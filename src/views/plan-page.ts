@@ -1,19 +1,21 @@
 // The plan page. It shows a plan with its risk, its steps and how to run it, or the reasons for a refusal.
 
-import type {EvidenceTable, Plan, PlanResult, Step} from '../core/plan.ts';
+import type {Plan, PlanResult, Step} from '../core/plan.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {StepPreview} from '../state/console-deps.ts';
-import type {ConsoleState} from '../state/console-state.ts';
+import {indexOfItem} from '../state/cursor.ts';
 import type {PlanLayer} from '../state/layers.ts';
-import {indexOfItem, type KeyedFinding, keyFindings} from '../state/lists.ts';
+import {type KeyedFinding, keyFindings} from '../state/lists.ts';
 import {planOf} from '../state/reduce-plan.ts';
+import {tableRows} from './evidence-table.ts';
 import {findingRows, remedyText} from './kit/finding-rows.ts';
 import {filteredList, windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
-import {clean, widthOf, wrap} from './kit/text-width.ts';
+import {widthOf, wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';
 import type {Page, PageContext} from './page.ts';
+import {planHead, runHintRows} from './plan-summary.ts';
 
 type Block = {readonly key: string; rows(selected: boolean): readonly Row[]};
 type Verdicts = ReadonlyMap<string, StepPreview['verdict']>;
@@ -179,142 +181,4 @@ function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result
   const table = tableRows(evidence, style, inner.width, Math.floor(inner.height / 2));
   const list = windowRows(blocks, Math.max(1, inner.height - table.length), at);
   return {rows: frameRows(title, [...table, ...list], size.width, style), items, last: 0};
-}
-
-function planHead(
-  state: ConsoleState,
-  plan: Plan,
-  preview: readonly StepPreview[],
-  layer: PlanLayer,
-  style: Style,
-  width: number,
-): readonly Row[] {
-  const riskLines = wrap(`${style.text('plan.may-lose')}: ${style.read(plan.mayLose)}`, width).slice(0, 3);
-  const riskTone = plan.danger === 'safe' ? 'plain' : plan.danger === 'disruptive' ? 'warning' : 'critical';
-  return [
-    ...evidenceRows(layer, style, width),
-    ...overrideRows(layer, style, width),
-    [span(countLine(plan, preview, style))],
-    ...riskLines.map((line): Row => [span(line, riskTone)]),
-    ...hiddenRows(preview, layer, style),
-    ...noPreviewRows(state, preview, style, width),
-    ...(allSame(plan, preview) ? [[span(style.text('plan.all-same'), 'ok')] satisfies Row] : []),
-    [],
-  ];
-}
-
-/** Explains that this plan only collects evidence, after which the action is planned again. */
-function evidenceRows(layer: PlanLayer, style: Style, width: number): readonly Row[] {
-  const {status} = layer;
-  if (status.kind !== 'planned' && status.kind !== 'starting') return [];
-  const {result} = status.plan;
-  if (result.kind !== 'needs-evidence') return [];
-  const lines = [style.text('plan.evidence', {why: style.read(result.why)}), style.text('plan.evidence-next')];
-  return lines.flatMap((line) => wrap(line, width)).map((line) => [span(line, 'warning')]);
-}
-
-/** Overridden refusals are shown at the top, as critical. */
-function overrideRows({request}: PlanLayer, style: Style, width: number): readonly Row[] {
-  if (request.overrides.length === 0) return [];
-  const text = `${style.text('plan.overridden')}: ${request.overrides.join(', ')}`;
-  return wrap(text, width).map((line) => [span(line, 'critical')]);
-}
-
-function countLine(plan: Plan, preview: readonly StepPreview[], style: Style): string {
-  if (preview.length === 0) {
-    const hosts = new Set(plan.steps.map((step) => step.on)).size;
-    return style.text('plan.steps', {steps: plan.steps.length, hosts});
-  }
-  const of = (verdict: StepPreview['verdict']) => preview.filter((one) => one.verdict === verdict).length;
-  const [change, same, fail] = [of('change'), of('same'), of('fail')];
-  return style.text('plan.counts', {
-    steps: plan.steps.length,
-    change,
-    same,
-    unknown: plan.steps.length - change - same - fail,
-    failing: fail === 0 ? '' : style.text('plan.failing', {count: fail}),
-  });
-}
-
-/** Counts the hidden steps, to explain why the list is shorter than the total. */
-function hiddenRows(preview: readonly StepPreview[], layer: PlanLayer, style: Style): readonly Row[] {
-  const count = preview.filter((one) => one.verdict === 'same').length;
-  const hidden = !layer.showSame && count > 0 && count < preview.length;
-  return hidden ? [[span(style.text('plan.hidden', {count}), 'dim')]] : [];
-}
-
-/** A --watch console does not preview steps. Say so, or the missing preview could be read as "no changes". */
-function noPreviewRows(
-  {mode}: ConsoleState,
-  preview: readonly StepPreview[],
-  style: Style,
-  width: number,
-): readonly Row[] {
-  if (preview.length > 0 || mode.kind !== 'watch' || !mode.locked) return [];
-  return wrap(style.text('plan.no-preview'), width).map((line) => [span(line, 'dim')]);
-}
-
-function allSame(plan: Plan, preview: readonly StepPreview[]): boolean {
-  return plan.steps.length > 0 && preview.length >= plan.steps.length && preview.every((one) => one.verdict === 'same');
-}
-
-/** The last line of a plan: how to run it, or why it cannot be run in this mode. */
-function runHintRows(state: ConsoleState, layer: PlanLayer, plan: Plan, style: Style, width: number): readonly Row[] {
-  const rule: Row = [span(style.glyphs.rule.repeat(width), 'dim')];
-  if (layer.status.kind === 'starting') return [rule, [span(style.text('plan.starting'), 'accent')]];
-  if (state.mode.kind === 'watch') {
-    return [rule, [span(style.text(state.mode.locked ? 'plan.watch-only' : 'plan.watch'), 'dim')]];
-  }
-  return [rule, [span(style.text(plan.danger === 'safe' ? 'plan.ask-safe' : 'plan.ask-typed'), 'operate')]];
-}
-
-const gap = 2;
-
-/**
- * Draws the evidence as a table if it fits. Otherwise each candidate becomes a sentence, because a truncated column
- * could be the decisive one. At most `most` rows are drawn, with a note if there are more.
- */
-export function tableRows(
-  table: EvidenceTable | undefined,
-  style: Style,
-  width: number,
-  maxRows: number,
-): readonly Row[] {
-  if (table === undefined || table.rows.length === 0) return [];
-  return layOutTable(translateTable(table, style), style, width, maxRows);
-}
-
-/** Translates the headers and labels. Names and the output of programs are unchanged. */
-function translateTable({head, rows}: EvidenceTable, style: Style): EvidenceTable<string> {
-  return {head: head.map(style.read), rows: rows.map((cells) => cells.map(style.read))};
-}
-
-function layOutTable(table: EvidenceTable<string>, style: Style, width: number, maxRows: number): readonly Row[] {
-  const widths = table.head.map((name, column) =>
-    Math.max(widthOf(name), ...table.rows.map((row) => widthOf(clean(row[column] ?? '')))),
-  );
-  const total = widths.reduce((sum, one) => sum + one + gap, 0);
-  const rows = total <= width ? asTable(table, widths, style) : asSentences(table, style, width);
-  if (rows.length <= maxRows) return [...rows, []];
-  return [...rows.slice(0, Math.max(1, maxRows - 1)), [span(style.text('plan.table-more'), 'dim')], []];
-}
-
-function asTable({head, rows}: EvidenceTable<string>, widths: readonly number[], style: Style): readonly Row[] {
-  const line = (cells: readonly string[], tone: 'dim' | 'plain'): Row =>
-    widths.map((width, column) => cell(cells[column] ?? '', width + gap, style, column === 0 ? 'strong' : tone));
-  return [line(head, 'dim'), ...rows.map((row) => line(row, 'plain'))];
-}
-
-/** `server1: seqno 42, safe to bootstrap no, …` */
-function asSentences({head, rows}: EvidenceTable<string>, style: Style, width: number): readonly Row[] {
-  return rows.flatMap((cells) => {
-    // If the first column only marks the chosen candidate, the name is in the second.
-    const names = head[0] === '' ? 2 : 1;
-    const name = cells.slice(0, names).join(' ').trim();
-    const texts = cells
-      .slice(names)
-      .map((value, index) => `${head[index + names] ?? ''} ${value === '' ? style.glyphs.dash : value}`);
-    const lines = wrap(`${name}: ${texts.join(', ')}`, width - 2);
-    return lines.map((text, index): Row => [span(index === 0 ? '' : '  '), span(text, index === 0 ? 'plain' : 'dim')]);
-  });
 }

@@ -4,13 +4,13 @@ import {formatDuration, formatMoment} from '../core/quantity.ts';
 import type {RunSummary} from '../state/console-deps.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {currentSortOrder} from '../state/lists.ts';
+import {currentSortOrder} from '../state/list-order.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
-import {runSign, runTone} from './run-page.ts';
+import {runSign, runTone} from './run-symbols.ts';
 
 export function runsPage({state, style, size}: PageContext, layer: LayerOf<'runs'>): Page {
   const runs = [...(state.runs ?? [])].sort(orderRuns(layer));

@@ -2,11 +2,13 @@
 
 import type {ConsoleState} from '../state/console-state.ts';
 import {bodyPage} from './body-page.ts';
-import {breadcrumbRow, headerRows} from './header.ts';
-import {hintsRow, promptNoticeRow} from './hints.ts';
+import {breadcrumbRow} from './breadcrumb.ts';
+import {headerRows} from './header.ts';
+import {hintsRow} from './hints.ts';
 import {fitRow, paintRow, type Row} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
-import {screenLayout} from './page.ts';
+import {screenLayout} from './layout.ts';
+import {promptNoticeRow} from './prompt-line.ts';
 
 export function screenText(state: ConsoleState, style: Style): string {
   const layout = screenLayout(state.size.columns, state.size.rows);

@@ -1,77 +1,19 @@
 // The whole screen as a function of the state: header, body, notice and hints. It is exactly as large as the terminal.
 
-import {Box, Text} from 'ink';
-import {Component, createContext, type ReactNode, useContext} from 'react';
+import {Box} from 'ink';
+import type {ReactNode} from 'react';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
+import {Block, StyleContext, useStyle} from './block.tsx';
 import {bodyPage} from './body-page.ts';
-import {breadcrumbRow, headerRows, replayTimeline} from './header.ts';
-import {hintsRow, promptNoticeRow} from './hints.ts';
-import {blankRow, paintRow, type Row, ruleRow, type Size, span} from './kit/row.ts';
-import {makeStyle, type Style} from './kit/style.ts';
-import {wrap} from './kit/text-width.ts';
-import {minTerminalSize, screenLayout} from './page.ts';
-
-export const StyleContext = createContext<Style>(makeStyle({theme: 'mono', glyphs: 'ascii', language: 'en'}));
-
-export function useStyle(): Style {
-  return useContext(StyleContext);
-}
-
-/**
- * Draws exactly `size.height` lines: missing rows are blank and extra rows are dropped. No row can shrink or overlap.
- */
-export function Block({rows, size}: {readonly rows: readonly Row[]; readonly size: Size}): ReactNode {
-  const style = useStyle();
-  const lines = Array.from({length: size.height}, (_, index) => paintRow(rows[index] ?? blankRow, size.width, style));
-  return (
-    <Box flexDirection="column" flexShrink={0} width={size.width} height={size.height}>
-      {lines.map((line, index) => (
-        // A line is identified only by its position.
-        <Box key={index} flexShrink={0} width={size.width} height={1}>
-          <Text wrap="truncate">{line}</Text>
-        </Box>
-      ))}
-    </Box>
-  );
-}
-
-type Props = {
-  readonly size: Size;
-  readonly style: Style;
-  /** The input of the pane. When it changes, a failed pane is drawn again. */
-  readonly drawnFrom: unknown;
-  readonly children: ReactNode;
-};
-type State = {readonly error: Error | null};
-
-/**
- * Shows the error of a pane that throws, so that the rest of the console keeps working. Mount it with a `key` that
- * changes with the page and with each manual retry.
- */
-export class PaneBoundary extends Component<Props, State> {
-  override state: State = {error: null};
-
-  static getDerivedStateFromError(error: Error): State {
-    return {error};
-  }
-
-  override componentDidUpdate(before: Props): void {
-    // The error may have been caused by the data, so retry once for each new state.
-    if (this.state.error !== null && before.drawnFrom !== this.props.drawnFrom) this.setState({error: null});
-  }
-
-  override render(): ReactNode {
-    const {error} = this.state;
-    if (error === null) return this.props.children;
-    const {style, size} = this.props;
-    const what = wrap(style.text('pane.broken', {what: error.message}), size.width - 4);
-    const rows = [
-      ...what.map((line) => [span(` ${style.glyphs.level.critical} ${line}`, 'critical')]),
-      [span(`   ${style.text('pane.retry')}`, 'dim')],
-    ];
-    return <Block rows={rows} size={size} />;
-  }
-}
+import {breadcrumbRow} from './breadcrumb.ts';
+import {headerRows} from './header.ts';
+import {hintsRow} from './hints.ts';
+import {type Row, ruleRow, type Size, span} from './kit/row.ts';
+import type {Style} from './kit/style.ts';
+import {minTerminalSize, screenLayout} from './layout.ts';
+import {PaneBoundary} from './pane-boundary.tsx';
+import {promptNoticeRow} from './prompt-line.ts';
+import {replayTimeline} from './replay-timeline.ts';
 
 type PaneProps = {readonly state: ConsoleState; readonly size: Size};
 

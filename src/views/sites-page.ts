@@ -5,7 +5,7 @@ import {formatAge} from '../core/quantity.ts';
 import type {SiteSummary} from '../state/console-state.ts';
 import {staleMs} from '../state/last-seen.ts';
 import type {LayerOf} from '../state/layers.ts';
-import {currentSortOrder} from '../state/lists.ts';
+import {currentSortOrder} from '../state/list-order.ts';
 import {vipText} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';

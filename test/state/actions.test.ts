@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionForm} from '../../src/core/action-form.ts';
 import type {Finding} from '../../src/core/finding.ts';
-import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {sortActionMenu} from '../../src/state/reduce-action.ts';

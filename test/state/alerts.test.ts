@@ -11,8 +11,10 @@ import {
   isUnacknowledged,
   withAlert,
 } from '../../src/state/alerts.ts';
-import {type ConsoleEvent, type Effect, topLayer} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import {topLayer} from '../../src/state/console-state.ts';
 import {reduce} from '../../src/state/reduce.ts';
+import type {Effect} from '../../src/state/reduction.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';
 

@@ -4,7 +4,8 @@ import {describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
 import type {LogLine} from '../../src/core/facts/host.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
-import {addLines, allLines, logLimit, matcherOf, matchingLines, noLogs} from '../../src/state/logs.ts';
+import {allLines, matcherOf, matchingLines} from '../../src/state/log-filter.ts';
+import {addLines, logLimit, noLogs} from '../../src/state/logs.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {buildState} from './builders/state.ts';
 

@@ -2,7 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import type {RunState, RunSummary} from '../../src/state/console-deps.ts';
-import {type ConsoleEvent, topLayer} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import {topLayer} from '../../src/state/console-state.ts';
 import {reduce} from '../../src/state/reduce.ts';
 import {startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';

@@ -1,7 +1,8 @@
 // Deltas: a recording must give back exactly what was seen, whatever changed in it.
 
 import {describe, expect, it} from 'vitest';
-import {decodeValue, deltaOf, encodeValue, withDelta} from '../../src/state/recording.ts';
+import {deltaOf, withDelta} from '../../src/state/delta.ts';
+import {decodeValue, encodeValue} from '../../src/state/json-codec.ts';
 
 /** The value as it comes back from a file. */
 const stored = (value: unknown): unknown => decodeValue(encodeValue(value));

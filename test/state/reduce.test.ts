@@ -2,16 +2,10 @@
 
 import {describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
-import {
-  type ConsoleEvent,
-  type ConsoleState,
-  type Effect,
-  type Extent,
-  feedLimit,
-  operateModeTimeoutMs,
-  topLayer,
-} from '../../src/state/console-state.ts';
+import type {ConsoleEvent, Extent} from '../../src/state/console-event.ts';
+import {type ConsoleState, feedLimit, operateModeTimeoutMs, topLayer} from '../../src/state/console-state.ts';
 import {reduce} from '../../src/state/reduce.ts';
+import type {Effect} from '../../src/state/reduction.ts';
 import {verbatim} from '../../src/text/cells.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildActionPlan, buildPlan, buildState} from './builders/state.ts';

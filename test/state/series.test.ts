@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import type {Judgement} from '../../src/core/verdict.ts';
 import type {AllSeries} from '../../src/state/series.ts';
-import {newestOf, noSeries, points, recordSeries, seriesOf, stepMs, trendOf} from '../../src/state/series.ts';
+import {newestOf, noSeries, points, recordSeries, seriesOf, stepMs} from '../../src/state/series.ts';
+import {trendOf} from '../../src/state/trend.ts';
 import {buildJudgement, startOfTest} from './builders/judgement.ts';
 
 const start = Math.floor(startOfTest / stepMs) * stepMs;

@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {wordTexts} from '../../src/text/cells.ts';
 import {uiTexts} from '../../src/text/console.ts';
-import {toAscii} from '../../src/views/kit/style.ts';
+import {toAscii} from '../../src/views/kit/glyphs.ts';
 
 it('writes every English text of the console in ASCII alone', () => {
   const texts = Object.entries({...uiTexts, ...wordTexts}).map(([id, {en}]) => [id, toAscii(en)] as const);

@@ -1,9 +1,9 @@
 // The evidence behind a decision is shown whole: as a table where it fits, else candidate by candidate, never with a column cut off.
 
 import {expect, it} from 'vitest';
+import {tableRows} from '../../src/views/evidence-table.ts';
 import {rowWidth} from '../../src/views/kit/row.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
-import {tableRows} from '../../src/views/plan-page.ts';
 
 const style = makeStyle({theme: 'mono', glyphs: 'unicode', language: 'en'});
 const table = {

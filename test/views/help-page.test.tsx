@@ -5,7 +5,7 @@ import {scopes} from '../../src/core/command.ts';
 import type {Language} from '../../src/core/message.ts';
 import {commandTable} from '../../src/keys/command-table.ts';
 import {keyTextId} from '../../src/keys/key-text.ts';
-import type {ConsoleEvent} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {atStart} from '../../src/state/layers.ts';
 import {helpPage} from '../../src/views/help-page.ts';
 import {rowWidth} from '../../src/views/kit/row.ts';

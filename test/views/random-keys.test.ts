@@ -7,8 +7,8 @@ import {isUnmarkedPaste, readKeys, type TerminalKey} from '../../src/keys/key-pr
 import type {ConsoleDeps} from '../../src/state/console-deps.ts';
 import {performEffects} from '../../src/state/perform-effects.ts';
 import {createStore} from '../../src/state/store.ts';
+import {eventOfPress} from '../../src/views/key-event.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
-import {eventOfPress} from '../../src/views/open-console.tsx';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 import {buildActionPlan, buildState, buildSummary} from '../state/builders/state.ts';
 

@@ -2,8 +2,9 @@
 
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
-import type {ConsoleEvent, ConsoleState} from '../../src/state/console-state.ts';
-import {readingItem} from '../../src/state/reduce-pages.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import type {ConsoleState} from '../../src/state/console-state.ts';
+import {readingItem} from '../../src/state/reading-items.ts';
 import type {StyleOptions} from '../../src/views/kit/style.ts';
 import {after, buildState} from '../state/builders/state.ts';
 import {

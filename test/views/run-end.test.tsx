@@ -3,9 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
 import {accountOf} from '../../src/runner/run-account.ts';
-import {type ConsoleEvent, type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import {eventOfPress} from '../../src/views/key-event.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
-import {eventOfPress} from '../../src/views/open-console.tsx';
 import {startOfTest} from '../state/builders/judgement.ts';
 import {after, buildPlan, buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

@@ -5,7 +5,7 @@ import type {EvidenceTable} from '../../src/core/plan.ts';
 import {type ServiceId, services} from '../../src/core/service.ts';
 import type {Judgement} from '../../src/core/verdict.ts';
 import type {ActionPlan} from '../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {worldOf} from '../../src/state/replay.ts';
 import {verbatim} from '../../src/text/cells.ts';
 import {buildDrillEvents} from '../state/builders/drill.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {judgeSlurm} from '../../src/probes/slurm/judge.ts';
-import type {ConsoleEvent} from '../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {config, healthy} from '../actions/support/healthy.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {makeStyle} from '../../src/views/kit/style.ts';
-import {bar, sparkline} from '../../src/views/services/figures.ts';
+import {bar, sparkline} from '../../src/views/services/sparkline.ts';
 
 const unicode = makeStyle({theme: 'mono', glyphs: 'unicode', language: 'en'});
 const ascii = makeStyle({theme: 'mono', glyphs: 'ascii', language: 'en'});

@@ -1,8 +1,8 @@
 // The table of refusals: every code has words in both languages, with the same holes, and is told to the client as it is written.
 
 import {describe, expect, it} from 'vitest';
+import type {RefusalText} from '../../src/text/web/refusal-table.ts';
 import {type RefusalCode, refusalSentence, refusals} from '../../src/text/web/refusals.ts';
-import type {RefusalText} from '../../src/text/web/session-refusals.ts';
 
 const holes = (text: string): readonly string[] =>
   [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();

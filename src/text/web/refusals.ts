@@ -1,9 +1,14 @@
 // All refusals of the web services by code, with their HTTP status and message. Each service adds its own table here.
 
 import {fill, type Language, type Params} from '../../core/message.ts';
+import {appRefusals} from './app-refusals.ts';
+import {authRefusals} from './auth-refusals.ts';
 import {ruleText} from './field-rules.ts';
-import {appRefusals, fileRefusals, liveRefusals, workRefusals} from './service-refusals.ts';
-import {authRefusals, type RefusalStatus, type RefusalText, sessionRefusals} from './session-refusals.ts';
+import {fileRefusals} from './file-refusals.ts';
+import {workRefusals} from './job-refusals.ts';
+import {liveRefusals} from './live-refusals.ts';
+import type {RefusalStatus, RefusalText} from './refusal-table.ts';
+import {sessionRefusals} from './session-refusals.ts';
 
 /** The Korean for the reasons that fill `{why}`. Services pass them in English, which is how they are logged. */
 const inKorean: Readonly<Record<string, string>> = {

@@ -6,12 +6,12 @@ import type {HostName, ServiceId} from '../../core/service.ts';
 import {type PerHostFacts, type PerHostProbe, readingOf} from '../../core/snapshot.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import {cellKey, staleMs} from '../../state/last-seen.ts';
-import {anyHost, readingItem} from '../../state/reduce-pages.ts';
+import {anyHost, readingItem} from '../../state/reading-items.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import type {Line} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {widthOf} from '../kit/text-width.ts';
-import {cellSpans} from '../matrix.ts';
+import {cellSpans} from '../matrix-cell.ts';
 import type {FactText} from './facts.ts';
 
 export type HostTableContext<P extends PerHostProbe> = {

@@ -3,8 +3,10 @@
 import type {ServiceId} from '../../core/service.ts';
 import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
 import {topLayer} from '../../state/console-state.ts';
-import {indexOfItem, listedFindings, matchesFilter} from '../../state/lists.ts';
-import {anyHost, readingItem} from '../../state/reduce-pages.ts';
+import {indexOfItem} from '../../state/cursor.ts';
+import {matchesFilter} from '../../state/list-order.ts';
+import {listedFindings} from '../../state/lists.ts';
+import {anyHost, readingItem} from '../../state/reading-items.ts';
 import {displayedFactKeys} from '../../text/console/hidden-facts.ts';
 import {findingRows} from '../kit/finding-rows.ts';
 import {windowRows} from '../kit/list.ts';

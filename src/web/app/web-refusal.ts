@@ -4,8 +4,8 @@ import type * as z from 'zod';
 import {type ErrorCode, HpchaError} from '../../core/error.ts';
 import type {Params} from '../../core/message.ts';
 import {type FieldRule, ruleIn} from '../../text/web/field-rules.ts';
+import type {RefusalStatus} from '../../text/web/refusal-table.ts';
 import {type RefusalCode, refusalSentence} from '../../text/web/refusals.ts';
-import type {RefusalStatus} from '../../text/web/session-refusals.ts';
 
 export type RefusalOptions = {
   /** What the refusal is about, for example `jobs`; the service's name where it is left out. */

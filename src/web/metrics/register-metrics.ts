@@ -8,7 +8,7 @@ import {storedJson} from '../../core/json.ts';
 import type {Language} from '../../core/message.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {webServices} from '../../core/web/services.ts';
-import {decodeValue} from '../../state/recording.ts';
+import {decodeValue} from '../../state/json-codec.ts';
 import {findingText} from '../../text/findings.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';

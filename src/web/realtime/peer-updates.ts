@@ -14,7 +14,7 @@ import {
   type Snapshot,
   withHostReading,
 } from '../../core/snapshot.ts';
-import {decodeValue, encodeValue} from '../../state/recording.ts';
+import {decodeValue, encodeValue} from '../../state/json-codec.ts';
 import {t} from '../../text/phrases.ts';
 import type {Notice} from '../alerts/notifier.ts';
 

@@ -5,7 +5,7 @@ import {toHpchaError} from '../../core/error.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import {encodeValue} from '../../state/recording.ts';
+import {encodeValue} from '../../state/json-codec.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type QuestionCheck, readingsPath, signAnswer, signatureHeaders} from './ask-peer.ts';

@@ -5,7 +5,7 @@ import type {DrillSpec, DrillState} from '../../../src/core/drill/drill.ts';
 import type {StreamTick} from '../../../src/core/drill/timeline.ts';
 import type {Plan} from '../../../src/core/plan.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
-import type {ConsoleEvent} from '../../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../../src/state/console-event.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {startOfTest} from './judgement.ts';
 import {buildPlan} from './state.ts';

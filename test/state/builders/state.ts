@@ -3,7 +3,8 @@
 import type {Operation} from '../../../src/core/operation.ts';
 import type {Danger, Plan, Step} from '../../../src/core/plan.ts';
 import type {ActionPlan, ConsoleSummary} from '../../../src/state/console-deps.ts';
-import {type ConsoleEvent, type ConsoleState, initialState} from '../../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../../src/state/console-event.ts';
+import {type ConsoleState, initialState} from '../../../src/state/console-state.ts';
 import {reduce} from '../../../src/state/reduce.ts';
 import {forms} from '../../../src/text/action-forms.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';

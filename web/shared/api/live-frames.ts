@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type {Patch} from '../live/json-patch.ts';
-import {fact, maybe, object, parseResponse, record, type Schema, string, text, timestamp} from './schema.ts';
+import {maybe, object, param, parseResponse, record, type Schema, string, text, timestamp} from './schema.ts';
 
 const level = z.enum(['ok', 'warning', 'critical', 'unknown', 'info']);
 
@@ -23,7 +23,7 @@ const alertEvent = object({
   level: z.nullable(level),
   was: z.nullable(level),
   what: string,
-  params: record(fact),
+  params: record(param),
   at: timestamp,
 });
 const runEvent = object({

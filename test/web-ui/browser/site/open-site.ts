@@ -4,7 +4,7 @@ import {chmodSync, mkdtempSync, rmSync} from 'node:fs';
 import {HpchaError} from '../../../../src/core/error.ts';
 import {Secret} from '../../../../src/core/secret.ts';
 import {type WebServiceName, webServices} from '../../../../src/core/web/services.ts';
-import {decodeValue} from '../../../../src/state/recording.ts';
+import {decodeValue} from '../../../../src/state/json-codec.ts';
 import {buildApp} from '../../../../src/web/app/build-app.ts';
 import type {AppDeps, RegisterService, WebApp} from '../../../../src/web/app/web-app.ts';
 import {makePasswords} from '../../../../src/web/auth/passwords.ts';

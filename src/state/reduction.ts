@@ -1,0 +1,46 @@
+// What a reducer returns: the next state, and the effects to perform. Effects are data, and perform-effects.ts executes
+// them.
+
+import type {ActionRequest} from '../core/action-form.ts';
+import type {Incident} from '../core/incident.ts';
+import type {Plan} from '../core/plan.ts';
+import type {AlertRecord} from './alerts.ts';
+import type {ConsoleState} from './console-state.ts';
+import type {ReadingRef} from './layers.ts';
+import type {LogSpan} from './logs.ts';
+import type {ReplayControl} from './replay.ts';
+
+export type Reduction = {readonly state: ConsoleState; readonly effects: readonly Effect[]};
+
+export function withoutEffects(state: ConsoleState): Reduction {
+  return {state, effects: []};
+}
+
+export function withEffect(state: ConsoleState, ...effects: readonly Effect[]): Reduction {
+  return {state, effects};
+}
+
+export type Effect =
+  | {readonly type: 'refresh'}
+  | {readonly type: 'plan-action'; readonly ticket: number; readonly request: ActionRequest}
+  | {readonly type: 'abandon-plan'; readonly ticket: number}
+  | {readonly type: 'start-run'; readonly ticket: number; readonly plan: Plan; readonly reason: string | null}
+  | {readonly type: 'cancel-run'; readonly runId: string}
+  | {readonly type: 'attach-run'; readonly runId: string}
+  | {readonly type: 'detach-run'}
+  | {readonly type: 'list-runs'}
+  | {readonly type: 'read-line'; readonly line: string}
+  | {readonly type: 'complete-line'; readonly line: string}
+  | {readonly type: 'keep-line'; readonly line: string}
+  | {readonly type: 'keep-alert'; readonly record: AlertRecord}
+  | {readonly type: 'keep-incident'; readonly incident: Incident}
+  | {readonly type: 'ring'; readonly text: string}
+  | {readonly type: 'enter-site'; readonly name: string}
+  /** Fetches the commands and raw output behind a reading. */
+  | {readonly type: 'recall'; readonly about: ReadingRef}
+  | {readonly type: 'replay'; readonly control: ReplayControl}
+  | {readonly type: 'save-ticket'}
+  | {readonly type: 'follow-logs'; readonly span: LogSpan}
+  | {readonly type: 'close-logs'}
+  | {readonly type: 'redraw'}
+  | {readonly type: 'quit'};

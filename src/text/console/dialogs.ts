@@ -1,0 +1,125 @@
+// Texts of the dialogs: phases, plan, confirmation, operate mode, cancelling and quitting.
+
+import type {Message} from '../../core/message.ts';
+
+export const dialogTexts = {
+  'phases.title': {en: 'choose the setup phases to apply', ko: '단계: 적용할 범위'},
+  'phases.intro': {
+    en: 'Only settings that differ from the configuration are changed.',
+    ko: '설정과 다른 부분만 바꾸고 나머지는 그대로 둡니다.',
+  },
+  'phases.range': {en: 'selected: {from} to {to} ({count} phases)', ko: '선택: {from}–{to} (단계 {count}개)'},
+  'phases.range-one': {en: 'selected: {from} only', ko: '선택: {from}만'},
+  'plan.title': {en: 'plan', ko: '계획'},
+  'plan.reading': {en: 'probing all controllers …', ko: '모든 컨트롤러 조회 중 …'},
+  'plan.previewing': {en: 'checking what each step would change …', ko: '각 스텝이 무엇을 바꿀지 확인하는 중 …'},
+  'plan.since': {en: '{age} elapsed', ko: '{age} 경과'},
+  'plan.failed': {en: 'planning failed', ko: '계획을 만들 수 없음'},
+  'plan.hint': {en: 'do', ko: '조치'},
+  'plan.refused': {en: 'refused', ko: '거부됨'},
+  'plan.evidence': {en: 'more evidence is needed first: {why}', ko: '먼저 상태 정보를 수집해야 함: {why}'},
+  'plan.counts': {
+    en: '{steps} steps · {change} would change · {same} unchanged · {unknown} decided at run time{failing}',
+    ko: '스텝 {steps}개 · 변경 {change} · 변경 없음 {same} · 실행 시 결정 {unknown}{failing}',
+  },
+  'plan.hidden': {en: '{count} unchanged steps are hidden', ko: '변경 없는 스텝 {count}개 숨김'},
+  'plan.failing': {en: ' · {count} WOULD FAIL', ko: ' · 실패 예상 {count}'},
+  'plan.steps': {en: '{steps} steps on {hosts} hosts', ko: '호스트 {hosts}대, 스텝 {steps}개'},
+  'plan.may-lose': {en: 'at risk', ko: '예상 영향'},
+  'plan.same': {en: 'unchanged', ko: '변경 없음'},
+  'plan.change': {en: 'change', ko: '변경'},
+  'plan.unknown': {en: 'at run time', ko: '실행 시 결정'},
+  'plan.fail': {en: 'would fail', ko: '실패 예상'},
+  'plan.all-same': {
+    en: 'Everything is up to date. Running this plan would change nothing.',
+    ko: '모두 설정과 일치합니다. 실행해도 바뀌는 것이 없습니다.',
+  },
+  'plan.watch-only': {
+    en: 'watch only: to run this plan, quit and start hpcha-tui --operate',
+    ko: '보기 전용: 실행하려면 종료 후 hpcha-tui --operate로 시작',
+  },
+  'plan.watch': {
+    en: 'watch mode: press o for operate mode, then y to run this plan',
+    ko: '보기 모드: o로 운영 모드 전환 후 y로 실행',
+  },
+  'plan.ask-safe': {en: 'press y to run this plan now', ko: 'y: 이 계획을 지금 실행'},
+  'plan.ask-typed': {en: 'press y, then type the name to confirm', ko: 'y: 이름을 입력해 확인한 뒤 실행'},
+  'plan.starting': {en: 'starting the run …', ko: '실행을 시작하는 중 …'},
+  'plan.step-gone': {en: 'this step is no longer in the plan', ko: '그 스텝은 더 이상 계획에 없음'},
+  'danger.safe': {en: 'safe', ko: '안전'},
+  'danger.disruptive': {en: 'disruptive', ko: '일시 중단'},
+  'danger.destructive': {en: 'destructive', ko: '고위험'},
+  'step.on': {en: 'host', ko: '호스트'},
+  'step.stage': {en: 'stage', ko: '묶음'},
+  'step.operation': {en: 'operation', ko: '동작'},
+  'step.before': {en: 'precondition', ko: '실행 전 조건'},
+  'step.after': {en: 'verification', ko: '실행 후 확인'},
+  'step.diff': {en: 'planned changes', ko: '변경될 내용'},
+  'step.no-diff': {en: 'no diff available', ko: '표시할 변경 내용 없음'},
+  'step.timeout': {en: 'timeout', ko: '제한 시간'},
+  'confirm.title': {en: 'confirm', ko: '확인'},
+  'confirm.name': {en: 'type {target}', ko: '{target} 입력'},
+  'confirm.reason': {en: 'reason', ko: '이유'},
+  'confirm.wrong': {
+    en: 'the name does not match {target}; nothing was started',
+    ko: '{target}와(과) 일치하지 않아 실행하지 않음',
+  },
+  'confirm.no-reason': {
+    en: 'enter a reason; it is recorded in the audit log',
+    ko: '이유를 입력하십시오. 감사 로그에 기록됩니다',
+  },
+  'confirm.explain': {
+    en: 'Type the name; pasting is disabled. Enter runs the plan.',
+    ko: '이름을 직접 입력하십시오(붙여넣기 불가). Enter를 누르면 실행됩니다.',
+  },
+  'operate.title': {en: 'operate mode', ko: '운영 모드'},
+  'operate.ask': {
+    en: 'In operate mode this console can change the cluster.',
+    ko: '운영 모드에서는 이 콘솔로 클러스터를 변경할 수 있습니다.',
+  },
+  'operate.explain': {
+    en: 'Every change still shows its plan and needs confirmation. Operate mode expires after 15 minutes without input.',
+    ko: '모든 변경은 계획을 확인한 뒤에 실행됩니다. 15분 동안 입력이 없으면 해제됩니다.',
+  },
+  'operate.keys': {en: 'y enter operate mode · esc stay in watch mode', ko: 'y 운영 모드로 · esc 보기 모드 유지'},
+  'quit.title': {en: 'quit', ko: '종료'},
+  'quit.ask': {
+    en: 'Run {run} is in progress and will continue after you quit.',
+    ko: '실행 {run}은(는) 이 콘솔 없이도 계속됩니다.',
+  },
+  'quit.attach': {en: 'To follow it again: hpcha-tui runs attach {run}', ko: '다시 보기: hpcha-tui runs attach {run}'},
+  'quit.keys': {en: 'y quit · esc stay', ko: 'y 종료 · esc 계속'},
+  'cancel.title': {en: 'cancel the run', ko: '실행 중단'},
+  'cancel.ask': {
+    en: 'Stop run {run} after its current steps finish?',
+    ko: '진행 중인 스텝까지만 마치고 실행 {run}을(를) 중단하시겠습니까?',
+  },
+  'cancel.explain': {
+    en: 'Completed steps are not rolled back. Run the same phases again to resume.',
+    ko: '완료된 스텝은 되돌리지 않습니다. 같은 단계를 다시 실행하면 이어서 진행됩니다.',
+  },
+  'cancel.keys': {en: 'y cancel the run · esc keep running', ko: 'y 중단 요청 · esc 계속 실행'},
+  'notice.watch-only': {
+    en: 'this console was started with --watch and is read-only',
+    ko: '--watch로 시작한 콘솔은 읽기 전용임',
+  },
+  'notice.lapsed': {
+    en: 'operate mode expired after 15 minutes without input',
+    ko: '15분 동안 입력이 없어 운영 모드가 해제됨',
+  },
+  'notice.operate': {en: 'operate mode: you can now run plans', ko: '운영 모드: 계획을 실행할 수 있음'},
+  'notice.watch': {en: 'back in watch mode', ko: '보기 모드로 돌아옴'},
+  'notice.need-operate': {
+    en: 'watch mode: press o to enter operate mode first',
+    ko: '보기 모드: 먼저 o를 눌러 운영 모드로 전환하십시오',
+  },
+  'notice.unread': {
+    en: 'the plan has only just appeared: read it, then press y again',
+    ko: '계획이 방금 표시되었습니다. 읽은 뒤 y를 다시 누르십시오',
+  },
+  'notice.cancel-asked': {
+    en: 'run {run} will stop after its current steps',
+    ko: '실행 {run}: 진행 중인 스텝을 마친 뒤 중단하도록 요청함',
+  },
+  'notice.failed': {en: '{what}', ko: '{what}'},
+} as const satisfies Readonly<Record<string, Message>>;
