@@ -1,7 +1,9 @@
-// Writes docs/findings.md from the catalogue of findings and rules.
+// Writes the findings reference in every language.
 
 import {writeFileSync} from 'node:fs';
-import {findingDocs} from '../src/text/findings-page.ts';
-import {rulesPage} from '../src/text/rules.ts';
+import {languages} from '../src/core/message.ts';
+import {findingsReference, referencePages} from '../src/text/findings-reference/page.ts';
 
-writeFileSync(new URL(`../${rulesPage}`, import.meta.url), findingDocs());
+for (const language of languages) {
+  writeFileSync(new URL(`../${referencePages[language]}`, import.meta.url), findingsReference(language));
+}

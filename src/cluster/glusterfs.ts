@@ -103,7 +103,7 @@ export function mountFault({
 }: GlusterFacts): MountFault | null {
   if (mount === null) return {kind: 'missing'};
   if (mount.fstype !== 'fuse.glusterfs') return {kind: 'foreign', fstype: mount.fstype};
-  if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? t('it does not answer')};
+  if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? t('no response')};
   return age !== null && age >= oldestWriteSeconds ? {kind: 'refuses-writes', seconds: Math.round(age)} : null;
 }
 

@@ -87,10 +87,11 @@ export function isSettled(view: VipView, {facts}: VipHost): boolean {
 
 export function evidenceOf(view: VipView): {readonly command: string; readonly raw: string} {
   const raw = view.hosts.map(({host, facts, reading}) => {
-    if (facts === null) return `${host}: ${reading.kind === 'lost' ? reading.error.what : 'not asked'}`;
+    if (facts === null) return `${host}: ${reading.kind === 'lost' ? reading.error.what : 'not queried'}`;
     const location = facts.vipOn === null ? 'no VIP' : `VIP on ${facts.vipOn} ${facts.mac ?? ''}`;
-    const belief = facts.neighbourMac === null ? '' : `, believes ${facts.neighbourMac} ${facts.neighbourState ?? ''}`;
-    return `${host}: ${location}${belief}, keepalived ${facts.unit.active}, VRRP ${facts.vrrpState ?? '?'}`;
+    const arpEntry =
+      facts.neighbourMac === null ? '' : `, ARP entry ${facts.neighbourMac} ${facts.neighbourState ?? ''}`;
+    return `${host}: ${location}${arpEntry}, keepalived ${facts.unit.active}, VRRP ${facts.vrrpState ?? '?'}`;
   });
   return {command: 'ip -j addr; ip -j neigh; vrrp.state', raw: raw.join('\n')};
 }

@@ -32,7 +32,7 @@ export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
     const reading = readingOf(given.snapshot, 'reach', peer.hostname);
     const answered = reading.kind === 'seen' ? reading.value.hears?.[host] : undefined;
     if (answered === undefined) return [];
-    const saw = answered ? `ping ${host}: answers` : `ping ${host}: silent`;
+    const saw = answered ? `ping ${host}: reply` : `ping ${host}: no reply`;
     return [
       {by: peer.hostname, service: 'host', says: answered ? 'there' : 'gone', quick: true, at: given.snapshot.at, saw},
     ];

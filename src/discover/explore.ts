@@ -45,7 +45,7 @@ export async function explore(
       throw new HpchaError({
         code: 'refused',
         where: first.hostname,
-        what: t('its services name more than {count} machines', {count: mostMembers}),
+        what: t('the configuration of its services lists more than {count} hosts', {count: mostMembers}),
         hint: 'hpcha-tui config init',
       });
     try {

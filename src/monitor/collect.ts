@@ -96,7 +96,7 @@ function readFrom<P extends PerClusterProbe>(
 }
 
 function noObserver(order: readonly HostName[]): HpchaError {
-  const what = t('none of {hosts} could be asked', {hosts: order.join(', ')});
+  const what = t('none of {hosts} could be queried', {hosts: order.join(', ')});
   return new HpchaError({code: 'unreachable', where: 'cluster', what});
 }
 

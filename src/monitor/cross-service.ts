@@ -117,7 +117,7 @@ function galeraFault(input: JudgeInput, host: HostName): readonly Text[] {
   if (member === undefined || member.reading.kind !== 'seen' || view.primaries.length === 0) return [];
   const primary = view.primaries.find((each) => each.host === host);
   if (primary === undefined) return [t('Galera not Primary')];
-  return serves(primary.status) ? [] : [`Galera ${primary.status['wsrep_local_state_comment'] ?? 'in no known state'}`];
+  return serves(primary.status) ? [] : [`Galera ${primary.status['wsrep_local_state_comment'] ?? 'state unknown'}`];
 }
 
 function mountFaults(input: JudgeInput, host: HostName): readonly Text[] {
@@ -131,7 +131,7 @@ function mountFaults(input: JudgeInput, host: HostName): readonly Text[] {
     case 'missing':
       return [t('Gluster not mounted')];
     case 'foreign':
-      return [t("{fstype} mounted in Gluster's place", {fstype: fault.fstype})];
+      return [t('{fstype} mounted instead of Gluster', {fstype: fault.fstype})];
     case 'hangs':
       return [t('Gluster mount hangs')];
     case 'refuses-writes':
@@ -151,7 +151,7 @@ function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
     return proxy === undefined ? undefined : isRunning(proxy.unit) && proxy.http === 200;
   };
   const elsewhere = controllersOf(input.config, 'web').some(({hostname}) => answers(hostname) === true);
-  return answers(host) === false && elsewhere ? [t('nginx does not answer')] : [];
+  return answers(host) === false && elsewhere ? [t('nginx does not respond')] : [];
 }
 
 /** X5: slurmctld in control there cannot write its state: a standby will take over as soon as the heartbeat is old enough. */

@@ -1,50 +1,67 @@
-// The message catalogue: turns a finding's code and parameters into a sentence, in English or Korean.
+// The message catalogue: turns a finding's code and parameters into text, in English or Korean.
 
 import type {Finding} from '../core/finding.ts';
-import {fill, type Language, type Messages, type Params, Phrase} from '../core/message.ts';
-import {backupMessages, galeraMessages, recoverGaleraMessages} from './findings/galera.ts';
-import {glusterMessages, operateStorageMessages} from './findings/gluster.ts';
+import {fill, type Language, type Message, type Params, Phrase} from '../core/message.ts';
+import {adoptMessages} from './findings/adopt.ts';
+import {backupMessages} from './findings/backup.ts';
+import {drillMessages} from './findings/drills.ts';
+import {galeraMessages} from './findings/galera.ts';
+import {galeraRecoveryMessages} from './findings/galera-recovery.ts';
+import {galeraSetupMessages} from './findings/galera-setup.ts';
+import {glusterMessages} from './findings/gluster.ts';
+import {glusterOperationMessages} from './findings/gluster-operations.ts';
 import {hostMessages} from './findings/host.ts';
-import {keepalivedMessages, moveVipMessages} from './findings/keepalived.ts';
-import {adoptMessages, lifecycleMessages} from './findings/lifecycle.ts';
-import {phaseMessages, phaseServiceMessages, siteMessages} from './findings/phases.ts';
+import {hostSetupMessages} from './findings/host-setup.ts';
+import {keepalivedMessages} from './findings/keepalived.ts';
+import {lifecycleMessages} from './findings/lifecycle.ts';
+import {maintenanceMessages} from './findings/maintenance.ts';
 import {redisMessages} from './findings/redis.ts';
-import {drillMessages, runMessages} from './findings/runs.ts';
+import {redisOperationMessages} from './findings/redis-operations.ts';
+import {runMessages} from './findings/runs.ts';
 import {slurmMessages} from './findings/slurm.ts';
-import {slurmLeaseMessages, slurmLeaseRefusals} from './findings/slurm-lease.ts';
-import {switchServiceMessages} from './findings/switch-service.ts';
+import {slurmLeaseMessages} from './findings/slurm-lease.ts';
+import {slurmOperationMessages} from './findings/slurm-operations.ts';
+import {slurmSetupMessages} from './findings/slurm-setup.ts';
+import {vipOperationMessages} from './findings/vip-operations.ts';
 import {webMessages} from './findings/web.ts';
+import {webOperationMessages} from './findings/web-operations.ts';
+import type {FindingMessage} from './message-kinds.ts';
 
 const messages = {
-  ...hostMessages,
-  ...glusterMessages,
   ...galeraMessages,
+  ...glusterMessages,
+  ...hostMessages,
+  ...keepalivedMessages,
   ...redisMessages,
   ...slurmMessages,
   ...slurmLeaseMessages,
-  ...slurmLeaseRefusals,
-  ...keepalivedMessages,
   ...webMessages,
-  ...phaseMessages,
-  ...phaseServiceMessages,
+  ...galeraRecoveryMessages,
+  ...galeraSetupMessages,
+  ...glusterOperationMessages,
+  ...redisOperationMessages,
+  ...slurmSetupMessages,
+  ...slurmOperationMessages,
+  ...vipOperationMessages,
+  ...webOperationMessages,
+  ...hostSetupMessages,
+  ...maintenanceMessages,
+  ...lifecycleMessages,
+  ...adoptMessages,
+  ...backupMessages,
   ...runMessages,
   ...drillMessages,
-  ...recoverGaleraMessages,
-  ...moveVipMessages,
-  ...switchServiceMessages,
-  ...operateStorageMessages,
-  ...backupMessages,
-  ...adoptMessages,
-  ...siteMessages,
-  ...lifecycleMessages,
 };
 
 export type FindingMessages = typeof messages;
 
-/** By any code: what was stored may have one that is no longer made. */
-export const catalogue: Messages = messages;
+/** A table of further texts for some of the codes. The compiler rejects a code that is not in the catalogue. */
+export type MessagesByCode = {readonly [Code in keyof FindingMessages]?: Message};
 
-/** The finding as a sentence. A code without a message prints its code and parameters. */
+/** Indexed by any string, because a stored finding may have a code that this version no longer raises. */
+export const catalogue: Readonly<Record<string, FindingMessage>> = messages;
+
+/** The message of a finding. A code without a message prints its code and parameters. */
 export function findingText(
   finding: {readonly code: string; readonly where: string; readonly params: Params},
   language: Language = 'en',
@@ -54,7 +71,7 @@ export function findingText(
   return fill(message, language, {host: finding.where, ...finding.params});
 }
 
-/** The finding as a part of another text. */
+/** The message of a finding in both languages, for use inside another text. */
 export function findingPhrase(finding: Finding): Phrase {
   return new Phrase(findingText(finding), () => findingText(finding, 'ko'));
 }

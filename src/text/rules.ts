@@ -1,28 +1,34 @@
-// Why a finding is a finding: the rule that judged it, in a sentence, and where it is written down.
+// The rule behind each finding: when it is raised, and with which severity. An English rule names each severity with a
+// capital letter ("Warning if …"), and a Korean one before a colon. The reference reads the severities from there.
 
 import type {Finding} from '../core/finding.ts';
-import type {Language, Message} from '../core/message.ts';
-import {memberRules, postureRules} from './rules/cluster.ts';
-import {controlRules, webRules} from './rules/control.ts';
-import {galeraRules, glusterRules, redisRules, redisStateRules} from './rules/data-services.ts';
+import type {Language, Messages} from '../core/message.ts';
+import {drillRules} from './rules/drills.ts';
+import {galeraRules} from './rules/galera.ts';
+import {glusterRules} from './rules/gluster.ts';
+import {hostRules} from './rules/host.ts';
+import {keepalivedRules} from './rules/keepalived.ts';
+import {redisRules} from './rules/redis.ts';
+import {slurmRules} from './rules/slurm.ts';
 import {slurmLeaseRules} from './rules/slurm-lease.ts';
+import {webRules} from './rules/web.ts';
 
-export const rules: Readonly<Record<string, Message>> = {
+export const rules: Messages = {
   ...galeraRules,
   ...glusterRules,
+  ...hostRules,
+  ...keepalivedRules,
   ...redisRules,
-  ...memberRules,
-  ...redisStateRules,
-  ...controlRules,
+  ...slurmRules,
   ...slurmLeaseRules,
-  ...postureRules,
   ...webRules,
+  ...drillRules,
 };
 
-/** The page of the repository that lists every rule; `scripts/findings-page.ts` writes it. */
-export const rulesPage = 'docs/findings.md';
+/** The page of the manual that lists every code. `scripts/findings-page.ts` generates it. */
+export const rulesPage = 'docs/reference/findings.md';
 
-/** undefined: a code of no catalogue of findings (a refusal, a note), which says by itself when it is made. */
+/** Returns undefined for a refusal or a notice, whose message already states its condition. */
 export function ruleText({code}: Finding, language: Language): string | undefined {
   return rules[code]?.[language];
 }

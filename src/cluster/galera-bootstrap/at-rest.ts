@@ -215,9 +215,9 @@ function preference(a: Known, b: Known, {recovery, hosts}: BootstrapCase): numbe
 }
 
 function reason(best: Known, tie: readonly Known[], flag: boolean): Text {
-  if (flag && best.position.by === 'clean stop') return t('it left last, by its own record, and nobody is ahead of it');
-  if (tie.length === 1) return t('it is the furthest of all that were seen');
-  return t('{hosts} have come equally far, so their data are the same, and it comes first', {
+  if (flag && best.position.by === 'clean stop') return t('it has safe_to_bootstrap: 1 and no node has a higher seqno');
+  if (tie.length === 1) return t('it has the highest seqno of the nodes that were read');
+  return t('{hosts} have the same seqno and therefore the same data, and it ranks first', {
     hosts: tie.map(({host}) => host).join(', '),
   });
 }
@@ -225,10 +225,10 @@ function reason(best: Known, tie: readonly Known[], flag: boolean): Text {
 function seqnoText(position: Position): Text {
   switch (position.kind) {
     case 'known':
-      return t('at {seqno}', {seqno: String(position.seqno)});
+      return t('seqno {seqno}', {seqno: String(position.seqno)});
     case 'empty':
       return t('empty');
     default:
-      return t('at an unknown position');
+      return t('with an unknown seqno');
   }
 }

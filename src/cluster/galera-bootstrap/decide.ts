@@ -103,7 +103,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   if (ahead.length > 0)
     return stopFirst(
       running,
-      t('{ahead} came further than {hosts}', {ahead: ahead.join(', '), hosts: members.join(', ')}),
+      t('{ahead} has a higher seqno than {hosts}', {ahead: ahead.join(', '), hosts: members.join(', ')}),
       everywhere,
       given,
     );
@@ -117,7 +117,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   if (blockers.length > 0) return {kind: 'refuse', row: 'B4', findings: blockers};
   // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
   if (given.unseen.length > 0) {
-    const why = t('{hosts} may be ahead, so the others begin a new history, which takes a start', {
+    const why = t('{hosts} may have newer commits, so the other nodes must restart with a new state UUID', {
       hosts: given.unseen.map(({host}) => host).join(', '),
     });
     return stopFirst(running, why, everywhere, given);

@@ -27,7 +27,7 @@ function evidenceOf(snapshot: Snapshot, host: HostName): GaleraEvidence {
   const reading = readingOf(snapshot, 'mariadb', host);
   if (reading.kind === 'seen') return {host, kind: 'seen', facts: reading.value};
   if (reading.kind === 'lost') return {host, kind: 'unseen', why: reading.error.what};
-  return reading.why === 'not-deployed' ? {host, kind: 'bare'} : {host, kind: 'unseen', why: t('it was not looked at')};
+  return reading.why === 'not-deployed' ? {host, kind: 'bare'} : {host, kind: 'unseen', why: t('it was not queried')};
 }
 
 /** The history that its data belongs to: the running server's, else grastate.dat's; undefined where there is none. */

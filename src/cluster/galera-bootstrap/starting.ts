@@ -29,7 +29,7 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   }
   if (undecided.length > 0) return {kind: 'await-start', row: 'B3', on: undecided.map(({host}) => host)};
   const on = busy.map(({host}) => host);
-  const why = t('{hosts} wait for members of their last component that do not come', {hosts: on.join(', ')});
+  const why = t('{hosts} are waiting for missing members of their last Primary component', {hosts: on.join(', ')});
   const [view] = savedViewIds(given);
   const waitedTogether = busy.length === given.hosts.length && view !== undefined;
   return {kind: 'stop', row: 'B3', on, why, ...(waitedTogether ? {viewTried: view} : {})};

@@ -1,0 +1,124 @@
+// What to do about each code concerning Galera, where the message itself does not say so. In Markdown.
+
+import type {MessagesByCode} from '../../findings.ts';
+
+export const galeraAdvice = {
+  GaleraNotDeployedHere: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  GaleraViewsDiffer: {
+    en: 'Run `hpcha-tui status` again. The finding either clears or becomes `GaleraSplitBrain`.',
+    ko: '`hpcha-tui status`를 다시 실행하십시오. 이 항목은 사라지거나 `GaleraSplitBrain`으로 바뀝니다.',
+  },
+  GaleraPartitionMinority: {
+    en: 'Check the network to the other controllers on port 4567; the node rejoins automatically. If its state is Inconsistent, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
+    ko: '다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. Inconsistent 상태이면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+  },
+  GaleraNodeDown: {
+    en: 'Read `journalctl -u mariadb` on the host and fix the cause. Then run `hpcha-tui start --phase 2`.',
+    ko: '해당 호스트에서 `journalctl -u mariadb`로 원인을 찾아 해결한 뒤 `hpcha-tui start --phase 2`를 실행하십시오.',
+  },
+  GaleraNodeLost: {
+    en: 'Check the power and the network of the controller. MariaDB rejoins when the controller returns.',
+    ko: '컨트롤러의 전원과 네트워크를 확인하십시오. 컨트롤러가 복구되면 MariaDB가 다시 합류합니다.',
+  },
+  GaleraUnknownMember: {
+    en: "Check `wsrep_incoming_addresses`, and find out whether another host uses this controller's address.",
+    ko: '`wsrep_incoming_addresses`를 조회하고 다른 호스트가 이 컨트롤러의 주소를 쓰고 있는지 확인하십시오.',
+  },
+  GaleraForeignNode: {
+    en: 'Identify the extra member. Add it to `nodes.controllers` if it belongs to the cluster; otherwise stop MariaDB or garbd on it.',
+    ko: '해당 멤버를 확인하십시오. 클러스터의 일부이면 `nodes.controllers`에 추가하고, 아니면 그 호스트의 MariaDB나 garbd를 중지하십시오.',
+  },
+  GaleraSizeCritical: {
+    en: 'Bring the missing controllers online and run `hpcha-tui start --phase 2`. Postpone all maintenance until then.',
+    ko: '빠진 컨트롤러를 복구하고 `hpcha-tui start --phase 2`를 실행하십시오. 그때까지 유지보수 작업은 미루십시오.',
+  },
+  GaleraArbitratorMissing: {
+    en: 'Check that the host is up and reaches the database servers on port 4567. Then run `hpcha-tui start --phase 2`.',
+    ko: '호스트가 켜져 있고 데이터베이스 서버의 4567 포트에 접속되는지 확인한 뒤 `hpcha-tui start --phase 2`를 실행하십시오.',
+  },
+  GaleraEvenSize: {
+    en: 'Add a controller, so that the number of votes is odd. With two controllers, a witness (`nodes.witness`) is enough.',
+    ko: '투표 수가 홀수가 되도록 컨트롤러를 추가하십시오. 2대 구성이면 witness(`nodes.witness`)로 충분합니다.',
+  },
+  GaleraJoining: {
+    en: 'Wait, and do not restart the joiner or its donor. `journalctl -fu mariadb` on the host shows the progress.',
+    ko: '합류 중인 노드나 도너를 재시작하지 말고 기다리십시오. 진행 상황은 해당 호스트에서 `journalctl -fu mariadb`로 볼 수 있습니다.',
+  },
+  GaleraDonor: {
+    en: 'Wait until the transfer has finished. Restarting the donor aborts it.',
+    ko: '전송이 끝날 때까지 기다리십시오. 도너를 재시작하면 전송이 중단됩니다.',
+  },
+  GaleraSqlSilent: {
+    en: 'Read `journalctl -u mariadb` on the host. Check its disk, its load and the number of connections.',
+    ko: '해당 호스트에서 `journalctl -u mariadb`를 읽고 디스크, 부하, 연결 수를 확인하십시오.',
+  },
+  GaleraNotSynced: {
+    en: 'Read `journalctl -u mariadb` on the host. If the state persists, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
+    ko: '해당 호스트에서 `journalctl -u mariadb`를 확인하십시오. 상태가 지속되면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+  },
+  GaleraInconsistent: {
+    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When the other nodes are Synced, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
+    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. 다른 노드가 Synced이면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+  },
+  GaleraNotReady: {
+    en: 'Clients get "WSREP has not yet prepared node for application use". Check the network to the other controllers on port 4567, and read `journalctl -u mariadb`.',
+    ko: '클라이언트에는 "WSREP has not yet prepared node for application use" 오류가 발생합니다. 다른 컨트롤러와의 4567 포트 통신과 `journalctl -u mariadb`를 확인하십시오.',
+  },
+  GaleraOwnHistory: {
+    en: 'If the node is joining, wait for the SST. Otherwise stop the clients that write to it, and compare the nodes with `hpcha-tui resolve-split-brain --dry-run`.',
+    ko: '합류 중이면 SST가 끝날 때까지 기다리십시오. 아니면 이 노드에 쓰는 클라이언트를 중지하고 `hpcha-tui resolve-split-brain --dry-run`으로 노드를 비교하십시오.',
+  },
+  GaleraQueue: {
+    en: "For the receive queue, check the host's disk latency and CPU load. For the send queue, check the network.",
+    ko: '수신 큐이면 호스트의 디스크 지연과 CPU 부하를, 송신 큐이면 네트워크를 확인하십시오.',
+  },
+  GaleraLinkFlaps: {
+    en: 'Check the links between the controllers for errors and packet loss (`ip -s link`, `ping`).',
+    ko: '컨트롤러 간 링크의 오류와 패킷 손실을 확인하십시오(`ip -s link`, `ping`).',
+  },
+  GaleraDesynced: {
+    en: 'If no backup is running on the host, execute `SET GLOBAL wsrep_desync = OFF` there.',
+    ko: '해당 호스트에서 백업이 실행 중이 아니면 `SET GLOBAL wsrep_desync = OFF`를 실행하십시오.',
+  },
+  GaleraFlowControl: {
+    en: 'Find the slow node (the one with the longest `wsrep_local_recv_queue`) and check its disk and load.',
+    ko: '`wsrep_local_recv_queue`가 가장 긴 노드를 찾아 디스크와 부하를 확인하십시오.',
+  },
+  GaleraConnections: {
+    en: 'Find the client that holds the connections with `SHOW PROCESSLIST`, or raise `max_connections`.',
+    ko: '`SHOW PROCESSLIST`로 연결을 점유한 클라이언트를 찾거나 `max_connections`를 늘리십시오.',
+  },
+  GaleraLag: {
+    en: 'Check the disk and the load of the node with the lowest `wsrep_last_committed`.',
+    ko: '`wsrep_last_committed`가 가장 낮은 노드의 디스크와 부하를 확인하십시오.',
+  },
+  GaleraAddressEmpty: {
+    en: 'Do not restart MariaDB on the host until the setting lists every database server. `hpcha-tui start --phase 2` writes the list.',
+    ko: '모든 데이터베이스 서버가 설정에 들어가기 전에는 해당 호스트의 MariaDB를 재시작하지 마십시오. `hpcha-tui start --phase 2`가 목록을 작성합니다.',
+  },
+  GaleraAddressIncomplete: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  GaleraStaleBootstrap: {
+    en: 'Unless a bootstrap is in progress, remove the setting that the message names before MariaDB restarts.',
+    ko: '부트스트랩이 진행 중이 아니면 MariaDB가 재시작되기 전에 메시지에 나온 설정을 제거하십시오.',
+  },
+  GaleraIgnoresQuorum: {
+    en: 'Set the option to false in `wsrep_provider_options`, in the running server and in the option files.',
+    ko: '실행 중인 서버와 옵션 파일의 `wsrep_provider_options`에서 해당 옵션을 false로 설정하십시오.',
+  },
+  GaleraFlushOff: {
+    en: 'Set `database.flush_at_commit: 1` and run `hpcha-tui start --phase 2`.',
+    ko: '`database.flush_at_commit: 1`로 설정하고 `hpcha-tui start --phase 2`를 실행하십시오.',
+  },
+  GaleraReadOnly: {
+    en: 'Unless this is intended, execute `SET GLOBAL read_only = OFF` on the host and remove the setting from its option files.',
+    ko: '의도한 것이 아니면 해당 호스트에서 `SET GLOBAL read_only = OFF`를 실행하고 옵션 파일에서도 제거하십시오.',
+  },
+  GaleraRejectsQueries: {
+    en: 'Unless this is intended, execute `SET GLOBAL wsrep_reject_queries = NONE` on the host.',
+    ko: '의도한 것이 아니면 해당 호스트에서 `SET GLOBAL wsrep_reject_queries = NONE`을 실행하십시오.',
+  },
+  GaleraNamesDiffer: {
+    en: 'Correct the option file that differs from the running cluster. A node with another name cannot rejoin after a restart.',
+    ko: '실행 중인 클러스터와 이름이 다른 옵션 파일을 수정하십시오. 이름이 다른 노드는 재시작 후 합류할 수 없습니다.',
+  },
+} satisfies MessagesByCode;

@@ -1,0 +1,112 @@
+// What to do about each code concerning the controllers and the cluster as a whole, where the message itself does not
+// say so. In Markdown.
+
+import type {MessagesByCode} from '../../findings.ts';
+
+export const hostAdvice = {
+  ReadingLost: {
+    en: 'Run `hpcha-tui status` again. If the error persists, check the load of the host and the privileges of the SSH account.',
+    ko: '`hpcha-tui status`를 다시 실행하십시오. 오류가 계속되면 호스트의 부하와 SSH 계정의 권한을 확인하십시오.',
+  },
+  ControllerLost: {
+    en: 'Check its power and network, and start it. Its services rejoin automatically. If the hardware has failed, run `hpcha-tui node replace HOST`.',
+    ko: '전원과 네트워크를 확인하고 호스트를 켜십시오. 서비스는 자동으로 다시 합류합니다. 하드웨어 고장이면 `hpcha-tui node replace HOST`를 실행하십시오.',
+  },
+  ControllerUnreachable: {
+    en: 'Check the host through its BMC or local console before you treat it as down.',
+    ko: '다운으로 판단하기 전에 BMC나 로컬 콘솔로 호스트를 확인하십시오.',
+  },
+  ControllerRefusesUs: {
+    en: 'Log in with `ssh` as the configured user, and correct the key, the user or the `known_hosts` entry.',
+    ko: '설정된 사용자로 `ssh` 로그인을 시도하고 키, 사용자 또는 `known_hosts` 항목을 수정하십시오.',
+  },
+  NodePartitioned: {
+    en: 'Check the network and the firewall between the controllers. Do not bootstrap Galera on this host.',
+    ko: '컨트롤러 사이의 네트워크와 방화벽을 확인하십시오. 이 호스트에서 Galera를 부트스트랩하지 마십시오.',
+  },
+  NoTolerance: {
+    en: 'Restore the failed controller or service before any maintenance. If nothing has failed, add a controller or a witness.',
+    ko: '유지보수 전에 장애가 난 컨트롤러나 서비스를 복구하십시오. 장애가 없다면 컨트롤러나 witness를 추가하십시오.',
+  },
+  VipOnUnhealthyNode: {
+    en: 'If the VIP does not fail over within a few seconds, run `hpcha-tui failover-vip`. Then repair the listed service.',
+    ko: '몇 초 안에 VIP가 페일오버되지 않으면 `hpcha-tui failover-vip`를 실행한 뒤 표시된 서비스를 복구하십시오.',
+  },
+  SlurmTakeoverImminent: {
+    en: 'Repair the Gluster mount on the host. Afterwards check with `hpcha-tui status` that only one slurmctld is active.',
+    ko: '해당 호스트의 Gluster 마운트를 복구한 뒤 `hpcha-tui status`로 활성 slurmctld가 하나뿐인지 확인하십시오.',
+  },
+  DiskFilling: {en: 'Free some space or enlarge the file system.', ko: '공간을 확보하거나 파일 시스템을 확장하십시오.'},
+  DiskFull: {
+    en: 'Free some space now. Never delete files directly from a Gluster brick; delete them through the mount.',
+    ko: '즉시 공간을 확보하십시오. Gluster 브릭의 파일은 직접 삭제하지 말고 마운트를 통해 삭제하십시오.',
+  },
+  DiskDatadirFull: {
+    en: 'Free some space now, without deleting files that MariaDB manages, or enlarge the file system.',
+    ko: 'MariaDB가 관리하는 파일은 삭제하지 말고 즉시 공간을 확보하거나 파일 시스템을 확장하십시오.',
+  },
+  InodesFilling: {
+    en: 'Find directories with many small files (`du --inodes -x`) and clean them up.',
+    ko: '작은 파일이 많은 디렉터리를 찾아(`du --inodes -x`) 정리하십시오.',
+  },
+  FilesystemReadOnly: {
+    en: 'Check `dmesg` for disk errors. Put the controller into maintenance before you repair the file system.',
+    ko: '`dmesg`에서 디스크 오류를 확인하십시오. 파일 시스템을 복구하기 전에 컨트롤러를 유지보수 모드로 전환하십시오.',
+  },
+  MemoryLow: {
+    en: 'Find the largest processes (`ps aux --sort=-rss`) and stop those that do not belong on a controller.',
+    ko: '메모리를 많이 쓰는 프로세스를 찾아(`ps aux --sort=-rss`) 컨트롤러에 필요 없는 것은 중지하십시오.',
+  },
+  HostCallsItselfOtherwise: {
+    en: 'Run `hostnamectl set-hostname NAME` on the host, or correct `hostname` in the configuration.',
+    ko: '해당 호스트에서 `hostnamectl set-hostname NAME`을 실행하거나 설정의 `hostname`을 수정하십시오.',
+  },
+  ClockSkew: {
+    en: "Check `chronyc tracking` and `chronyc sources` on the host. Until the clocks agree, Slurm's heartbeat cannot prevent two active controllers.",
+    ko: '해당 호스트에서 `chronyc tracking`과 `chronyc sources`를 확인하십시오. 시계가 맞기 전에는 Slurm 하트비트가 이중 활성을 막지 못합니다.',
+  },
+  OwnClockDiffers: {
+    en: 'Synchronise the clock of the host that runs the console. The cluster is not affected.',
+    ko: '콘솔을 실행하는 호스트의 시계를 동기화하십시오. 클러스터에는 영향이 없습니다.',
+  },
+  TimeNotSynchronised: {
+    en: 'Start chrony, and check with `chronyc sources` that a time server is reachable.',
+    ko: 'chrony를 시작하고 `chronyc sources`로 시간 서버에 접속되는지 확인하십시오.',
+  },
+  UnitFailed: {
+    en: 'Read `journalctl -u UNIT` on the host and fix the cause. `systemctl reset-failed UNIT` clears an old failure.',
+    ko: '해당 호스트에서 `journalctl -u UNIT`으로 원인을 찾아 해결하십시오. 지난 실패 기록은 `systemctl reset-failed UNIT`으로 지웁니다.',
+  },
+  UnitMasked: {
+    en: 'If the controller is in maintenance, run `hpcha-tui maintenance off HOST`. Otherwise find out why the unit was masked before you unmask it.',
+    ko: '유지보수 중인 컨트롤러이면 `hpcha-tui maintenance off HOST`를 실행하십시오. 아니면 mask된 이유를 확인한 뒤 해제하십시오.',
+  },
+  OperationLockHeld: {
+    en: 'Wait for the operation; `hpcha-tui runs list` shows it. If its Runner has died, run `hpcha-tui runs release`.',
+    ko: '운영 작업이 끝날 때까지 기다리십시오. `hpcha-tui runs list`로 확인할 수 있습니다. Runner가 종료되었다면 `hpcha-tui runs release`를 실행하십시오.',
+  },
+  RestartPending: {
+    en: 'Run `hpcha-tui setup` again. It performs the pending restarts in a safe order.',
+    ko: '`hpcha-tui setup`을 다시 실행하십시오. 남은 재시작을 안전한 순서로 수행합니다.',
+  },
+  DrillResidue: {
+    en: 'If a drill is running, wait for its automatic rollback. Otherwise remove the listed item on the host.',
+    ko: '훈련이 실행 중이면 자동 롤백을 기다리십시오. 아니면 해당 호스트에서 표시된 항목을 제거하십시오.',
+  },
+  ControllerReturning: {
+    en: 'Wait. If a service stays down, follow the advice for its own finding.',
+    ko: '기다리십시오. 복구되지 않는 서비스가 있으면 해당 진단 항목의 조치를 따르십시오.',
+  },
+  ServiceReturning: {
+    en: 'Wait until the finding clears before you start any maintenance.',
+    ko: '이 항목이 사라진 뒤에 유지보수를 시작하십시오.',
+  },
+  OrderedChange: {
+    en: 'No action is needed. `hpcha-tui journal` shows who started the operation and why.',
+    ko: '조치가 필요 없습니다. 누가 왜 실행했는지는 `hpcha-tui journal`로 볼 수 있습니다.',
+  },
+  FirewallFlushed: {
+    en: 'Run `systemctl restart hpcha-firewall` on the host. A common cause is `flush ruleset` in `/etc/nftables.conf`.',
+    ko: '해당 호스트에서 `systemctl restart hpcha-firewall`을 실행하십시오. 흔한 원인은 `/etc/nftables.conf`의 `flush ruleset`입니다.',
+  },
+} satisfies MessagesByCode;

@@ -1,0 +1,126 @@
+// The refusals that `--override` accepts, and the risk that the operator takes with each.
+
+import type {FindingCode} from '../../core/finding.ts';
+import type {Message} from '../../core/message.ts';
+
+export type Override = {
+  /** A refusal about one host must be overridden for that host, as `CODE:HOST`. */
+  readonly scope: 'host' | 'cluster';
+  readonly risk: Message;
+};
+
+export const overrides: Readonly<Record<string, Override>> = {
+  GaleraUnseen: {
+    scope: 'host',
+    risk: {
+      en: 'Commits that exist only on that host are lost. If it is still running, you get two clusters (split-brain).',
+      ko: '해당 호스트에만 있는 커밋은 유실됩니다. 호스트가 아직 실행 중이면 클러스터가 둘이 됩니다(스플릿 브레인).',
+    },
+  },
+  GaleraBelowMajority: {
+    scope: 'cluster',
+    risk: {
+      en: 'Acknowledged commits may be lost. If the unreachable controllers are still running, you get two clusters (split-brain).',
+      ko: '완료 응답을 받은 커밋이 유실될 수 있습니다. 접속할 수 없는 컨트롤러가 아직 실행 중이면 클러스터가 둘이 됩니다(스플릿 브레인).',
+    },
+  },
+  GaleraRecoveryFailed: {
+    scope: 'host',
+    risk: {
+      en: 'Commits that exist only on that host are missing from the recovered cluster.',
+      ko: '해당 호스트에만 있는 커밋은 복구된 클러스터에서 빠집니다.',
+    },
+  },
+  GaleraLeaderDamaged: {
+    scope: 'host',
+    risk: {
+      en: 'The whole cluster is rebuilt from data that may be incomplete or inconsistent.',
+      ko: '불완전하거나 일관성이 없을 수 있는 데이터로 클러스터 전체를 재구성합니다.',
+    },
+  },
+  GaleraSplitUnseen: {
+    scope: 'host',
+    risk: {
+      en: 'Commits that exist only on that host are not compared. If it is still running, the split-brain continues.',
+      ko: '해당 호스트에만 있는 커밋은 비교되지 않습니다. 호스트가 아직 실행 중이면 스플릿 브레인이 계속됩니다.',
+    },
+  },
+  GaleraRestartTooFew: {
+    scope: 'cluster',
+    risk: {
+      en: 'A failure during the restart stops the database.',
+      ko: '재시작 중 장애가 나면 데이터베이스가 중지됩니다.',
+    },
+  },
+  VipMovedJustNow: {
+    scope: 'host',
+    risk: {
+      en: 'Client connections are dropped a second time within a short period.',
+      ko: '짧은 시간 안에 클라이언트 연결이 다시 끊어집니다.',
+    },
+  },
+  ControllerUnseen: {
+    scope: 'host',
+    risk: {
+      en: 'Only `stop` accepts this override. The services on that host may keep running while the others stop.',
+      ko: '`stop`에서만 사용할 수 있습니다. 다른 호스트가 중지되는 동안 해당 호스트의 서비스는 계속 실행될 수 있습니다.',
+    },
+  },
+  SettingsByHand: {
+    scope: 'cluster',
+    risk: {en: 'The listed manual changes are overwritten.', ko: '표시된 수동 변경 내용을 덮어씁니다.'},
+  },
+  MembersTooFew: {
+    scope: 'cluster',
+    risk: {
+      en: 'The service loses its fault tolerance. The override is not accepted if no member would remain.',
+      ko: '서비스의 장애 허용이 0대가 됩니다. 멤버가 하나도 남지 않는 경우에는 사용할 수 없습니다.',
+    },
+  },
+  OperationUnresolved: {
+    scope: 'cluster',
+    risk: {
+      en: 'The new run starts from whatever state the failed run left behind.',
+      ko: '실패한 실행이 남긴 상태를 확인하지 않은 채 새 실행을 시작합니다.',
+    },
+  },
+  OperationJustNow: {
+    scope: 'cluster',
+    risk: {
+      en: 'The services are disrupted again before they have stabilised.',
+      ko: '서비스가 안정되기 전에 다시 중단됩니다.',
+    },
+  },
+  AdoptSlurmSettings: {
+    scope: 'cluster',
+    risk: {
+      en: 'The listed settings are lost, which can kill running jobs.',
+      ko: '표시된 설정이 사라지며 실행 중인 작업이 종료될 수 있습니다.',
+    },
+  },
+  AdoptAccountingSettings: {
+    scope: 'cluster',
+    risk: {en: 'slurmdbd runs without the listed settings.', ko: 'slurmdbd가 표시된 설정 없이 실행됩니다.'},
+  },
+  AdoptAccountsByName: {
+    scope: 'cluster',
+    risk: {
+      en: 'The listed database accounts can no longer log in.',
+      ko: '표시된 데이터베이스 계정은 더 이상 로그인할 수 없습니다.',
+    },
+  },
+  AdoptOtherClients: {
+    scope: 'cluster',
+    risk: {
+      en: 'The listed clients lose access to the cluster.',
+      ko: '표시된 클라이언트는 클러스터에 접속할 수 없게 됩니다.',
+    },
+  },
+  AdoptOtherAddresses: {
+    scope: 'cluster',
+    risk: {
+      en: 'The listed addresses are removed, and services that use them become unreachable.',
+      ko: '표시된 주소가 제거되어 그 주소를 쓰는 서비스에 접속할 수 없게 됩니다.',
+    },
+  },
+} satisfies {readonly [Code in FindingCode]?: Override};

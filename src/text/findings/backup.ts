@@ -1,0 +1,67 @@
+// Messages of the refusals and notices about backup and restore, by code.
+
+import {defineMessages} from '../../core/message-catalogue.ts';
+import {notice, refusal} from '../message-kinds.ts';
+
+export const backupMessages = defineMessages({
+  BackupNowhere: refusal({
+    en: [
+      'No database is Synced in a Primary component, so a backup could be out of date.',
+      'Recover Galera first with hpcha-tui bootstrap-galera or hpcha-tui start.',
+    ],
+    ko: [
+      'Primary 컴포넌트에서 Synced인 데이터베이스가 없어 백업 내용이 최신이 아닐 수 있습니다.',
+      '먼저 hpcha-tui bootstrap-galera 또는 hpcha-tui start로 Galera를 복구하십시오.',
+    ],
+  }),
+  BackupLeftOut: notice({
+    en: [
+      'The databases on {hosts} are not Synced or could not be read, so no backup is made there.',
+      'Run hpcha-tui status to see why.',
+    ],
+    ko: [
+      '{hosts}의 데이터베이스는 Synced가 아니거나 조회하지 못해 백업하지 않습니다.',
+      'hpcha-tui status로 원인을 확인하십시오.',
+    ],
+  }),
+  BackupNoRepository: refusal({
+    en: [
+      'restic snapshots need backup.repository and backup.password.',
+      'Add them to the configuration, then run hpcha-tui start --phase 2.',
+    ],
+    ko: [
+      'restic 스냅샷에는 backup.repository와 backup.password가 필요합니다.',
+      '설정에 추가한 뒤 hpcha-tui start --phase 2를 실행하십시오.',
+    ],
+  }),
+  RestoreNowhere: refusal({
+    en: [
+      'No database on {hosts} is Synced in a Primary component. A restore needs a running cluster.',
+      'Run hpcha-tui start or hpcha-tui bootstrap-galera first.',
+    ],
+    ko: [
+      '{hosts}에 Primary 컴포넌트에서 Synced인 데이터베이스가 없습니다. 복원하려면 클러스터가 실행 중이어야 합니다.',
+      '먼저 hpcha-tui start 또는 hpcha-tui bootstrap-galera를 실행하십시오.',
+    ],
+  }),
+  RestoreNoCopy: refusal({
+    en: [
+      'There is no backup {name} on {hosts}.',
+      'Choose one from the table. For a backup that you copied there by hand, pass --host too.',
+    ],
+    ko: [
+      '{hosts}에 백업 {name}이(가) 없습니다.',
+      '표에 있는 백업을 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
+    ],
+  }),
+  RestoreNotBare: refusal({
+    en: [
+      'These hosts already have a database or a volume, so a full restore is not possible.',
+      'Restore only what is missing, with --service, --database or --path.',
+    ],
+    ko: [
+      '이 호스트에는 이미 데이터베이스나 볼륨이 있어 전체 복원을 할 수 없습니다.',
+      '--service, --database, --path로 필요한 것만 복원하십시오.',
+    ],
+  }),
+});

@@ -1,0 +1,189 @@
+// Messages of the refusals and notices about the hosts, their packages and the site's own files and users, by code.
+
+import {defineMessages} from '../../core/message-catalogue.ts';
+import {notice, refusal} from '../message-kinds.ts';
+
+export const hostSetupMessages = defineMessages({
+  ControllerUnseen: refusal({
+    en: [
+      '{host} could not be checked ({why}). It may still be running, so the operation cannot proceed without it.',
+      'Restore the connection, then try again.',
+    ],
+    ko: [
+      '{host}을(를) 확인할 수 없습니다({why}). 실행 중일 수 있으므로 이 컨트롤러를 빼고 진행하지 않습니다.',
+      '연결을 복구한 뒤 다시 실행하십시오.',
+    ],
+  }),
+  ComputeNodeSkipped: notice({
+    en: ['Compute node {host} is skipped in this run: {why}.', 'Run the same command again when it is available.'],
+    ko: ['계산 노드 {host}은(는) 이번 실행에서 제외됩니다: {why}.', '복구되면 같은 명령을 다시 실행하십시오.'],
+  }),
+  DistributionUnsupported: refusal({
+    en: [
+      '{host} runs {found}. The supported systems are {supported}.',
+      'Use a supported system. Other Debian and Ubuntu releases are evaluated by their package versions, so run apt-get update there first.',
+    ],
+    ko: [
+      '{host}의 운영체제는 {found}입니다. 지원 대상은 {supported}입니다.',
+      '지원되는 운영체제를 사용하십시오. 그 밖의 Debian·Ubuntu는 패키지 버전으로 판단하므로 먼저 apt-get update를 실행하십시오.',
+    ],
+  }),
+  DistributionLacks: refusal({
+    en: [
+      '{service} cannot be set up on {host}: {distribution} has {reason}.',
+      'Use a newer release, or disable the service for this controller.',
+    ],
+    ko: [
+      '{host}: {distribution}에서는 {service}을(를) 구성할 수 없습니다({reason}).',
+      '더 새로운 배포판을 쓰거나 이 컨트롤러에서 서비스를 끄십시오.',
+    ],
+  }),
+  BelowMinimum: notice({
+    en: [
+      '{host} is below the recommended minimum for a controller ({what}: {has}, recommended: {wants}).',
+      'Use a larger host for production.',
+    ],
+    ko: [
+      '{host}이(가) 컨트롤러 최소 권장 사양에 못 미칩니다({what}: {has}, 권장: {wants}).',
+      '운영 환경에서는 더 높은 사양의 호스트를 사용하십시오.',
+    ],
+  }),
+  FewControllers: notice({
+    en: [
+      'With {count} controllers, one failure leaves no majority. High availability needs three votes.',
+      'Add controllers to nodes.controllers, or add a witness (nodes.witness) to two controllers.',
+    ],
+    ko: [
+      '컨트롤러가 {count}대이면 한 대만 고장 나도 과반수를 잃습니다. 고가용성에는 투표 노드 3대가 필요합니다.',
+      'nodes.controllers에 컨트롤러를 추가하거나, 2대 구성이면 witness(nodes.witness)를 추가하십시오.',
+    ],
+  }),
+  AddressMissing: refusal({
+    en: [
+      'No interface on {host} has its configured address {address} (found: {found}).',
+      'Correct ip_address or the network configuration of the host.',
+    ],
+    ko: [
+      '{host}의 어떤 인터페이스에도 설정된 주소 {address}이(가) 없습니다(현재: {found}).',
+      'ip_address 또는 네트워크 설정을 고치십시오.',
+    ],
+  }),
+  HostNameCapitals: notice({
+    en: [
+      "The host name of {host} is {own}. Slurm's host names are case-sensitive, so slurmctld would not start.",
+      'Set hostname: {own} in the configuration.',
+    ],
+    ko: [
+      '설정의 {host}은(는) 실제 호스트 이름이 {own}입니다. Slurm은 대소문자를 구별하므로 slurmctld가 시작하지 않습니다.',
+      '설정에 hostname: {own}(으)로 쓰십시오.',
+    ],
+  }),
+  HostNameDiffers: notice({
+    en: [
+      'The host name of {host} is {own}, but Slurm identifies nodes by their host names.',
+      'Run "hostnamectl set-hostname {host}" there.',
+    ],
+    ko: [
+      '{host}의 실제 호스트 이름은 {own}입니다. Slurm은 호스트 이름으로 노드를 식별합니다.',
+      '해당 호스트에서 "hostnamectl set-hostname {host}" 명령을 실행하십시오.',
+    ],
+  }),
+  FirewallForeign: notice({
+    en: [
+      "{host} has other firewall tables ({tables}). They are left unchanged and may block the cluster's ports.",
+      'Allow the ports there too, or remove unused tables (nft list ruleset).',
+    ],
+    ko: [
+      '{host}에 다른 방화벽 테이블({tables})이 있습니다. 그대로 두며, 클러스터 포트를 막을 수 있습니다.',
+      '거기서도 포트를 허용하거나 쓰지 않는 테이블을 제거하십시오(nft list ruleset).',
+    ],
+  }),
+  FirewallRulesByHand: notice({
+    en: [
+      '{tool} is active on {host}, but network.firewall is off, so no rules are added to it.',
+      'Run there as root: {commands}',
+    ],
+    ko: [
+      '{host}에 {tool}이(가) 켜져 있지만 network.firewall이 off여서 규칙을 추가하지 않습니다.',
+      '해당 호스트에서 root로 실행하십시오: {commands}',
+    ],
+  }),
+  ServiceNotStoppable: refusal({
+    en: ['This version of hpcha-tui does not manage {service}, so it cannot stop it.', 'Choose another service.'],
+    ko: ['이 버전의 hpcha-tui는 {service}을(를) 관리하지 않아 중지할 수 없습니다.', '다른 서비스를 선택하십시오.'],
+  }),
+  BundleUnreadable: refusal({
+    en: [
+      '{folder} contains no readable bundle ({why}).',
+      'Create one on a host with Internet access: hpcha-tui bundle --release {release} --output {folder}',
+    ],
+    ko: [
+      '{folder}에 번들이 없습니다({why}).',
+      '인터넷이 되는 서버에서 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+    ],
+  }),
+  BundleOtherSystem: refusal({
+    en: [
+      'The bundle is for {made}, but the hosts run {wanted}.',
+      'Create a matching one: hpcha-tui bundle --release {release} --output {folder}',
+    ],
+    ko: [
+      '번들은 {made}용인데 서버는 {wanted}입니다.',
+      '맞는 번들을 만드십시오: hpcha-tui bundle --release {release} --output {folder}',
+    ],
+  }),
+  BundleLacks: refusal({
+    en: [
+      'The bundle does not contain {names}.',
+      'Copy it again, or add the packages: hpcha-tui bundle --release {release} --output {folder} --add {names}',
+    ],
+    ko: [
+      '번들에 {names}이(가) 없습니다.',
+      '다시 복사하거나 패키지를 추가하십시오: hpcha-tui bundle --release {release} --output {folder} --add {names}',
+    ],
+  }),
+  BundleNotUsed: notice({
+    en: [
+      "{folder} contains no bundle, so packages come from the hosts' own repositories.",
+      'If they have no Internet access, run hpcha-tui bundle first.',
+    ],
+    ko: [
+      '{folder}에 번들이 없어 각 서버의 저장소에서 패키지를 받습니다.',
+      '인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
+    ],
+  }),
+  SettingsByHand: refusal({
+    en: [
+      '{path} on {hosts} has manual changes that would be lost: {list}.',
+      'To keep them, run hpcha-tui config absorb.',
+    ],
+    ko: [
+      '{hosts}의 {path}에 직접 수정한 설정이 있으며 진행하면 사라집니다: {list}.',
+      '유지하려면 hpcha-tui config absorb를 실행하십시오.',
+    ],
+  }),
+  SiteFileUnreadable: refusal({
+    en: ['The configuration refers to {path}, which cannot be read ({why}).', 'Create the file, or correct the path.'],
+    ko: ['설정에 지정된 {path}을(를) 읽을 수 없습니다({why}).', '파일을 만들거나 경로를 수정하십시오.'],
+  }),
+  UserDiffers: notice({
+    en: [
+      'The user {user} is missing or has different IDs on some hosts ({numbers}), so jobs fail or files get the wrong owner.',
+      'Check LDAP or SSSD there, or give the user a uid under users.',
+    ],
+    ko: [
+      '사용자 {user}이(가) 일부 호스트에 없거나 ID가 달라({numbers}) 작업이 실패하거나 파일 소유자가 달라집니다.',
+      'LDAP·SSSD를 확인하거나 users에 uid를 지정하십시오.',
+    ],
+  }),
+  UserNumbersTaken: refusal({
+    en: [
+      'The user {user} is configured as {wanted}, but the hosts have: {numbers}. Existing IDs are never changed.',
+      'Configure the IDs that the hosts have.',
+    ],
+    ko: [
+      '사용자 {user}의 설정은 {wanted}이지만 호스트의 실제 ID는 {numbers}입니다. 기존 ID는 변경하지 않습니다.',
+      '호스트의 실제 ID를 설정에 지정하십시오.',
+    ],
+  }),
+});

@@ -1,0 +1,172 @@
+// Messages of the refusals and notices about setting up Slurm, its accounts and its GPUs (phase 4), by code.
+
+import {defineMessages} from '../../core/message-catalogue.ts';
+import {notice, refusal} from '../message-kinds.ts';
+
+export const slurmSetupMessages = defineMessages({
+  SlurmWithoutNodes: refusal({
+    en: [
+      'slurmctld does not start without a compute node.',
+      'Add at least one to nodes.compute_nodes, or set slurm: false on every controller.',
+    ],
+    ko: [
+      '계산 노드 없이는 slurmctld가 시작되지 않습니다.',
+      'nodes.compute_nodes에 하나 이상 적거나 모든 컨트롤러에서 slurm: false로 하십시오.',
+    ],
+  }),
+  SlurmTwoControllers: notice({
+    en: [
+      'Two controllers cannot form a majority, so Slurm uses its own backup controller. Failover is automatic, but a flapping link can delete the job queue.',
+      'Add a witness (nodes.witness) or a third controller.',
+    ],
+    ko: [
+      '컨트롤러 두 대로는 과반수를 구성할 수 없어 Slurm 자체의 백업 컨트롤러를 사용합니다. 페일오버는 자동이지만 링크가 반복해서 끊기면 작업 큐가 삭제될 수 있습니다.',
+      'witness(nodes.witness)나 세 번째 컨트롤러를 추가하십시오.',
+    ],
+  }),
+  AccountNumbersDiffer: refusal({
+    en: [
+      'The account {account} has different IDs on different hosts (uid:gid {numbers}), so its files on the volume would have the wrong owner.',
+      'Give it the same IDs on all hosts (usermod -u, groupmod -g, then chown its files), then try again.',
+    ],
+    ko: [
+      '{account} 계정의 uid:gid가 호스트마다 달라({numbers}) 볼륨에 있는 파일의 소유자가 달라집니다.',
+      '모든 호스트에서 같은 ID로 맞춘 뒤(usermod -u, groupmod -g, 파일 chown) 다시 실행하십시오.',
+    ],
+  }),
+  AccountNumbersTaken: refusal({
+    en: [
+      'The account {account} on {host} has uid:gid {found}, but the configuration specifies {wanted}.',
+      'Correct accounts.{account}, or change the IDs yourself (usermod -u, groupmod -g, then chown its files).',
+    ],
+    ko: [
+      '{host}의 {account} 계정은 uid:gid가 {found}이고 설정은 {wanted}입니다.',
+      'accounts.{account}을(를) 수정하거나 ID를 직접 변경하십시오(usermod -u, groupmod -g, 파일 chown).',
+    ],
+  }),
+  SlurmNoAccounting: notice({
+    en: [
+      'Accounting is enabled, but no controller has both Slurm and MariaDB, so jobs are not recorded.',
+      'Enable mariadb on a Slurm controller, or set slurm.accounting: false.',
+    ],
+    ko: [
+      '어카운팅이 켜져 있지만 Slurm과 MariaDB가 함께 있는 컨트롤러가 없습니다. 작업이 기록되지 않습니다.',
+      '그중 한 대에서 mariadb를 켜거나 slurm.accounting: false로 하십시오.',
+    ],
+  }),
+  SlurmJobsNotConfined: notice({
+    en: [
+      "slurm.process_tracking is cgroup, but this Slurm version does not support the hosts' cgroup v2. Jobs are tracked by process and are not confined to their cores and memory.",
+      'To confine them, use Slurm 22.05 or later.',
+    ],
+    ko: [
+      'slurm.process_tracking이 cgroup이지만 이 Slurm 버전은 호스트의 cgroup v2를 지원하지 않습니다. 작업은 프로세스로 추적하며 코어와 메모리 제한은 적용되지 않습니다.',
+      '제한하려면 Slurm 22.05 이상을 사용하십시오.',
+    ],
+  }),
+  SlurmOneAccountingHost: notice({
+    en: [
+      'Only one controller can run slurmdbd. While it is down, slurmctld queues the accounting records.',
+      'Enable slurm and mariadb on a second controller.',
+    ],
+    ko: [
+      'slurmdbd를 실행할 컨트롤러가 한 대뿐입니다. 다운된 동안에는 slurmctld가 어카운팅 기록을 큐에 보관합니다.',
+      '두 번째 컨트롤러에서도 slurm과 mariadb를 켜십시오.',
+    ],
+  }),
+  MungeKeysDiffer: refusal({
+    en: [
+      'The munge key on {host} (SHA-256 {digest}…) differs from that of another Slurm controller. More than one key is in use, so none is replaced automatically.',
+      'Choose the right key, copy /etc/munge/munge.key to the other hosts and restart munge there. Then try again.',
+    ],
+    ko: [
+      '{host}의 munge 키(SHA-256 {digest}…)가 다른 Slurm 컨트롤러와 다릅니다. 둘 이상의 키가 사용 중이므로 자동으로 교체하지 않습니다.',
+      '올바른 키를 정해 /etc/munge/munge.key를 나머지 호스트에 복사하고 munge를 재시작한 뒤 다시 실행하십시오.',
+    ],
+  }),
+  SlurmOtherCluster: refusal({
+    en: [
+      'The Slurm state on {host} belongs to the cluster "{found}", but the configuration specifies "{wanted}". Mixing them corrupts the state.',
+      'Correct slurm.cluster_name.',
+    ],
+    ko: [
+      '{host}의 Slurm 상태는 "{found}" 클러스터의 것이지만 설정은 "{wanted}"입니다. 섞이면 상태가 손상됩니다.',
+      'slurm.cluster_name을 수정하십시오.',
+    ],
+  }),
+  SlurmStateElsewhere: refusal({
+    en: [
+      'Slurm on {host} keeps its state in {found}, but setup would use {wanted}, so all jobs would be lost.',
+      'Stop Slurm and move the directory first.',
+    ],
+    ko: [
+      '{host}의 Slurm 상태는 {found}에 있지만 setup은 {wanted}을(를) 사용하므로 진행하면 모든 작업이 유실됩니다.',
+      '먼저 Slurm을 중지하고 디렉터리를 옮기십시오.',
+    ],
+  }),
+  SlurmPrefixEmpty: refusal({
+    en: [
+      'Slurm is not installed under {prefix} on {host}.',
+      "Install it there, or remove slurm.prefix to use the distribution's packages.",
+    ],
+    ko: ['{host}의 {prefix}에 Slurm이 없습니다.', '설치하거나 slurm.prefix를 빼고 패키지를 쓰십시오.'],
+  }),
+  SlurmWithoutGluster: refusal({
+    en: [
+      'Slurm on {host} needs the Gluster volume at {mount}, but GlusterFS is disabled there.',
+      'Enable glusterfs or disable slurm for this controller.',
+    ],
+    ko: [
+      '{host}의 Slurm에는 {mount}의 Gluster 볼륨이 필요하지만 이 호스트에는 GlusterFS가 꺼져 있습니다.',
+      '이 컨트롤러에서 glusterfs를 켜거나 slurm을 끄십시오.',
+    ],
+  }),
+  SlurmPasswordUnquotable: refusal({
+    en: [
+      'slurm.db_password contains a space, a quote, #, a backslash or a control character, which slurmdbd.conf does not support.',
+      'Choose another password.',
+    ],
+    ko: [
+      'slurm.db_password에 slurmdbd.conf가 담을 수 없는 공백, 따옴표, #, 역슬래시 또는 제어 문자가 있습니다.',
+      '다른 값을 쓰십시오.',
+    ],
+  }),
+  SlurmSettingGone: refusal({
+    en: [
+      'Slurm {version} no longer supports {list} and would not start.',
+      'Remove these settings from the configuration.',
+    ],
+    ko: ['Slurm {version}은(는) {list}을(를) 더 이상 지원하지 않아 시작되지 않습니다.', '설정에서 제거하십시오.'],
+  }),
+  SlurmSettingOurs: refusal({
+    en: [
+      'slurm.include or slurm.lines would override settings that failover depends on: {list}.',
+      'Remove them there.',
+    ],
+    ko: ['slurm.include 또는 slurm.lines가 페일오버에 필요한 설정을 덮어씁니다: {list}.', '그 줄을 빼십시오.'],
+  }),
+  GpuDevicesMissing: notice({
+    en: [
+      '{nodes}: /dev has fewer GPUs than gres declares, so no job can run there.',
+      'Install the driver (nvidia-smi must list the GPUs), then run hpcha-tui start --phase 4.',
+    ],
+    ko: [
+      '{nodes}: /dev의 GPU가 gres보다 적어 작업을 실행할 수 없습니다.',
+      '드라이버를 설치하고(nvidia-smi로 확인) hpcha-tui start --phase 4를 실행하십시오.',
+    ],
+  }),
+  GpuFileKept: notice({
+    en: ['{nodes}: gres.conf was written by hand and is left unchanged.', 'Delete it to have it generated.'],
+    ko: ['{nodes}: 직접 작성한 gres.conf는 그대로 둡니다.', '자동으로 생성하려면 삭제하십시오.'],
+  }),
+  GpusNotConfined: notice({
+    en: [
+      '{nodes}: without cgroups, every job can access every GPU.',
+      'Use Slurm 22.05 or later with slurm.process_tracking: cgroup.',
+    ],
+    ko: [
+      '{nodes}: cgroup이 없으면 모든 작업이 모든 GPU를 열 수 있습니다.',
+      'Slurm 22.05 이상에서 slurm.process_tracking: cgroup을 쓰십시오.',
+    ],
+  }),
+});

@@ -1,0 +1,120 @@
+// When each finding about the controllers and the cluster as a whole is raised, and with which severity.
+
+import type {MessagesByCode} from '../findings.ts';
+
+export const hostRules = {
+  ReadingLost: {
+    en: 'Unknown if the controller responds but this probe failed.',
+    ko: '확인 불가: 컨트롤러는 응답하지만 이 프로브가 실패한 경우.',
+  },
+  ControllerLost: {
+    en: 'Warning if the controller is unreachable and its peers confirm this (through Galera, Redis, Slurm, Gluster or ping). Without fencing, a powered-off host cannot be distinguished from an isolated one.',
+    ko: '경고: 컨트롤러에 접속할 수 없고 다른 컨트롤러도 이를 확인한 경우(Galera, Redis, Slurm, Gluster, ping). 펜싱 없이는 전원 꺼짐과 네트워크 단절을 구별할 수 없습니다.',
+  },
+  ManagementPathLost: {
+    en: 'Warning if the controller is unreachable from the console while a peer is communicating with it.',
+    ko: '경고: 콘솔에서는 접속할 수 없으나 다른 컨트롤러와는 통신 중인 경우.',
+  },
+  ControllerUnreachable: {
+    en: 'Unknown if the controller is unreachable and its peers give no clear evidence. Unreachable does not mean down.',
+    ko: '확인 불가: 컨트롤러에 접속할 수 없고 다른 컨트롤러에서도 분명한 근거를 얻지 못한 경우. 접속 불가는 다운을 뜻하지 않습니다.',
+  },
+  ControllerRefusesUs: {
+    en: 'Unknown if the login or the host key was rejected.',
+    ko: '확인 불가: 로그인이나 호스트 키가 거부된 경우.',
+  },
+  NodePartitioned: {
+    en: 'Critical if the controller is reachable, non-Primary in Galera, and connected to no Gluster peer.',
+    ko: '심각: 콘솔에서는 접속되지만 Galera가 non-Primary이고 연결된 Gluster 피어가 없는 경우.',
+  },
+  NoTolerance: {
+    en: 'Warning if the lowest fault tolerance of the deployed services is 0, even when every service is healthy.',
+    ko: '경고: 배포된 서비스의 최소 장애 허용이 0대인 경우. 모든 서비스가 정상이어도 표시됩니다.',
+  },
+  VipOnUnhealthyNode: {
+    en: 'Critical if, on the VIP owner, Galera is not Primary; the Gluster mount is missing, is another file system, hangs or fails the write check; or nginx does not respond although it does on another controller.',
+    ko: '심각: VIP 보유 컨트롤러에서 Galera가 Primary가 아니거나, Gluster 마운트가 없거나 다른 파일 시스템이거나 응답하지 않거나 쓰기 점검에 실패하거나, nginx가 그 컨트롤러에서만 응답하지 않는 경우.',
+  },
+  SlurmTakeoverImminent: {
+    en: 'Warning if the mount on the host of the active slurmctld does not respond and the heartbeat is getting older.',
+    ko: '경고: 활성 slurmctld 호스트의 마운트가 응답하지 않고 하트비트가 갱신되지 않는 경우.',
+  },
+  DiskFilling: {
+    en: 'Warning if usage has reached thresholds.disk_warning_percent.',
+    ko: '경고: 사용률이 thresholds.disk_warning_percent 이상인 경우.',
+  },
+  DiskFull: {
+    en: 'Critical if usage has reached thresholds.disk_critical_percent.',
+    ko: '심각: 사용률이 thresholds.disk_critical_percent 이상인 경우.',
+  },
+  DiskDatadirFull: {
+    en: 'Critical if the file system of the database is more than 95 % full.',
+    ko: '심각: 데이터베이스 파일 시스템의 사용률이 95%를 넘는 경우.',
+  },
+  InodesFilling: {
+    en: 'Warning if inode usage has reached thresholds.disk_warning_percent. Critical at thresholds.disk_critical_percent.',
+    ko: '경고: inode 사용률이 thresholds.disk_warning_percent 이상인 경우. 심각: thresholds.disk_critical_percent 이상인 경우.',
+  },
+  FilesystemReadOnly: {
+    en: 'Critical if a file system that the services need is mounted read-only.',
+    ko: '심각: 서비스에 필요한 파일 시스템이 읽기 전용으로 마운트된 경우.',
+  },
+  MemoryLow: {
+    en: 'Warning if less than 5 % of the memory is available. Critical below 2 %.',
+    ko: '경고: 가용 메모리가 5% 미만인 경우. 심각: 2% 미만인 경우.',
+  },
+  HostCallsItselfOtherwise: {
+    en: 'Warning if the host name differs from the configuration.',
+    ko: '경고: 호스트 이름이 설정과 다른 경우.',
+  },
+  ClockSkew: {
+    en: 'Warning if the clocks differ by thresholds.clock_skew_warning_ms. Critical at thresholds.clock_skew_critical_ms. The message names the host that deviates most.',
+    ko: '경고: 시계 차이가 thresholds.clock_skew_warning_ms 이상인 경우. 심각: thresholds.clock_skew_critical_ms 이상인 경우. 차이가 가장 큰 호스트를 표시합니다.',
+  },
+  OwnClockDiffers: {
+    en: "Info if the controllers' clocks agree and the clock of the console's host differs.",
+    ko: '정보: 컨트롤러의 시계는 모두 일치하고 콘솔 호스트의 시계만 다른 경우.',
+  },
+  TimeNotSynchronised: {
+    en: 'Warning if chronyc reports that the clock is not synchronised, or chrony is installed and not running.',
+    ko: '경고: chronyc가 동기화되지 않았다고 보고하거나, 설치된 chrony가 실행 중이 아닌 경우.',
+  },
+  UnitFailed: {
+    en: 'Warning if a managed unit or a mount unit has failed. Info for any other failed unit.',
+    ko: '경고: 관리 대상 유닛이나 마운트 유닛이 실패한 경우. 정보: 그 밖의 유닛이 실패한 경우.',
+  },
+  UnitMasked: {en: 'Warning if a managed unit is masked.', ko: '경고: 관리 대상 유닛이 mask된 경우.'},
+  BackupsOld: {
+    en: 'Warning if nightly backups are configured and the newest one in /var/lib/hpcha/backups on the reachable controllers is more than 50 h old.',
+    ko: '경고: 야간 백업이 설정되어 있는데 접속 가능한 컨트롤러의 /var/lib/hpcha/backups에 있는 최신 백업이 50시간보다 오래된 경우.',
+  },
+  OperationLockHeld: {en: 'Info if /run/hpcha/op.json exists.', ko: '정보: /run/hpcha/op.json이 있는 경우.'},
+  RestartPending: {
+    en: 'Warning if a marker file in /var/lib/hpcha/pending records a configuration change that needs a restart.',
+    ko: '경고: 재시작이 필요한 설정 변경이 /var/lib/hpcha/pending의 표시 파일에 기록된 경우.',
+  },
+  DrillResidue: {
+    en: 'Warning if a firewall table, a traffic queue or a marker file that only drills create exists.',
+    ko: '경고: 훈련만 만드는 방화벽 테이블, 트래픽 큐 또는 표시 파일이 있는 경우.',
+  },
+  NoControllerReachable: {
+    en: 'Unknown if the cluster has several controllers and none accepts a connection.',
+    ko: '확인 불가: 컨트롤러가 여러 대인데 어느 것에도 접속하지 못한 경우.',
+  },
+  ControllerReturning: {
+    en: 'Warning if the controller responds again or has just booted, and some of its services are not back yet.',
+    ko: '경고: 컨트롤러가 다시 응답하거나 방금 부팅했고 일부 서비스가 아직 복구되지 않은 경우.',
+  },
+  ServiceReturning: {
+    en: 'Warning if the service is running again and the effects of its failure have not cleared yet.',
+    ko: '경고: 서비스가 다시 실행 중이지만 장애의 영향이 아직 남아 있는 경우.',
+  },
+  OrderedChange: {
+    en: 'Info if a run announced that it would change these services. The resulting findings keep their severity but raise no alert.',
+    ko: '정보: 실행이 해당 서비스의 변경을 미리 알린 경우. 그로 인한 진단 항목은 심각도를 유지하지만 알림은 보내지 않습니다.',
+  },
+  FirewallFlushed: {
+    en: 'Warning if hpcha-firewall.service is active and nft lists no table inet hpcha.',
+    ko: '경고: hpcha-firewall.service가 active인데 nft에 inet hpcha 테이블이 없는 경우.',
+  },
+} satisfies MessagesByCode;
