@@ -1,16 +1,20 @@
 // The table of commands as it is typed into a shell, for what packages carry beside the program: manual page and completion.
 
+import type {Command} from 'commander';
 import type {CliIo} from '../../src/cli/io.ts';
 import {buildProgram, runProgram} from '../../src/cli/program.ts';
 import {manPage} from './man-page.ts';
 
-export function manualPage(): string {
-  return manPage(
-    buildProgram(
-      quietIo(() => undefined),
-      () => undefined,
-    ),
+/** All commands, for reading their definitions. */
+export function commandTable(): Command {
+  return buildProgram(
+    quietIo(() => undefined),
+    () => undefined,
   );
+}
+
+export function manualPage(): string {
+  return manPage(commandTable());
 }
 
 /** The script for Tab, as `hpcha-tui completion SHELL` prints it. */

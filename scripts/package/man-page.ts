@@ -1,67 +1,63 @@
 // The manual page hpcha-tui(1), from the table of commands that `--help` prints.
 
 import type {Command} from 'commander';
-import {exitCodeHelp} from '../../src/cli/program.ts';
+import {
+  commandPage,
+  commandSections,
+  globalOptions,
+  type HelpEntry,
+  withSubcommands,
+} from '../../src/cli/help/command-page.ts';
+import {exitCodeHelp} from '../../src/text/help/layout.ts';
 import {version} from '../../src/version.ts';
 
-/** In the language of man(7). `program` as src/cli/program.ts builds it. */
+/** Returns man(7) source for the program that `buildProgram` made. */
 export function manPage(program: Command): string {
-  const [summary = '', ...more] = program.description().split('\n');
+  const page = commandPage(program, 'en');
+  const commands = commandSections(program, 'en').flatMap((section) => section.commands.flatMap(withSubcommands));
   return [
     `.TH HPCHA\\-TUI 1 "" "hpcha\\-tui ${version}" "User Commands"`,
     '.SH NAME',
-    `hpcha\\-tui \\- ${roff(lowerFirst(summary.replace(/\.$/, '')))}`,
+    `hpcha\\-tui \\- ${roff(page.summary)}`,
     '.SH SYNOPSIS',
-    '.B hpcha\\-tui',
-    roff(program.usage()),
+    roff(page.usage),
     '.SH DESCRIPTION',
-    ...more.map(roff),
+    roff(page.description),
     '.SH OPTIONS',
-    ...optionLines(program),
+    ...entryLines([...globalOptions(program, 'en'), ...page.options]),
     '.SH COMMANDS',
-    ...commandLines(program, ''),
+    ...commands.flatMap(commandLines),
     '.SH EXIT STATUS',
-    '.nf',
-    ...exitCodeHelp.trim().split('\n').map(roff),
-    '.fi',
+    `Each command lists its own exit codes. Errors use these: ${roff(exitCodeHelp.errors.en)}.`,
     '.SH FILES',
     '.TP',
     '.I ./my_multihead_cluster.yaml',
-    'The cluster; then the one in \\fI$XDG_CONFIG_HOME/hpcha\\fR, then the one in \\fI/etc/hpcha\\fR.',
+    'The configuration. If it does not exist, \\fI$XDG_CONFIG_HOME/hpcha\\fR and then \\fI/etc/hpcha\\fR are searched.',
     '',
   ].join('\n');
 }
 
-/** All commands with their own, each under the words that are typed; hidden ones are not for people. */
-function commandLines(parent: Command, before: string): readonly string[] {
-  const help = parent.createHelp();
-  return help
-    .visibleCommands(parent)
-    .filter((command) => command.name() !== 'help')
-    .flatMap((command) => {
-      const below = commandLines(command, `${before}${command.name()} `);
-      const words = `${before}${help.subcommandTerm(command)}`;
-      const own = [`.SS ${roff(words)}`, ...command.description().split('\n').map(roff), ...optionLines(command)];
-      return [...own, ...below];
-    });
+function commandLines(command: Command): readonly string[] {
+  const page = commandPage(command, 'en');
+  return [
+    `.SS ${roff(page.usage)}`,
+    roff(page.description),
+    ...entryLines([...page.arguments, ...page.options]),
+    '.PP',
+    `Exit codes: ${roff(page.exitCodes)}.`,
+    '.PP',
+    '.nf',
+    ...page.examples.map(roff),
+    '.fi',
+  ];
 }
 
-function optionLines(command: Command): readonly string[] {
-  const help = command.createHelp();
-  const options = help.visibleOptions(command).filter(({long}) => long !== '--help');
-  return options.flatMap((option) => [
-    '.TP',
-    `\\fB${roff(help.optionTerm(option))}\\fR`,
-    roff(help.optionDescription(option)),
-  ]);
+function entryLines(entries: readonly HelpEntry[]): readonly string[] {
+  return entries.flatMap(({term, text}) => ['.TP', `\\fB${roff(term)}\\fR`, roff(text)]);
 }
 
 /** A line of text: nothing in it is a request or an escape. */
 function roff(text: string): string {
   const escaped = text.replaceAll('\\', '\\e').replaceAll('-', '\\-').replaceAll("'", '\\(aq');
   return /^[.']/.test(escaped) ? `\\&${escaped}` : escaped;
-}
-
-function lowerFirst(text: string): string {
-  return text.slice(0, 1).toLowerCase() + text.slice(1);
 }

@@ -5,31 +5,33 @@ import {t} from '../text/phrases.ts';
 
 /** The first that fits: a source that cannot be read is why a package is unknown. */
 const causes: readonly (readonly [RegExp, Text])[] = [
-  [/No space left|enough free space/i, t('make room (df -h /, apt-get clean), then run the same again')],
+  [/No space left|enough free space/i, t('free disk space (df -h /, apt-get clean), then run the command again')],
   [
     /^E: (Could not get lock|Unable to acquire the dpkg)/,
-    t('another package manager is at work; wait for it, then run the same again'),
+    t('another package manager is running; wait for it to finish, then run the command again'),
   ],
-  [/^[EW]: .*is not valid yet/, t('set the clock of the machine, then run the same again')],
+  [/^[EW]: .*is not valid yet/, t('correct the clock of the host, then run the command again')],
   [
     /NO_PUBKEY|EXPKEYSIG|Missing key|is not signed/,
-    t("install the current key of that source, such as the distribution's archive keyring"),
+    t("install the current signing key of that repository, such as the distribution's archive keyring"),
   ],
   [
     /(Could not resolve|Temporary failure resolving) '|^[EW]: Failed to fetch|does not have a Release file/,
-    t('check the package sources (/etc/apt/sources.list.d) and the network; without the Internet: hpcha-tui bundle'),
+    t(
+      'check the package repositories (/etc/apt/sources.list.d) and the network; for offline hosts, use hpcha-tui bundle',
+    ),
   ],
   [
     /^E: (Unable to locate package|Package .* has no installation candidate)/,
     t(
-      'add a package source that has it (on Ubuntu: add-apt-repository universe); without the Internet: hpcha-tui bundle',
+      'add a repository that provides the package (on Ubuntu: add-apt-repository universe); for offline hosts, use hpcha-tui bundle',
     ),
   ],
   [
     / (Depends|PreDepends|Breaks|Conflicts): |^E: it would remove/,
-    t('installed packages and the source do not go together: look at apt-mark showhold, or make the bundle anew'),
+    t('installed packages conflict with the repository: check apt-mark showhold, or create the bundle again'),
   ],
-  [/^dpkg: error|subprocess returned error/, t('see /var/log/apt/term.log on the machine')],
+  [/^dpkg: error|subprocess returned error/, t('see /var/log/apt/term.log on that host')],
 ];
 
 /** `what` is at most three lines, and the same on machines that fail for the same reason. */
@@ -37,7 +39,7 @@ export function aptFailure(output: string): {readonly what: Text; readonly hint:
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const [pattern, hint] = causes.find(([each]) => lines.some((line) => each.test(line))) ?? [
     /^E: /,
-    t('see /var/log/apt/term.log on the machine'),
+    t('see /var/log/apt/term.log on that host'),
   ];
   const telling = [
     ...new Set(
@@ -49,6 +51,7 @@ export function aptFailure(output: string): {readonly what: Text; readonly hint:
   const unknown = telling.flatMap(
     (line) => /^E: (?:Unable to locate package |Package ')([^\s']+)/.exec(line)?.[1] ?? [],
   );
-  if (unknown.length > 0) return {what: t('the package sources lack {names}', {names: unknown.join(', ')}), hint};
+  if (unknown.length > 0)
+    return {what: t('the package repositories do not provide {names}', {names: unknown.join(', ')}), hint};
   return {what: (telling.length > 0 ? telling.slice(0, 3) : lines.slice(-3)).join('\n'), hint};
 }

@@ -73,8 +73,8 @@ async function closure(apt: Apt, {groups, upgrade}: Collection): Promise<readonl
     throw new HpchaError({
       code: 'missing',
       where: 'bundle',
-      what: t('the package sources lack {names}', {names: lacking.join(', ')}),
-      hint: t('correct the names, or give a complete archive with --mirror'),
+      what: t('the package repositories do not provide {names}', {names: lacking.join(', ')}),
+      hint: t('correct the package names, or select a complete mirror with --mirror'),
     });
   const simulate = (names: readonly string[]) =>
     apt(
@@ -167,7 +167,7 @@ function privateApt({architecture, installed, signal}: Collection, work: string)
         code: 'missing',
         where: 'bundle',
         what: t('{program} is not installed', {program}),
-        hint: t('make the bundle on a Debian or Ubuntu of any release'),
+        hint: t('create the bundle on a Debian or Ubuntu host (any release)'),
       });
     const {what, hint} = aptFailure(`${result.stdout}\n${result.stderr}`);
     throw new HpchaError({code: 'unreachable', where: 'bundle', what, hint});

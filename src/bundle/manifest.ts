@@ -37,7 +37,7 @@ export async function readManifest(folder: string): Promise<Manifest> {
     const what =
       cause instanceof Error && 'code' in cause
         ? `${manifestName}: ${String(cause.code)}`
-        : t('{path} is damaged, or of a later format', {path: manifestName});
+        : t('{path} is corrupt or was written by a newer version', {path: manifestName});
     throw new HpchaError({
       code: 'missing',
       where: folder,

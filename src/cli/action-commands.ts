@@ -5,7 +5,7 @@ import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-form.ts';
 import {flagOf} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
-import {asPhrase, type Text} from '../core/message.ts';
+import {asPhrase, concat, joinTexts, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
@@ -19,42 +19,21 @@ async function runAction(io: CliIo, options: CommandOptions, action: string, inp
 }
 
 function addLifeCommands(program: Command, bind: Bind): void {
-  const node = program
-    .command('node')
-    .description('add, replace or remove a controller or compute nodes, while the cluster serves');
+  const node = program.command('node');
   const commands = [
-    [
-      'add',
-      node
-        .command('add <hosts>')
-        .description('from the bare machine to a full member')
-        .option('--address <ip>', 'of the first one, if the file lacks them')
-        .option('--like <host>', 'whose role and settings they get'),
-    ],
-    [
-      'replace',
-      node
-        .command('replace <host>')
-        .description('a bare machine takes the place of a dead one')
-        .option('--with <name>', 'its name, if it is another')
-        .option('--address <ip>', 'its address, if it is another'),
-    ],
-    ['remove', node.command('remove <hosts>').description('out of every service and of the file; its data stay on it')],
+    ['add', node.command('add <hosts>').option('--address <ip>').option('--like <host>')],
+    ['replace', node.command('replace <host>').option('--with <name>').option('--address <ip>')],
+    ['remove', node.command('remove <hosts>')],
   ] as const;
   for (const [verb, command] of commands)
     bind(addRunFlags(command), async (io, options, [hosts = '']) =>
       (await import('./node.ts')).runNode(io, options, verb, hosts),
     );
-  bind(
-    addRunFlags(program.command('upgrade'))
-      .description('newer packages, one controller after the other; or the next release')
-      .option('--to <release>', 'the next release of the distribution; stops all services for a while')
-      .option('--empty-queue', 'where Slurm cannot make that step: keep its accounts, export its history'),
-    (io, options) =>
-      runAction(io, options, 'upgrade', {
-        emptyQueue: options['emptyQueue'] === true,
-        ...(typeof options['to'] === 'string' && {to: options['to']}),
-      }),
+  bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), (io, options) =>
+    runAction(io, options, 'upgrade', {
+      emptyQueue: options['emptyQueue'] === true,
+      ...(typeof options['to'] === 'string' && {to: options['to']}),
+    }),
   );
 }
 
@@ -63,11 +42,10 @@ export function addActionCommands(program: Command, bind: Bind): void {
   const generated: readonly ActionForm[] = forms;
   for (const form of generated) {
     if (form.command === 'own') continue;
-    const command = addRunFlags(program.command(form.id)).description(form.explain.en);
-    for (const field of form.fields) command.option(flagWords(field), field.title.en);
-    if (form.id === 'backup')
-      command.argument('[verify|list]', 'prove the newest snapshot of backup.repository, or list them');
-    if (form.id === 'restore') command.option('--all', 'everything, onto bare machines');
+    const command = addRunFlags(program.command(form.id));
+    for (const field of form.fields) command.option(flagWords(field));
+    if (form.id === 'backup') command.argument('[verify|list]');
+    if (form.id === 'restore') command.option('--all');
     bind(command, async (io, options, [mode]) => {
       const input = {...inputOf(form, options), ...(mode !== undefined && {mode})};
       if (options['all'] !== true)
@@ -90,16 +68,14 @@ function wordOf(field: ActionField): string {
 
 /** What was given on the command line as the action's input. HpchaError `usage` for what is missing or no such choice. */
 export function inputOf(form: ActionForm, options: CommandOptions): ActionInput {
-  const given = form.fields.flatMap((field): readonly (readonly [string, ActionValue])[] => {
-    const value = options[field.name];
-    if (value === undefined || value === false) return field.required ? [missing(form, field)] : [];
-    return [[field.name, givenValue(form, field, value)]];
-  });
-  return Object.fromEntries(given);
-}
-
-function missing(form: ActionForm, field: ActionField): never {
-  throw usage(form, t('{flag} is needed: {title}', {flag: flagOf(field), title: asPhrase(field.title)}));
+  const isGiven = ({name}: ActionField): boolean => options[name] !== undefined && options[name] !== false;
+  const missing = form.fields
+    .filter((field) => field.required && !isGiven(field))
+    .map((field) => t('{flag} is required: {title}', {flag: flagOf(field), title: asPhrase(field.title)}));
+  if (missing.length > 0) throw usage(form, joinTexts(missing, '; '));
+  return Object.fromEntries(
+    form.fields.filter(isGiven).map((field) => [field.name, givenValue(form, field, options[field.name])]),
+  );
 }
 
 function givenValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
@@ -112,13 +88,15 @@ function givenValue(form: ActionForm, field: ActionField, value: unknown): Actio
   const {choices} = field;
   if (choices === undefined || choices.includes(text)) return text;
   const near = nearestWord(text, choices);
-  const meant = near === undefined ? '' : `; did you mean ${near}?`;
-  throw usage(
-    form,
-    t('{given}: one of {names}', {given: `${flagOf(field)} ${text}`, names: `${choices.join(', ')}${meant}`}),
-  );
+  const what = t('{given}: expected one of {names}', {given: `${flagOf(field)} ${text}`, names: choices.join(', ')});
+  throw usage(form, near === undefined ? what : concat`${what}; ${t('did you mean {word}?', {word: near})}`);
 }
 
 function usage(form: ActionForm, what: Text): HpchaError {
-  return new HpchaError({code: 'usage', where: form.id, what});
+  return new HpchaError({
+    code: 'usage',
+    where: form.id,
+    what,
+    hint: t('see hpcha-tui {command} --help', {command: form.id}),
+  });
 }

@@ -21,6 +21,7 @@ import {byteProgress, formatBytes} from '../core/quantity.ts';
 import {appPackages} from '../core/web/services.ts';
 import {digestOf} from '../runner/send-file.ts';
 import {bundleText} from '../text/commands.ts';
+import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {type CommandOptions, languageOf} from './options.ts';
 import {freshProgram} from './own-program.ts';
@@ -52,6 +53,13 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
     ...options,
     add: typeof options['add'] === 'string' ? options['add'].split(',') : [],
   });
+  if (release === '')
+    throw new HpchaError({
+      code: 'usage',
+      where: 'bundle',
+      what: t('missing required option: {flags}', {flags: '--release'}),
+      hint: t('valid values: {names}', {names: supportedTitles.join(', ')}),
+    });
   const distribution = distributionNamed(release);
   if (distribution === undefined || !supportedTitles.includes(distribution.title))
     throw new HpchaError({

@@ -8,6 +8,7 @@ import {services} from '../core/service.ts';
 import {formOf} from '../text/action-forms.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
+import {publicSubcommands} from './parser.ts';
 import {phaseWords} from './run/run-flags.ts';
 
 // What may stand next on a command line: from the command table, the actions' fields and the names of the cluster.
@@ -27,17 +28,14 @@ export function nextWords(
   if (value !== undefined) return value;
   if (last.startsWith('-')) return flagsOf(command, program, before);
   if (command.commands.length > 0 && rest.length === 0) return visibleNames(command);
+  if (command.name() === 'help') return visibleNames(descend(program, rest).command);
   const argument = command.registeredArguments[rest.length];
   const known = argument === undefined ? [] : valuesOfArgument(command, argument, names);
   return known.length > 0 || command === program ? known : flagsOf(command, program, before);
 }
 
 function visibleNames(command: Command): readonly string[] {
-  return command
-    .createHelp()
-    .visibleCommands(command)
-    .map((one) => one.name())
-    .filter((name) => name !== 'help');
+  return publicSubcommands(command).map((subcommand) => subcommand.name());
 }
 
 /** The command that the words lead to, and its own words after that; flags and their values are passed over. */
@@ -133,18 +131,12 @@ const scripts = {
 
 export function addCompletionCommand(program: Command, bind: Bind): void {
   const shells = Object.keys(scripts);
-  const shell = new Argument('<shell>', 'whose script').choices(shells);
-  bind(
-    program
-      .command('completion')
-      .addArgument(shell)
-      .description('print the script for Tab in your shell: source <(hpcha-tui completion bash), also zsh and fish'),
-    async (io, _options, [name]) => {
-      const script = Object.entries(scripts).find(([each]) => each === name)?.[1] ?? [];
-      io.stdout(`${script.join('\n')}\n`);
-      return 0;
-    },
-  );
+  const shell = new Argument('<shell>').choices(shells);
+  bind(program.command('completion').addArgument(shell), async (io, _options, [name]) => {
+    const script = Object.entries(scripts).find(([each]) => each === name)?.[1] ?? [];
+    io.stdout(`${script.join('\n')}\n`);
+    return 0;
+  });
   // Not for people: what those scripts ask. The last word is the one that is being typed, and may be empty.
   bind(program.command('__complete [words...]', {hidden: true}), async (io, _options, args) => {
     const found = await candidates(program, args, io);

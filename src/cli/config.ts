@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {open, readFile, realpath, rename, rm} from 'node:fs/promises';
 import {basename, extname, resolve} from 'node:path';
-import {groupMessages} from '../config/fault-messages.ts';
+import {groupMessages, validKeysHint} from '../config/fault-messages.ts';
 import {configFileName, findConfig} from '../config/find-config.ts';
 import {jsonSchema} from '../config/known-keys.ts';
 import {importText} from '../config/legacy/import-text.ts';
@@ -24,27 +24,37 @@ import {languageOf} from './options.ts';
 /** Of the template: known to everybody, so that every file gets secrets of its own (144 bits, in letters that nothing has to quote). */
 const placeholder = 'change-me';
 
+/** The templates differ only in their comments. */
+const templates: Readonly<Record<Language, string>> = {
+  en: 'config/my_multihead_cluster.yaml',
+  ko: 'config/my_multihead_cluster.ko.yaml',
+};
+
 /** Writes the commented example with mode 0600. Never overwrites. */
-export async function runConfigInit(io: CliIo, path: string = configFileName): Promise<number> {
+export async function runConfigInit(
+  io: CliIo,
+  path: string = configFileName,
+  language: Language = 'en',
+): Promise<number> {
   const handle = await open(path, 'wx', 0o600).catch((cause: unknown) => {
     const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,
-      what: exists ? t('it is there already; nothing was changed') : t('it cannot be written'),
+      what: exists ? t('the file already exists; nothing was changed') : t('cannot write the file'),
       hint: exists
-        ? t('hpcha-tui config check, or config init OTHER.yaml')
-        : t('choose a directory that you may write to'),
+        ? t('check it with hpcha-tui config check, or choose another name: hpcha-tui config init OTHER.yaml')
+        : t('choose a directory for which you have write permission'),
       cause,
     });
   });
   try {
-    const example = (await import('../assets.ts')).templateText('config/my_multihead_cluster.yaml');
+    const example = (await import('../assets.ts')).templateText(templates[language]);
     await handle.writeFile(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
   } finally {
     await handle.close();
   }
-  io.stdout(`${path} written with mode 0600. Edit it, then: hpcha-tui config check\n`);
+  io.stdout(`${t('{path} was created with mode 0600. Edit it, then run: hpcha-tui config check', {path})[language]}\n`);
   return 0;
 }
 
@@ -89,8 +99,8 @@ export async function runConfigCheck(
   };
   const good =
     nodes === 1
-      ? t('{path}: good. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', about)
-      : t('{path}: good. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...about, nodes});
+      ? t('{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', about)
+      : t('{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...about, nodes});
   io.stdout(`${translate(good, language)}\n`);
   if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
@@ -127,19 +137,21 @@ export async function runConfigPath(io: CliIo, given: string | undefined): Promi
 export async function runConfigGet(
   io: CliIo,
   key: string,
-  options: {readonly config: string | undefined; readonly reveal: boolean; readonly json: boolean},
+  options: {
+    readonly config: string | undefined;
+    readonly reveal: boolean;
+    readonly json: boolean;
+    readonly language: Language;
+  },
 ): Promise<number> {
   const review = await reviewFile(findConfig(options.config, io.env, io.cwd), io.env);
   const found = readKey(review, key, io.env);
   if (found.kind === 'unknown') {
-    const hint =
-      found.near === undefined
-        ? t('hpcha-tui config schema lists the keys')
-        : t('did you mean {word}?', {word: `"${found.near}"`});
-    throw new HpchaError({code: 'usage', where: 'config get', what: t('there is no key {key}', {key}), hint});
+    const hint = validKeysHint(found.validKeys, found.near);
+    throw new HpchaError({code: 'usage', where: 'config get', what: t('unknown configuration key {key}', {key}), hint});
   }
   if (found.kind === 'unset') {
-    io.stderr(`${key} has no value\n`);
+    io.stderr(`${t('{key} is not set', {key})[options.language]}\n`);
     return 1;
   }
   if (found.isSecret && !options.reveal) {
@@ -147,7 +159,7 @@ export async function runConfigGet(
     throw new HpchaError({
       code: 'refused',
       where: key,
-      what: t('this is a secret; it is printed only when asked for'),
+      what: t('this value is a secret and is printed only with --reveal'),
       hint,
     });
   }
@@ -188,13 +200,13 @@ function mapped(value: unknown, change: (inner: unknown, key: string) => unknown
 export async function runConfigImport(
   io: CliIo,
   old: string,
-  options: {readonly output: string | undefined; readonly force: boolean},
+  options: {readonly output: string | undefined; readonly force: boolean; readonly language: Language},
 ): Promise<number> {
   const from = resolve(io.cwd, old);
   const {translation} = await reviewFile(from, io.env);
   if (translation === undefined) {
-    const hint = t('use it as it is: hpcha-tui config check --config {file}', {file: old});
-    throw new HpchaError({code: 'refused', where: old, what: t("it is in today's format already"), hint});
+    const hint = t('no import is needed; check it with: hpcha-tui config check --config {file}', {file: old});
+    throw new HpchaError({code: 'refused', where: old, what: t('the file is already in the current format'), hint});
   }
   const ending = extname(from);
   const output = options.output ?? `${from.slice(0, from.length - ending.length)}.new${ending || '.yaml'}`;
@@ -203,12 +215,16 @@ export async function runConfigImport(
     throw new HpchaError({
       code: 'refused',
       where: output,
-      what: t('this is the old file itself'),
-      hint: t('name another'),
+      what: t('the output file is the same as the input file'),
+      hint: t('choose another file with --output'),
     });
   }
   await writePrivate(to, importText(translation, basename(from)), options.force);
-  io.stdout(`${output} written with mode 0600; ${old} is unchanged. Next: hpcha-tui config check --config ${output}\n`);
+  const created = t(
+    '{path} was created with mode 0600; {old} is unchanged. Next: hpcha-tui config check --config {path}',
+    {path: output, old},
+  );
+  io.stdout(`${created[options.language]}\n`);
   return 0;
 }
 
@@ -220,8 +236,10 @@ export async function writePrivate(path: string, text: string, force: boolean): 
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,
-      what: exists ? t('it is there already; nothing was changed') : t('it cannot be written'),
-      hint: exists ? t('--output OTHER.yaml, or --force to replace it') : t('choose a directory that you may write to'),
+      what: exists ? t('the file already exists; nothing was changed') : t('cannot write the file'),
+      hint: exists
+        ? t('use --output OTHER.yaml, or --force to overwrite the file')
+        : t('choose a directory for which you have write permission'),
       cause,
     });
   });
@@ -250,7 +268,7 @@ export async function runConfigSudoers(
     throw new HpchaError({
       code: 'usage',
       where: 'config sudoers',
-      what: t('{name} is no name of an account', {name: user}),
+      what: t('{name} is not a valid account name', {name: user}),
     });
   }
   const {config} = await loadConfig(findConfig(given, io.env, io.cwd), io.env);

@@ -75,8 +75,8 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
     throw new HpchaError({
       code: 'usage',
       where: 'console',
-      what: t('--watch and --operate exclude each other'),
-      hint: t('--watch can never change anything; without either it starts in watch and o enters operate mode'),
+      what: t('--watch and --operate cannot be used together'),
+      hint: t('--watch is permanently read-only; omit both options, then press o to enter operate mode'),
     });
   }
   const paths = options.config.length > 1 ? options.config : [options.config[0]];

@@ -1,7 +1,7 @@
 // `drill list`: the catalogue with what the configuration predicts; it asks nobody.
 
 import {drillIds, drills} from '../actions/drills/catalogue.ts';
-import type {DrillContext, DrillDefinition} from '../actions/drills/faults.ts';
+import type {DrillContext} from '../actions/drills/faults.ts';
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -25,7 +25,7 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
   const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const language = languageOf(options, io.env);
   const rows = drills.map((drill) => {
-    const predictedMs = drill.predict(contextOf(config, drill));
+    const predictedMs = drill.predict(contextOf(config));
     const {id, class: kind, title, target} = drill;
     return {id, class: kind, title, target, predictedMs, allowed: kind !== 'L' || config.lab};
   });
@@ -44,7 +44,7 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
 }
 
 /** As if the first controller had every role: what its loss would cost. */
-function contextOf(config: ClusterConfig, _drill: DrillDefinition): DrillContext {
+function contextOf(config: ClusterConfig): DrillContext {
   const target = config.nodes.controllers[0]?.hostname ?? '';
   const roles = {vipOwner: target, redisMaster: target, slurmControl: target, slurmdbd: target};
   return {config, snapshot: emptySnapshot(config.cluster.name, 0), roles, target};
@@ -64,8 +64,8 @@ export async function runDrillRun(io: CliIo, options: CommandOptions, given: str
   const flags = runFlags(options);
   const drill = given.toUpperCase();
   if (!drillIds.includes(drill)) {
-    const hint = t('one of {names}: hpcha-tui drill list', {names: drillIds.join(', ')});
-    throw new HpchaError({code: 'usage', where: 'drill', what: t('there is no drill {drill}', {drill: given}), hint});
+    const hint = t('valid drills: {names} (see hpcha-tui drill list)', {names: drillIds.join(', ')});
+    throw new HpchaError({code: 'usage', where: 'drill', what: t('unknown drill {drill}', {drill: given}), hint});
   }
   const target = options['target'];
   const input = {drill, ...(typeof target === 'string' ? {target} : {})};
@@ -90,11 +90,16 @@ export async function runDrillReport(io: CliIo, options: CommandOptions, given: 
   const reports = await readReports(stateDirectory(io.env));
   const report = given === undefined ? reports[0] : reports.find(({runId}) => runId.startsWith(given));
   if (report === undefined) {
-    const what =
-      given === undefined
-        ? t('no drill was run from this machine yet')
-        : t('no drill {run} left a report here', {run: given});
-    throw new HpchaError({code: 'usage', where: 'drill', what, hint: 'hpcha-tui drill history'});
+    const isEmpty = given === undefined || reports.length === 0;
+    const what = isEmpty
+      ? t('no drill has been run from this host yet')
+      : t('this host has no drill report for run {run}', {run: given});
+    throw new HpchaError({
+      code: 'usage',
+      where: 'drill',
+      what,
+      hint: `hpcha-tui drill ${isEmpty ? 'list' : 'history'}`,
+    });
   }
   io.stdout(options.json ? `${JSON.stringify(report)}\n` : reportMarkdown(report, languageOf(options, io.env)));
   return 0;

@@ -159,7 +159,7 @@ class FirstContact {
     for (const {where, what} of unseen) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
     const answer = await this.#io.ask(loginText(this.#language, 'believe'));
     if (/^y(es)?$/i.test(answer.trim())) return;
-    const what = t('the host keys were not believed; nothing was changed');
+    const what = t('the host keys were not accepted; nothing was changed');
     throw new HpchaError({code: 'refused', where: 'ssh', what});
   }
 
@@ -181,7 +181,7 @@ class FirstContact {
     }
     const [first] = wrong;
     if (first !== undefined) throw first;
-    throw new HpchaError({code: 'auth', where: hosts.join(', '), what: t('no password was given')});
+    throw new HpchaError({code: 'auth', where: hosts.join(', '), what: t('no password was entered')});
   }
 
   #wrongOn(hosts: readonly HostName[], password: Secret, known: Known): Promise<readonly Failure[]> {
@@ -194,7 +194,7 @@ class FirstContact {
     const nodes = [...(loaded?.config.nodes.controllers ?? []), ...(loaded?.config.nodes.compute_nodes ?? [])];
     const node = nodes.find(({hostname}) => hostname === hosts[0]);
     if (node === undefined)
-      throw new HpchaError({code: 'bug', where: hosts.join(', '), what: t('no host of this cluster')});
+      throw new HpchaError({code: 'bug', where: hosts.join(', '), what: t('not a host of this cluster')});
     const key = await ownKey(node);
     if (key.made !== undefined) this.#io.stderr(`${loginText(this.#language, 'newKey', {path: key.made.path})}\n`);
     return key;
@@ -216,8 +216,8 @@ class FirstContact {
     throw new HpchaError({
       code: 'auth',
       where: still.where,
-      what: t('the key was added, but sshd still does not take it'),
-      hint: t('look there at AuthorizedKeysFile and PubkeyAuthentication (sshd -T), and at journalctl -u ssh'),
+      what: t('the SSH key was installed, but sshd still rejects it'),
+      hint: t('on that host, check AuthorizedKeysFile and PubkeyAuthentication (sshd -T) and journalctl -u ssh'),
     });
   }
 }

@@ -1,5 +1,6 @@
 // The command `health`: the web services on every controller, each with status, latency and version; its exit code is the verdict.
 
+import stringWidth from 'string-width';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {WebFacts, WebServiceFacts} from '../core/facts/services.ts';
@@ -11,10 +12,11 @@ import type {Judgement} from '../core/verdict.ts';
 import {type WebService, webServices} from '../core/web/services.ts';
 import {readTwice} from '../monitor/read-twice.ts';
 import {probesOf} from '../probes/services.ts';
-import {levelText} from '../text/commands.ts';
+import {healthText, levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
+import {padTo} from './run/plan-text.ts';
 import type {StatusDeps} from './status.ts';
 
 export type HealthOptions = {
@@ -78,8 +80,8 @@ function chosen(name: string | undefined): readonly WebService[] {
   throw new HpchaError({
     code: 'usage',
     where: 'health',
-    what: t('there is no web service {name}', {name}),
-    hint: t('one of {names}', {names: webServices.map((service) => service.name).join(', ')}),
+    what: t('unknown web service {name}', {name}),
+    hint: t('valid values: {names}', {names: webServices.map((service) => service.name).join(', ')}),
   });
 }
 
@@ -132,15 +134,20 @@ function healthTable(
   language: Language,
 ): string {
   const hosts = config.nodes.controllers.filter(({services}) => services.web).map(({hostname}) => hostname);
-  const head = ['service', 'port', 'path', ...hosts];
+  const head = [...(['service', 'port', 'path'] as const).map((id) => healthText(language, id)), ...hosts];
   const lines = wanted.map((service) => [
     service.name,
     String(service.port),
     service.path === '' ? '/' : service.path,
-    ...hosts.map((host) => cellOf(rows.find((row) => row.service === service && row.host === host))),
+    ...hosts.map((host) =>
+      cellOf(
+        rows.find((row) => row.service === service && row.host === host),
+        language,
+      ),
+    ),
   ]);
-  const widths = head.map((_, column) => Math.max(...[head, ...lines].map((line) => line[column]?.length ?? 0)));
-  const pad = (line: readonly string[]) => line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ');
+  const widths = head.map((_, column) => Math.max(...[head, ...lines].map((line) => stringWidth(line[column] ?? ''))));
+  const pad = (line: readonly string[]) => line.map((cell, column) => padTo(cell, widths[column] ?? 0)).join('  ');
   const findings = judgement.findings
     .filter(({service}) => service === 'web' || service === 'host')
     .map((finding) => `${levelText(language, finding.level)}: ${findingText(finding, language)}`);
@@ -150,11 +157,23 @@ function healthTable(
     .join('\n')}\n`;
 }
 
-function cellOf(row: Row | undefined): string {
+/** Statuses that the table translates. The others are states of a systemd unit or HTTP status codes. */
+const translatedStatuses = [
+  'ok',
+  'degraded',
+  'failed',
+  'lost',
+  'silent',
+  'not-deployed',
+  'not-asked',
+  'not-enabled',
+] as const;
+
+function cellOf(row: Row | undefined, language: Language): string {
   if (row === undefined) return '-';
-  // The JSON keeps the name of the reading. For people, a lost controller is one that is known to be down.
-  if (row.status === 'lost') return 'unreachable';
-  return row.latencyMs === null ? row.status : `${row.status} ${row.latencyMs} ms`;
+  const known = translatedStatuses.find((status) => status === row.status);
+  const status = known === undefined ? row.status : healthText(language, `status.${known}`);
+  return row.latencyMs === null ? status : `${status} ${row.latencyMs} ms`;
 }
 
 function healthJson(

@@ -32,9 +32,17 @@ export async function runIncidents(io: CliIo, options: CommandOptions, id: strin
 }
 
 function named(all: readonly Incident[], id: string): Incident {
+  if (all.length === 0)
+    throw new HpchaError({
+      code: 'usage',
+      where: 'incidents',
+      what: t('no incidents have been recorded'),
+      hint: t('incidents are recorded only while the console is open on this host'),
+    });
   const [only, ...others] = id === 'last' ? all.slice(0, 1) : all.filter((each) => each.id.includes(id));
   const found = others.length === 0 ? only : all.find((each) => each.id === id);
   if (found !== undefined) return found;
-  const what = only === undefined ? t('there is no incident {id}', {id}) : t('several incidents fit {id}', {id});
+  const what =
+    only === undefined ? t('no incident matches {id}', {id}) : t('more than one incident matches {id}', {id});
   throw new HpchaError({code: 'usage', where: 'incidents', what, hint: 'hpcha-tui incidents'});
 }

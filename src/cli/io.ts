@@ -55,8 +55,8 @@ async function ask(question: string, options: AskOptions): Promise<string> {
     throw new HpchaError({
       code: 'usage',
       where: 'hpcha-tui',
-      what: t('there is no terminal to ask on: {question}', {question: question.trim()}),
-      hint: t('answer by flags: --yes, and --confirm NAME --reason TEXT where the plan asks for them'),
+      what: t('input is required, but no terminal is attached: {question}', {question: question.trim()}),
+      hint: t('add --yes, and --confirm NAME --reason TEXT if the plan requires them'),
     });
   }
   const {createInterface} = await import('node:readline/promises');

@@ -25,7 +25,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
     const language = languageOf(options, io.env);
     const textOf = (text: Text): string => translate(text, language);
     for (const {name, text} of copies)
-      if (text === null) io.stderr(`${textOf(t('the copy of {name} cannot be read', {name}))}\n`);
+      if (text === null) io.stderr(`${textOf(t('cannot read the audit log on {name}', {name}))}\n`);
     if (options.json) io.stdout(`${JSON.stringify({schema: 1, operations: lines})}\n`);
     else {
       io.stdout(
@@ -33,7 +33,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
       );
       for (const {runId, action} of heldBack(lines.map(asPast)))
         io.stdout(
-          `${textOf(t('nobody has said that run {run} was looked at: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
+          `${textOf(t('run {run} did not finish successfully and has not been acknowledged: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
         );
     }
     return 0;
@@ -92,11 +92,11 @@ export function verifyLines(
   unread: readonly string[],
 ): readonly Text[] {
   if (problems.length === 0 && unread.length === 0)
-    return [t('✔ {count} copies are whole and agree with each other', {count: copies})];
+    return [t('✔ all {count} replicas of the audit log are intact and consistent', {count: copies})];
   return [
     ...problems.map(({copy, line, what}) =>
       line === 0 ? concat`✖ ${copy}: ${what}` : t('✖ {copy}, line {line}: {what}', {copy, line, what}),
     ),
-    ...unread.map((name) => t('? {copy}: its copy cannot be read', {copy: name})),
+    ...unread.map((name) => t('? {copy}: cannot read the audit log', {copy: name})),
   ];
 }

@@ -117,7 +117,7 @@ async function once({io, transport, hosts, span, wanted, print}: Job, language: 
         const lines = stdout.split('\n').flatMap((text) => parseLogLine(text, host)?.line ?? []);
         if (truncated)
           io.stderr(
-            `${host}: its log is longer than 1 MiB: the oldest lines are missing (a shorter --since tells all)\n`,
+            `${t('{host}: the log exceeds 1 MiB, so its oldest lines are missing; use a shorter --since', {host})[language]}\n`,
           );
         return lines;
       } catch (thrown) {
@@ -145,7 +145,7 @@ function follow({io, transport, hosts, span, wanted, print}: Job, language: Lang
         for (const line of lines.filter(wanted).sort((a, b) => a.at - b.at)) print(line);
       },
       onSource(host, open, why) {
-        if (!open) io.stderr(`${t('{host} is not heard: {why}', {host, why: why ?? ''})[language]}\n`);
+        if (!open) io.stderr(`${t('not receiving logs from {host}: {why}', {host, why: why ?? ''})[language]}\n`);
       },
     });
     const done = (): void => {
@@ -174,8 +174,8 @@ function hostsWanted(given: unknown, all: readonly HostName[]): readonly HostNam
   if (typeof given !== 'string') return all;
   if (all.includes(given)) return [given];
   throw usage(
-    t('{host} is no controller of this cluster', {host: given}),
-    t('one of {names}', {names: all.join(', ')}),
+    t('{host} is not a controller of this cluster', {host: given}),
+    t('valid values: {names}', {names: all.join(', ')}),
   );
 }
 
@@ -193,7 +193,7 @@ function priorityOf(given: string): number {
   const names: readonly string[] = priorityNames;
   const found = /^[0-7]$/.test(given) ? Number(given) : names.indexOf(given);
   if (found >= 0) return found;
-  throw usage(t('{given} is no severity', {given}), t('one of {names}, or 0 to 7', {names: names.join(', ')}));
+  throw usage(t('unknown priority {given}', {given}), t('valid values: {names}, or 0 to 7', {names: names.join(', ')}));
 }
 
 /** `90s`, `10min`, `2h`, `1d`, in milliseconds. */
@@ -202,7 +202,10 @@ function durationOf(given: string): number {
   const units: Readonly<Record<string, number>> = {s: 1, sec: 1, m: 60, min: 60, h: 3600, d: 86_400};
   const ms = Number(read?.[1]) * (units[read?.[2] ?? ''] ?? Number.NaN) * 1000;
   if (ms > 0 && ms <= (logSpans['1d'].ms ?? 0)) return ms;
-  throw usage(t('{given} is no time to look back', {given}), t('for example 90s, 10min, 2h, at most 1d'));
+  throw usage(
+    t('invalid value for --since: {given}', {given}),
+    t('use a duration such as 90s, 10min or 2h; the maximum is 1d'),
+  );
 }
 
 /** The shortest of the catalogue's spans that reaches so far back. */

@@ -38,7 +38,7 @@ export async function runNode(
     throw new HpchaError({
       code: 'refused',
       where: 'node',
-      what: concat`${t('nothing was changed, because the file would have this afterwards:')}\n${cause.what}`,
+      what: concat`${t('nothing was changed, because the edited configuration would be invalid:')}\n${cause.what}`,
       cause,
     });
   });
@@ -46,8 +46,11 @@ export async function runNode(
   if (!expandHosts(input.comes).every(has) || expandHosts(input.goes).some(has))
     throw wrongInput(
       'node',
-      t('{hosts} has no plain entry of its own in the file', {hosts}),
-      t('change {path} by hand', {path: now.path}),
+      t(
+        'cannot edit the entry of {hosts} automatically: the configuration file has no separate, literal entry for it',
+        {hosts},
+      ),
+      t('edit {path} manually', {path: now.path}),
     );
   const write = async (): Promise<void> => (text === undefined ? undefined : file?.write(text));
   const flags = runFlags(options);
@@ -61,17 +64,30 @@ export async function runNode(
 function add(config: ClusterConfig, hostname: string, options: CommandOptions): Change {
   const [first = '', ...more] = expandHosts(hostname);
   if (hostOf(config, first) !== undefined) return {comes: known(config, hostname), goes: ''};
+  requireAddOptions(config, hostname, options);
   const ip_address = textOf('node', 'address', options['address']);
   const like = known(config, textOf('node', 'like', options['like']));
   if (more.length > 0 && controllerNamed(config, like) !== undefined)
-    throw wrongInput('node', t('one controller at a time'));
+    throw wrongInput('node', t('controllers can only be added or removed one at a time'));
   return {comes: hostname, goes: '', edit: (text) => textWith(text, config, {hostname, ip_address}, like)};
+}
+
+/** Reports all missing options together, with an example that uses a host of this cluster. */
+function requireAddOptions({nodes}: ClusterConfig, hostname: string, options: CommandOptions): void {
+  const missing = ['address', 'like'].filter((name) => options[name] === undefined).map((name) => `--${name}`);
+  if (missing.length === 0) return;
+  const model = (nodes.compute_nodes[0] ?? nodes.controllers[0])?.hostname ?? 'HOST';
+  throw wrongInput(
+    'node add',
+    t('missing required option: {flags}', {flags: missing.join(', ')}),
+    t('for example: {command}', {command: `hpcha-tui node add '${hostname}' --address IP --like ${model}`}),
+  );
 }
 
 function replace(config: ClusterConfig, old: string, options: CommandOptions): Change {
   const hostname = String(options['with'] ?? old);
   if (hostname === old && options['address'] !== undefined)
-    throw wrongInput('node', t('another address needs another name'), '--with NAME');
+    throw wrongInput('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
   if (hostname === old) return {comes: known(config, old), goes: ''};
   if (hostOf(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
     return {comes: hostname, goes: old};
@@ -79,7 +95,7 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
   if (controller === undefined)
     throw wrongInput(
       'node',
-      t('{host} is no controller', {host: old}),
+      t('{host} is not a controller', {host: old}),
       `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
     );
   const ip_address = String(options['address'] ?? controller.ip_address);
@@ -93,6 +109,6 @@ function remove(config: ClusterConfig, hosts: string): Change {
 function known(config: ClusterConfig, hosts: string): string {
   const names = knownHosts(config, hosts, 'node');
   if (names.length > 1 && names.some((name) => controllerNamed(config, name) !== undefined))
-    throw wrongInput('node', t('one controller at a time'));
+    throw wrongInput('node', t('controllers can only be added or removed one at a time'));
   return hosts;
 }

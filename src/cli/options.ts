@@ -1,11 +1,12 @@
 // The flags of a command line: tied to our functions in one typed shape, and refused where they could be misread.
 
-import type {Command, Option} from 'commander';
+import {type Command, Option} from 'commander';
 import type {ThemeName} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
+import {commandPath} from './parser.ts';
 
 /** The flags that every command knows, wherever they stand, and the command's own beside them. commander has checked their values. */
 export type CommandOptions = {
@@ -50,7 +51,10 @@ export function makeBind(io: CliIo, done: (exitCode: number) => void): Bind {
       });
 }
 
-// The language of a command's text: what --lang says, else the locale.
+/** An option that may be given several times. Its value is the list of everything given. */
+export function repeatableOption(flags: string): Option {
+  return new Option(flags).argParser((value: string, before: readonly string[]) => [...before, value]).default([]);
+}
 
 /** `--lang`, then `LC_ALL`, `LC_MESSAGES`, `LANG` in that order, as programs do. */
 export function languageOf(options: {readonly lang?: Language | undefined}, env: CliIo['env']): Language {
@@ -78,8 +82,10 @@ export function oneConfig({config}: Pick<CommandOptions, 'config'>): string | un
   throw new HpchaError({
     code: 'usage',
     where: '--config',
-    what: t('several files were given ({files}), and only the console takes more than one', {files: config.join(', ')}),
-    hint: t('name one; an alias or a script may have added the other'),
+    what: t('several configuration files were given ({files}), but only the console accepts more than one', {
+      files: config.join(', '),
+    }),
+    hint: t('specify only one; a shell alias or a script may have added the other'),
   });
 }
 
@@ -113,7 +119,7 @@ function givenTwice(command: Command, option: Option): HpchaError {
   return new HpchaError({
     code: 'usage',
     where: command.name(),
-    what: t('{flag} was given twice: it takes one value', {flag: option.long ?? option.flags}),
+    what: t('{flag} was given twice, but it takes only one value', {flag: option.long ?? option.flags}),
     hint: t('for several values, run the command once for each'),
   });
 }
@@ -129,19 +135,14 @@ export function refuseSpareArgs(program: Command): Command {
     const taken = command.registeredArguments;
     const spare = command.args[taken.length];
     if (command === program || spare === undefined || taken.at(-1)?.variadic === true) return;
-    const path = fullName(command, program);
+    const path = commandPath(command);
     throw new HpchaError({
       code: 'usage',
       where: path,
-      what: t('the word {word} is not understood here', {word: spare}),
-      hint: t('hpcha-tui {command} --help lists its flags', {command: path}),
+      what: t('unexpected argument {word}', {word: spare}),
+      hint: t('see hpcha-tui {command} --help', {command: path}),
     });
   });
-}
-
-function fullName(command: Command, program: Command): string {
-  const {parent} = command;
-  return parent === null || parent === program ? command.name() : `${fullName(parent, program)} ${command.name()}`;
 }
 
 // `--watch` means that nothing can be changed: a command that would change something is refused beside it.
@@ -154,8 +155,8 @@ export function refuseChangesInWatch(program: Command): Command {
     throw new HpchaError({
       code: 'usage',
       where: command.name(),
-      what: t('--watch can only look, and this changes something'),
-      hint: t('leave out --watch; an alias or a script may have added it'),
+      what: t('--watch is read-only, but this command makes changes'),
+      hint: t('remove --watch; a shell alias or a script may have added it'),
     });
   });
 }

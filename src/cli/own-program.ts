@@ -18,7 +18,10 @@ export function existingProgram(): Program {
   const path = build === null ? null : locationOf(build);
   if (path !== null && existsSync(path)) return {path};
   const how = build?.kind === 'package' ? 'hpcha-tui setup --dry-run' : 'npm run package';
-  return {path: null, why: t('there is no single executable to send to a controller: {how} makes it', {how})};
+  return {
+    path: null,
+    why: t('the single executable for the controllers has not been built; build it with {how}', {how}),
+  };
 }
 
 /**
@@ -46,7 +49,7 @@ async function makeProgram(report?: (line: string) => void): Promise<Program> {
   );
   const why = await run(process.execPath, build.kind === 'package' ? [build.maker, path] : [build.script]);
   if (why === null && existsSync(path)) return {path};
-  return {path: null, why: t('the single executable could not be made: {why}', {why: why ?? 'nothing came of it'})};
+  return {path: null, why: t('building the single executable failed: {why}', {why: why ?? 'nothing came of it'})};
 }
 
 /** null: it ended well; else its last words. */

@@ -1,9 +1,10 @@
 // The command line: words and flags to functions. Everything heavy is imported only by the command that needs it.
 
-import {Command, CommanderError, InvalidArgumentError, Option} from 'commander';
+import {type Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
 import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
+import type {Language} from '../core/message.ts';
 import {t} from '../text/phrases/command-line.ts';
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
@@ -11,7 +12,16 @@ import {addCompletionCommand} from './completion.ts';
 import {addConfigCommands} from './config-commands.ts';
 import type {CliIo} from './io.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
-import {languageOfArguments, makeBind, refuseChangesInWatch, refuseRepeatedValues, refuseSpareArgs} from './options.ts';
+import {
+  type Bind,
+  languageOfArguments,
+  makeBind,
+  refuseChangesInWatch,
+  refuseRepeatedValues,
+  refuseSpareArgs,
+  repeatableOption,
+} from './options.ts';
+import {HelpRequest, ParseFailure, Parser} from './parser.ts';
 import {addReadCommands, addReplayCommands} from './read-commands.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
@@ -31,7 +41,7 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   try {
     const today = translateLine(program, argv);
     const language = languageOfArguments(argv, io.env);
-    if (language === 'ko') (await import('./korean-help.ts')).inKorean(program);
+
     for (const note of today.notes) io.stderr((await import('./print-error.ts')).describeNote(note, language));
     await program.parseAsync([...today.argv], {from: 'user'});
   } catch (thrown) {
@@ -40,9 +50,13 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   return exitCodeFor(program, argv, exitCode);
 }
 
-/** Says why a command line came to nothing; returns its exit code. */
+/** Prints the help or the error that ended a command line, and returns its exit code. */
 async function failed(thrown: unknown, argv: readonly string[], io: CliIo): Promise<number> {
-  if (thrown instanceof CommanderError) return thrown.exitCode === 0 ? 0 : 64;
+  if (thrown instanceof HelpRequest) return printHelp(thrown, io, languageOfArguments(argv, io.env));
+  if (thrown instanceof ParseFailure)
+    return failed((await import('./help/parse-failure.ts')).usageError(thrown), argv, io);
+  // Commander has already printed the version.
+  if (thrown instanceof CommanderError && thrown.exitCode === 0) return 0;
   const json = argv.includes('--json');
   const verbose = argv.includes('-v') || argv.includes('--verbose');
   const {describeError} = await import('./print-error.ts');
@@ -51,34 +65,30 @@ async function failed(thrown: unknown, argv: readonly string[], io: CliIo): Prom
   return described.exitCode;
 }
 
+async function printHelp({command, exitCode}: HelpRequest, io: CliIo, language: Language): Promise<number> {
+  if (command.name() === 'lab') return (await import('../lab/command.ts')).runLab(['--help'], io, language);
+  const text = (await import('./help/terminal-help.ts')).terminalHelp(command, language);
+  (exitCode === 0 ? io.stdout : io.stderr)(text);
+  return exitCode === 0 ? 0 : 64;
+}
+
 /** The whole table of commands; `done` receives the exit code of the one that ran. */
 export function buildProgram(io: CliIo, done: (exitCode: number) => void): Command {
-  const program = new Command('hpcha-tui')
-    .description(
-      'Operations console of an N-way highly available HPC head-node cluster.\nWithout a command it opens the console; without a terminal it behaves as status.',
-    )
+  const program = new Parser('hpcha-tui')
     .version(version, '-V, --version')
-    .option(
-      '--config <file>',
-      'the cluster (default ./my_multihead_cluster.yaml, then XDG, then /etc/hpcha/)',
-      collect,
-      [],
-    )
-    .option('--cluster <name>', 'the file ~/.config/hpcha/clusters/NAME.yaml; console: also all', collect, [])
-    .option('--json', 'machine-readable answer on stdout')
-    .option('--no-color', 'no colours (NO_COLOR works too)')
-    .option('--timeout <seconds>', 'give up a look after this long', seconds)
-    .option('-v, --verbose', 'say more on stderr')
-    .addOption(new Option('--lang <language>', 'language of the screen').choices(['en', 'ko']))
-    .addOption(new Option('--theme <name>', "colours of the console; 'mono' has none").choices(themeNames))
-    .option('--watch', 'console: can only look, ever; status: look again every 2 s')
-    .option('--operate', 'console: start in operate mode')
-    .option('--plain', 'console: lines instead of a screen, for screen readers')
-    .option('--no-bell', 'console: do not ring when a verdict gets worse (HPCHA_BELL=off works too)')
-    .showHelpAfterError('(hpcha-tui --help lists the commands)')
-    .showSuggestionAfterError(true)
-    .configureHelp({minWidthToWrap: 30})
-    .addHelpText('after', `\n${exitCodeHelp}`)
+    .addOption(repeatableOption('--config <file>'))
+    .addOption(repeatableOption('--cluster <name>'))
+    .option('--json')
+    .option('--no-color')
+    .addOption(new Option('--timeout <seconds>').argParser(parseSeconds))
+    .option('-v, --verbose')
+    .addOption(new Option('--lang <language>').choices(['en', 'ko']))
+    .addOption(new Option('--theme <name>').choices(themeNames))
+    .option('--watch')
+    .option('--operate')
+    .option('--plain')
+    .option('--no-bell')
+    .showSuggestionAfterError(false)
     .configureOutput({writeOut: io.stdout, writeErr: io.stderr})
     .exitOverride();
   program.on('option:cluster', (name: string) =>
@@ -96,7 +106,8 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
   addWebRoundTripCommand(program, bind);
   addHelperCommand(program, bind);
   addLab(program);
-  bind(program.command('version').description('print the version'), async () => {
+  addHelpCommand(program, bind);
+  bind(program.command('version'), async () => {
     io.stdout(`${version}\n`);
     return 0;
   });
@@ -107,7 +118,6 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
 function addLab(program: Command): void {
   program
     .command('lab [words...]')
-    .description('real controllers on this machine: up, down, status, config, ssh, poweroff … (lab --help)')
     .helpOption(false)
     .allowUnknownOption()
     .action((_words, _options, {args}: Command) => {
@@ -115,26 +125,29 @@ function addLab(program: Command): void {
       throw new HpchaError({
         code: 'usage',
         where: 'lab',
-        what: t('no flag may stand before it; nothing was done'),
+        what: t('options must follow the word lab; nothing was done'),
         hint,
       });
     });
 }
 
-function collect(value: string, before: readonly string[]): readonly string[] {
-  return [...before, value];
+/** `help COMMAND...` prints the same as `COMMAND... --help`. */
+function addHelpCommand(program: Command, bind: Bind): void {
+  bind(program.command('help [command...]'), async (_io, _options, names) => {
+    let command = program;
+    for (const name of names) {
+      const subcommand = command.commands.find((each) => each.name() === name);
+      if (subcommand === undefined) throw (await import('./help/parse-failure.ts')).unknownCommand(command, name);
+      command = subcommand;
+    }
+    throw new HelpRequest(command, false);
+  });
 }
 
-function seconds(text: string): number {
+function parseSeconds(text: string): number {
   const value = Number(text);
   if (!Number.isFinite(value) || value <= 0 || value > 3600) {
     throw new InvalidArgumentError('expected seconds, more than 0 and at most 3600');
   }
   return value;
 }
-
-/** For `--help`. */
-export const exitCodeHelp = `Exit codes
-  of a look:  0 ok, 1 warning, 2 critical, 3 unknown
-  of a run:   0 done, 1 failed, 3 unknown how it ended, 130 cancelled
-  of errors: 64 usage, 65 bad data, 69 unreachable, 70 bug, 75 lock held, 77 refused, 78 configuration`;

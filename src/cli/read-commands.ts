@@ -1,11 +1,9 @@
 // The words of the looks on the command line: `status`, and the console, which without a terminal behaves as `status`.
 
+import {setTimeout as sleep} from 'node:timers/promises';
 import {type Command, InvalidArgumentError, Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
-import {nearestWord} from '../config/nearest.ts';
-import {HpchaError} from '../core/error.ts';
-import {joinTexts} from '../core/message.ts';
-import {t} from '../text/phrases/command-line.ts';
+
 import type {CliIo} from './io.ts';
 import type {RunCommand} from './options.ts';
 import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
@@ -13,22 +11,17 @@ import type {StatusDeps} from './status.ts';
 
 export function addReadCommands(program: Command, bind: Bind): void {
   bind(program.allowExcessArguments(), async (io, options) => {
+    // The console takes no arguments, so the first one was meant to be a command.
     const [word] = program.args;
-    if (word !== undefined) throw unknownCommand(word, program);
+    if (word !== undefined) throw (await import('./help/parse-failure.ts')).unknownCommand(program, word);
     return openConsole(io, options);
   });
   bind(
     program
       .command('status')
-      .description('one look at the cluster, judged; the exit code is the verdict')
-      .option('--all', 'every fact of every controller')
-      .addOption(
-        new Option(
-          '--keep',
-          'go on watching for ten minutes, so that the same command answers at once while all is well',
-        ).conflicts(['service', 'format']),
-      )
-      .option('--service <name>', 'one service alone: glusterfs, mariadb, redis, slurm, keepalived, web, host')
+      .option('--all')
+      .addOption(new Option('--keep').conflicts(['service', 'format']))
+      .option('--service <name>')
       // As the replaced script had it.
       .addOption(new Option('--format <format>').choices(['full', 'compact', 'json']).hideHelp()),
     readStatus,
@@ -36,32 +29,11 @@ export function addReadCommands(program: Command, bind: Bind): void {
   bind(
     program
       .command('health')
-      .description('the web services on every controller: status, latency, version; the exit code is the verdict')
-      .addOption(new Option('--output <format>', 'table or json').choices(['table', 'json']).default('table'))
-      .option('--service <name>', 'one alone: auth, jobs, files, metrics, realtime, dashboard, monitoring, admin')
+      .addOption(new Option('--output <format>').choices(['table', 'json']).default('table'))
+      .option('--service <name>')
       .addOption(new Option('--format <format>').choices(['table', 'compact', 'json']).hideHelp()),
     readHealth,
   );
-}
-
-/** The console takes no words: one that stands there was meant to be a command. */
-function unknownCommand(word: string, program: Command): HpchaError {
-  const near = nearestWord(
-    word,
-    program.commands.map((command) => command.name()).filter((name) => !name.startsWith('_')),
-  );
-  return new HpchaError({
-    code: 'usage',
-    where: 'hpcha-tui',
-    what: joinTexts(
-      [
-        t("unknown command '{name}'", {name: word}),
-        ...(near === undefined ? [] : [t('did you mean {word}?', {word: near})]),
-      ],
-      '; ',
-    ),
-    hint: t('hpcha-tui --help lists the commands'),
-  });
 }
 
 async function openConsole(io: CliIo, options: CommandOptions): Promise<number> {
@@ -125,16 +97,9 @@ async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
 
 /** Waits; false when it was cancelled meanwhile. */
 async function pause(milliseconds: number, signal: AbortSignal): Promise<boolean> {
-  if (signal.aborted) return false;
-  return new Promise((resolve) => {
-    const timer = setTimeout(() => finish(true), milliseconds);
-    const onAbort = (): void => finish(false);
-    const finish = (goOn: boolean): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', onAbort);
-      resolve(goOn);
-    };
-    signal.addEventListener('abort', onAbort);
+  return sleep(milliseconds, true, {signal}).catch((thrown: unknown) => {
+    if (signal.aborted) return false;
+    throw thrown;
   });
 }
 
@@ -161,42 +126,32 @@ export function addReplayCommands(program: Command, bind: Bind): void {
   bind(
     program
       .command('replay [file]')
-      .description('play what a console recorded; without a file list the recordings of this machine')
-      .option('--speed <n>', 'times as fast, 0.25 to 64', speed, 1)
-      .option('--judge', "judge its readings by today's rules, and show where the verdict differs"),
+      .addOption(new Option('--speed <n>').argParser(parseSpeed).default(1))
+      .option('--judge'),
     async (io, options, args) => {
       const {listRecordings, runReplay} = await import('./replay.ts');
       return args[0] === undefined ? listRecordings(io, options) : runReplay(io, options, args[0]);
     },
   );
-  const incidents = program
-    .command('incidents')
-    .description('what happened while a console of this machine watched')
-    .option('--markdown', 'ready to paste into a ticket');
+  const incidents = program.command('incidents').option('--markdown');
   const report: RunCommand = async (io, options, [id]) =>
     (await import('./incidents.ts')).runIncidents(io, options, id);
   bind(incidents, report);
-  bind(
-    incidents
-      .command('show <id>')
-      .description('cause, course, gaps and what may be lost; a part of the id is enough, or "last"'),
-    report,
-  );
+  bind(incidents.command('show <id>'), report);
   bind(
     program
       .command('logs')
-      .description('the journals of all controllers as one, by time')
-      .option('--unit <unit>', 'this unit alone (mariadb, keepalived …)')
-      .option('--host <controller>', 'this controller alone')
-      .option('--since <time>', 'from so long ago: 90s, 10min, 2h, at most 1d (default: the last 500 lines of each)')
-      .option('--priority <severity>', 'this severe or worse: err, warning, notice …')
-      .option('--grep <words>', 'only lines with these words; with ! in front only lines without')
-      .option('--follow', 'go on with what comes, until Ctrl-C'),
+      .option('--unit <unit>')
+      .option('--host <controller>')
+      .option('--since <time>')
+      .option('--priority <severity>')
+      .option('--grep <words>')
+      .option('--follow'),
     async (io, options) => (await import('./logs.ts')).runLogs(io, options),
   );
 }
 
-function speed(text: string): number {
+function parseSpeed(text: string): number {
   const value = Number(text);
   if (value >= 0.25 && value <= 64) return value;
   throw new InvalidArgumentError('expected a number from 0.25 to 64');

@@ -4,6 +4,7 @@ import {readFile} from 'node:fs/promises';
 import {constants, gunzipSync} from 'node:zlib';
 import * as z from 'zod';
 import {HpchaError} from '../core/error.ts';
+import {jsonOrUndefined} from '../core/json.ts';
 import {isText, type Language, type Text, translate} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Snapshot} from '../core/snapshot.ts';
@@ -20,9 +21,11 @@ import {
   withDelta,
 } from '../state/recording.ts';
 import {type RecordedEvent, type Recording, ReplayPlayer} from '../state/replay-player.ts';
+import {levelText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
 import {incidentText} from '../text/incidents.ts';
 import {t} from '../text/phrases.ts';
+import {padTo} from './run/plan-text.ts';
 
 /** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
 const largest = 512 * 1024 * 1024;
@@ -129,9 +132,10 @@ export async function readRecording(path: string): Promise<Recording> {
   for (const [index, line] of lines.slice(1, -1).entries()) {
     const number = index + 2;
     const read = lineSchema.safeParse(decoded(line, path, number));
-    if (!read.success) throw damaged(path, number, t('is no event of a recording'));
+    if (!read.success) throw damaged(path, number, t('this line is not a valid recording event'));
     const at = head.at + read.data.t;
-    if (at < (events.at(-1)?.at ?? 0)) throw damaged(path, number, t('is older than the line before it'));
+    if (at < (events.at(-1)?.at ?? 0))
+      throw damaged(path, number, t('this line has an earlier timestamp than the previous line'));
     if ('e' in read.data) {
       events.push({at, event: read.data.e});
       continue;
@@ -150,7 +154,7 @@ async function bytesOf(path: string): Promise<Buffer> {
     throw new HpchaError({
       code: absent ? 'missing' : 'bad-data',
       where: path,
-      what: absent ? t('there is no such file') : t('cannot be read: {why}', {why: String(thrown)}),
+      what: absent ? t('file not found') : t('cannot read the file: {why}', {why: String(thrown)}),
       cause: thrown,
     });
   }
@@ -165,23 +169,27 @@ function unpack(bytes: Buffer, path: string): string {
     throw new HpchaError({
       code: 'bad-data',
       where: path,
-      what: t('cannot be unpacked: {why}', {why: thrown instanceof Error ? thrown.message : String(thrown)}),
-      hint: t('copy it again from where it was recorded'),
+      what: t('cannot decompress the file: {why}', {why: thrown instanceof Error ? thrown.message : String(thrown)}),
+      hint: t('copy the file again from the host that recorded it'),
     });
   }
 }
 
 function headOf(line: string, path: string): RecordingHead {
-  const read = headSchema.safeParse(decoded(line, path, 1));
+  const read = headSchema.safeParse(jsonOrUndefined(line, decodeValue));
   if (read.success) return read.data;
-  throw damaged(path, 1, t('is not the head of a recording of schema {schema}', {schema: recordingSchema}));
+  throw damaged(
+    path,
+    1,
+    t('not a recording file (expected a header with schema version {schema})', {schema: recordingSchema}),
+  );
 }
 
 function decoded(line: string, path: string, number: number): unknown {
   try {
     return decodeValue(line);
   } catch {
-    throw damaged(path, number, t('is no JSON'));
+    throw damaged(path, number, t('this line is not valid JSON'));
   }
 }
 
@@ -195,12 +203,12 @@ function judgedAfter(
     const {judgement: judged, snapshot: seen} = judgedSchema.parse(withDelta(last, delta));
     return seen === undefined ? {judgement: judged} : {judgement: judged, snapshot: seen};
   } catch {
-    throw damaged(path, number, t('does not fit to what was recorded before it'));
+    throw damaged(path, number, t('this line is inconsistent with the earlier lines of the recording'));
   }
 }
 
 function damaged(path: string, line: number, what: Text): HpchaError {
-  return new HpchaError({code: 'bad-data', where: `${path}:${line}`, what: t('this line {what}', {what})});
+  return new HpchaError({code: 'bad-data', where: `${path}:${line}`, what});
 }
 
 // What a recording tells, in lines: for a pipe, for a ticket, and to find the one that is looked for.
@@ -222,7 +230,7 @@ export function summariseRecording(
   const {zoneOffsetMinutes} = recording.head;
   const lines = feed.map(
     (entry) =>
-      `${formatClock(entry.at, zoneOffsetMinutes)}  ${entry.level.padEnd(8)} ${report(entry, options.language)}`,
+      `${formatClock(entry.at, zoneOffsetMinutes)}  ${padTo(severityText(entry.level, options.language), 9)} ${report(entry, options.language)}`,
   );
   return `${[`${cluster}  ${iso(player.from)} – ${iso(player.until)}`, ...lines].join('\n')}\n`;
 }
@@ -231,6 +239,10 @@ export function summariseRecording(
 function holders(entry: FeedEntry): object {
   const listed = (location: VipLocation): readonly string[] => (typeof location === 'string' ? [] : location);
   return entry.kind === 'vip' ? {from: listed(entry.from), to: listed(entry.to)} : {};
+}
+
+function severityText(level: FeedEntry['level'], language: Language): string {
+  return level === 'none' ? uiText(language, 'level.none') : levelText(language, level);
 }
 
 function positionText(location: VipLocation, language: Language): string {

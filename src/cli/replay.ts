@@ -26,7 +26,7 @@ import {completeLine, readLine} from './console/command-line.ts';
 import {runConsole} from './console/run-console.ts';
 import {chooseScreen, screenFlags} from './console/terminal.ts';
 import type {CliIo} from './io.ts';
-import type {CommandOptions} from './options.ts';
+import {type CommandOptions, languageOf} from './options.ts';
 import {readRecording, summariseRecording} from './read-recording.ts';
 
 // The console's deps over a recording: the same console, with a player where a cluster would be. No network, no rights, no hands.
@@ -41,7 +41,11 @@ export type ReplayOptions = {readonly speed: number; readonly playing: boolean};
 export function replayDeps(recording: Recording, options: ReplayOptions): ConsoleDeps {
   const session = new ReplaySession(recording, options);
   const nothing = async (): Promise<never> => {
-    throw new HpchaError({code: 'refused', where: 'replay', what: t('a recording can only be looked at')});
+    throw new HpchaError({
+      code: 'refused',
+      where: 'replay',
+      what: t('operations are not available while a recording is replayed'),
+    });
   };
   const {summary} = recording.head;
   return {
@@ -224,7 +228,8 @@ export async function listRecordings(io: CliIo, options: CommandOptions): Promis
     io.stdout(`${JSON.stringify({schema: 1, recordings})}\n`);
     return 0;
   }
-  if (found.length === 0) io.stderr(`no recording lies in ${root}\n`);
+  if (found.length === 0)
+    io.stderr(`${t('no recordings found in {path}', {path: root})[languageOf(options, io.env)]}\n`);
   for (const {path, bytes} of found) io.stdout(`${String(Math.ceil(bytes / 1024)).padStart(6)} KiB  ${path}\n`);
   return 0;
 }
@@ -247,7 +252,7 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   );
   const [first] = judged;
   if (first === undefined)
-    throw new HpchaError({code: 'bad-data', where: path, what: t('it holds no readings that could be judged')});
+    throw new HpchaError({code: 'bad-data', where: path, what: t('the recording contains no readings to evaluate')});
   const config = readPublicConfig(head.config ?? JSON.stringify(configBehind(first.recorded, first.snapshot)), path);
   const today = rejudge(
     judged.map(({snapshot}) => snapshot),

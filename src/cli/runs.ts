@@ -34,7 +34,7 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
   const metas = await listMetas(stateDirectory(io.env));
   for (const path of await damagedRuns(stateDirectory(io.env)))
     io.stderr(
-      `${translate(t('left out, because its meta.json is damaged: {path}', {path}), languageOf(options, io.env))}\n`,
+      `${translate(t('skipped a run whose meta.json is corrupt: {path}', {path}), languageOf(options, io.env))}\n`,
     );
   const rows = await Promise.all(metas.map(async (meta) => ({...meta, state: await runState(meta)})));
   if (options.json) {
@@ -43,13 +43,16 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
   }
   const language = languageOf(options, io.env);
   if (rows.length === 0)
-    io.stdout(`${translate(t('no runs yet (they are kept on the machine that started them)'), language)}\n`);
+    io.stdout(`${translate(t('no runs yet (run logs are stored on the host that started the run)'), language)}\n`);
   for (const row of rows) io.stdout(`${rowText(row, language)}\n`);
   return 0;
 }
 
 function rowText(row: RunMeta & {readonly state: 'running' | 'ended' | 'gone'}, language: Language): string {
-  const how = translate(row.state === 'gone' ? t('unknown, its Runner is gone') : (row.result ?? 'running'), language);
+  const how = translate(
+    row.state === 'gone' ? t('unknown (the Runner exited unexpectedly)') : (row.result ?? 'running'),
+    language,
+  );
   const took = row.endedAt === undefined ? '' : ` ${((row.endedAt - row.startedAt) / 1000).toFixed(0)} s`;
   const reason = row.reason === undefined ? '' : `  ${row.reason}`;
   return `${row.runId}  ${new Date(row.startedAt).toISOString().slice(0, 19)}Z  ${row.cluster}  ${row.action.padEnd(8)} ${row.user}@${row.console}  ${how}${took}${reason}`;
@@ -92,12 +95,12 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
   if (now !== 'running') {
     const what =
       now === 'ended'
-        ? t('run {run} has ended ({result})', {run: meta.runId, result: meta.result ?? ''})
-        : t('the Runner of {run} is gone', {run: meta.runId});
+        ? t('run {run} has already finished ({result})', {run: meta.runId, result: meta.result ?? ''})
+        : t('the Runner of run {run} is no longer running', {run: meta.runId});
     throw new HpchaError({code: 'refused', where: 'runs', what, hint: `hpcha-tui runs show ${meta.runId}`});
   }
   await requestCancel(state, meta.runId, actorText(currentActor(io.env)));
-  const asked = t('asked run {run} to stop after the steps that run now: {command}', {
+  const asked = t('run {run} will stop after its current steps; follow it with: {command}', {
     run: meta.runId,
     command: `hpcha-tui runs attach ${meta.runId}`,
   });
@@ -160,7 +163,7 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
   throw new HpchaError({
     code: 'refused',
     where: 'runs release',
-    what: t('run {run} is still running here (pid {pid})', {run: meta.runId, pid: meta.pid}),
+    what: t('run {run} is still running on this host (pid {pid})', {run: meta.runId, pid: meta.pid}),
     hint: `hpcha-tui runs attach ${meta.runId}, or: hpcha-tui runs cancel ${meta.runId}`,
   });
 }
@@ -173,5 +176,5 @@ async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Prom
   if (runFlags(options).yes || !holder.orphaned) return;
   const answer = await io.ask(runText(language, 'lock.ask'));
   if (/^y(es)?$/i.test(answer.trim())) return;
-  throw new HpchaError({code: 'refused', where: 'runs release', what: t('not confirmed; nothing was released')});
+  throw new HpchaError({code: 'refused', where: 'runs release', what: t('not confirmed; the lock was not released')});
 }

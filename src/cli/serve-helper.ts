@@ -36,15 +36,10 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
 // The command `helper NAME`: the parts with rights of the web services, started by systemd with a connection as stdin.
 
 export function addHelperCommand(program: Command, bind: Bind): void {
-  bind(
-    program
-      .command('helper <name>')
-      .description('systemd only: look, act, as or peer, for the web services of this controller'),
-    async (_io, _options, [name = '']) => {
-      const run = Object.entries(helperProcesses).find(([one]) => one === name)?.[1];
-      if (run !== undefined) return run();
-      const hint = t('one of {names}', {names: Object.keys(helperProcesses).join(', ')});
-      throw new HpchaError({code: 'usage', where: 'helper', what: `there is no helper ${name}`, hint});
-    },
-  );
+  bind(program.command('helper <name>', {hidden: true}), async (_io, _options, [name = '']) => {
+    const run = Object.entries(helperProcesses).find(([one]) => one === name)?.[1];
+    if (run !== undefined) return run();
+    const hint = t('valid values: {names}', {names: Object.keys(helperProcesses).join(', ')});
+    throw new HpchaError({code: 'usage', where: 'helper', what: `there is no helper ${name}`, hint});
+  });
 }

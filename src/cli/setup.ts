@@ -29,7 +29,7 @@ export function setupRange(options: CommandOptions): PhasesInput {
     throw new HpchaError({
       code: 'usage',
       where: 'setup',
-      what: t('--skip-base and --skip-multihead together leave nothing to do'),
+      what: t('--skip-base and --skip-multihead together skip every phase'),
     });
   }
   return withoutSkipped({from: skipBase ? 1 : 0, to: skipMultihead ? 0 : 7}, options);
@@ -57,7 +57,7 @@ export function startRange(options: CommandOptions): PhasesInput {
     throw new HpchaError({
       code: 'usage',
       where: 'start',
-      what: t('give either --phase or --start-phase and --end-phase'),
+      what: t('--phase cannot be combined with --start-phase or --end-phase'),
     });
   }
   const range = one === undefined ? {from: from ?? 0, to: to ?? 7} : {from: one, to: one};
@@ -65,7 +65,7 @@ export function startRange(options: CommandOptions): PhasesInput {
   throw new HpchaError({
     code: 'usage',
     where: 'start',
-    what: t('phase {from} comes after phase {to}', {from: range.from, to: range.to}),
+    what: t('--start-phase {from} is greater than --end-phase {to}', {from: range.from, to: range.to}),
   });
 }
 
@@ -93,7 +93,7 @@ function serviceOf(given: unknown): ServiceId | undefined {
   throw new HpchaError({
     code: 'usage',
     where: 'stop',
-    what: t('there is no service {service}', {service: String(given)}),
-    hint: t('one of: {names}', {names: services.filter((service) => service !== 'host').join(', ')}),
+    what: t('unknown service {service}', {service: String(given)}),
+    hint: t('valid values: {names}', {names: services.filter((service) => service !== 'host').join(', ')}),
   });
 }

@@ -78,7 +78,7 @@ export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: 
   });
   return ageMs === undefined
     ? text
-    : `${text}${translate(t('kept: every controller answered just now; the oldest reading is {age} old', {age: formatAge(ageMs)}), language)}\n`;
+    : `${text}${translate(t('cached result: every controller responded just now; the oldest reading is {age} old', {age: formatAge(ageMs)}), language)}\n`;
 }
 
 function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof readTwice>[1] {
@@ -92,7 +92,7 @@ function serviceNamed(name: string): ServiceId {
   throw new HpchaError({
     code: 'usage',
     where: 'status',
-    what: t('there is no service {service}', {service: name}),
-    hint: t('one of {names}', {names: services.join(', ')}),
+    what: t('unknown service {service}', {service: name}),
+    hint: t('valid values: {names}', {names: services.join(', ')}),
   });
 }

@@ -19,7 +19,8 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
   const test = chosenTest(options);
   const skip = skippedTests(options, test);
   const webUser = options['webUser'];
-  if (webUser !== undefined && test !== 'web' && test !== 'all') throw wrong(t('--web-user is for the web test alone'));
+  if (webUser !== undefined && test !== 'web' && test !== 'all')
+    throw wrong(t('--web-user applies only to the web test'));
   const input = {test, ...(typeof webUser === 'string' ? {webUser} : {}), ...(skip === '' ? {} : {skip})};
   const request = {action: 'test', input, overrides: flags.overrides} as const;
   const report = typeof options['report'] === 'string' ? resolve(io.cwd, options['report']) : null;
@@ -41,13 +42,13 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
 function chosenTest(options: CommandOptions): 'all' | TestName {
   const given = options['test'];
   if (given === undefined) return 'all';
-  if (options['all'] === true) throw wrong(t('--all and --test exclude each other'));
+  if (options['all'] === true) throw wrong(t('--all and --test cannot be used together'));
   return named(String(given));
 }
 
 function named(given: string): TestName {
   const found = testNames.find((name) => name === given);
-  if (found === undefined) throw wrong(t('there is no test {test}', {test: given}));
+  if (found === undefined) throw wrong(t('unknown test {test}', {test: given}));
   return found;
 }
 
@@ -55,8 +56,8 @@ function named(given: string): TestName {
 function skippedTests(options: CommandOptions, test: 'all' | TestName): string {
   const given = z.array(z.string()).parse(options['skipTest'] ?? []);
   const names = [...new Set(given.map(named))];
-  if (names.length > 0 && test !== 'all') throw wrong(t('--test and --skip-test exclude each other'));
-  if (names.length === testNames.length) throw wrong(t('--skip-test leaves nothing to do'));
+  if (names.length > 0 && test !== 'all') throw wrong(t('--test and --skip-test cannot be used together'));
+  if (names.length === testNames.length) throw wrong(t('--skip-test excludes every test'));
   return names.join(' ');
 }
 
@@ -67,7 +68,7 @@ async function refuseUnwritable(path: string): Promise<void> {
     () => false,
   );
   await access(there ? path : dirname(path), constants.W_OK).catch((cause: unknown) => {
-    throw new HpchaError({code: 'usage', where: '--report', what: t('{path} cannot be written', {path}), cause});
+    throw new HpchaError({code: 'usage', where: '--report', what: t('cannot write to {path}', {path}), cause});
   });
 }
 
@@ -86,7 +87,7 @@ function wrong(what: Text): HpchaError {
     code: 'usage',
     where: 'test',
     what,
-    hint: t('--all, or --test with one of {names}', {names: testNames.join(', ')}),
+    hint: t('use --all, or --test with one of: {names}', {names: testNames.join(', ')}),
   });
 }
 

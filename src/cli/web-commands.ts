@@ -8,23 +8,17 @@ import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 
 export function addServeCommand(program: Command, bind: Bind): void {
-  bind(
-    program
-      .command('send-test-alert')
-      .description('on a controller, as root: one message through each channel (test-alerts does it)'),
-    async (io) => (await import('../web/alerts/notifier.ts')).sendTestAlerts(io.stdout),
+  bind(program.command('send-test-alert', {hidden: true}), async (io) =>
+    (await import('../web/alerts/notifier.ts')).sendTestAlerts(io.stdout),
   );
   bind(
     program
-      .command('serve <name>')
-      .description(
-        'run a web service on a controller: auth, jobs, files, metrics, realtime, dashboard, monitoring, admin',
-      )
-      .option('--settings <file>', 'what phase 6 wrote (default /etc/hpcha/web/web.json)')
-      .option('--credentials <dir>', 'instead of $CREDENTIALS_DIRECTORY, which systemd sets for the unit')
-      .option('--migrate', 'auth: make the tables of auth_db where they are missing, then end')
-      .option('--first-admin <name>', 'auth: the password is read from stdin; nothing is done where there is one')
-      .option('--any-admin', 'auth: print yes or no: is there an administrator?'),
+      .command('serve <name>', {hidden: true})
+      .option('--settings <file>')
+      .option('--credentials <dir>')
+      .option('--migrate')
+      .option('--first-admin <name>')
+      .option('--any-admin'),
     async (io, options, args) => runServe(io, options, args[0] ?? ''),
   );
 }
@@ -75,12 +69,7 @@ async function readStdin(): Promise<string> {
 
 export function addAdministratorCommand(program: Command, bind: Bind): void {
   bind(
-    program
-      .command('administrator <what> [user]')
-      .description(
-        'on a controller, as root: exists, first, reset USER, pending USER (start and reset-web-password do it)',
-      )
-      .option('--settings <file>', 'what phase 6 wrote (default /etc/hpcha/web/web.json)'),
+    program.command('administrator <what> [user]', {hidden: true}).option('--settings <file>'),
     async (io, options, [what = '', user = '']) => {
       const {settingsPath} = await import('../web/settings.ts');
       const file = typeof options['settings'] === 'string' ? options['settings'] : settingsPath;
@@ -108,13 +97,10 @@ export function addAdministratorCommand(program: Command, bind: Bind): void {
 export function addWebRoundTripCommand(program: Command, bind: Bind): void {
   bind(
     program
-      .command('web-round-trip <what>')
-      .description(
-        'on a controller, as root: through ADDRESS of the site, or prepare, or sweep (test --test web does it)',
-      )
-      .option('--account <name>', 'act as this Unix account; left out: without files and jobs')
-      .option('--partition <name>', 'submit a job there')
-      .option('--settings <file>', 'what phase 6 wrote (default /etc/hpcha/web/web.json)'),
+      .command('web-round-trip <what>', {hidden: true})
+      .option('--account <name>')
+      .option('--partition <name>')
+      .option('--settings <file>'),
     async (io, options, [what = '']) => {
       const {settingsPath} = await import('../web/settings.ts');
       const word = (name: string): string | null => (typeof options[name] === 'string' ? options[name] : null);

@@ -51,11 +51,11 @@ export function acceptForms(given: unknown, source: YamlSource): Accepted {
     if (prefix !== undefined) {
       const length = prefixLength(prefix);
       if (own !== undefined && own !== length) {
-        const what = t('the address has the prefix {prefix}, and vip_prefix says {other}', {
+        const what = t('the VIP has the prefix {prefix}, but vip_prefix is {other}', {
           prefix: `/${prefix}`,
           other: String(own),
         });
-        messages.push(messageAt(source, ['network', 'vip'], 'error', what, t('write the prefix once')));
+        messages.push(messageAt(source, ['network', 'vip'], 'error', what, t('specify the prefix in only one place')));
       }
       Object.assign(network, {vip: address, vip_prefix: own ?? length});
     } else if (own !== undefined) Object.assign(network, {vip_prefix: own});

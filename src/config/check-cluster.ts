@@ -5,7 +5,7 @@ import type {Text} from '../core/message.ts';
 import {expandHosts, sameKey} from '../core/slurm-conf.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {checkDataServices, checkSlurm, checkWeb} from './check-services.ts';
-import type {ConfigMessage, KeyPath, Locations, Report} from './message.ts';
+import {type ConfigMessage, type KeyPath, keyName, type Locations, type Report} from './message.ts';
 import {controllersOf, hostsOf, isController, observersOf} from './order.ts';
 import {secretValues} from './public-config.ts';
 import {defaultPriority} from './resolve.ts';
@@ -55,12 +55,12 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
         'error',
         [...path, 'hostname'],
         known === host.hostname
-          ? t('{name} is the name of two hosts', {name: `"${host.hostname}"`})
-          : t('{name} and {other} are one name to the machines: only capitals or the domain differ', {
+          ? t('duplicate host name {name}', {name: `"${host.hostname}"`})
+          : t('{name} and {other} are the same host name: they differ only in case or domain', {
               name: `"${host.hostname}"`,
               other: `"${known}"`,
             }),
-        t('give every host a name of its own'),
+        t('give every host a unique name'),
       );
     }
     names.set(shortName(host.hostname), host.hostname);
@@ -69,8 +69,8 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
       report(
         'error',
         [...path, 'ip_address'],
-        t('{address} is also the address of {host}', {address: host.ip_address, host: holder}),
-        t('give every host an address of its own'),
+        t('{address} is also the IP address of {host}', {address: host.ip_address, host: holder}),
+        t('give every host a unique IP address'),
       );
     }
     addresses.set(host.ip_address, host.hostname);
@@ -80,8 +80,8 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
     report(
       'error',
       ['network', 'vip'],
-      t('{address} is the address of {host}', {address: config.network.vip, host: holder}),
-      t('the VIP must be an address that no machine has'),
+      t('{address} is the IP address of {host}', {address: config.network.vip, host: holder}),
+      t('choose an unused IP address for the VIP'),
     );
   }
 }
@@ -99,8 +99,8 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
       report(
         'error',
         [...locations.controller(owner.hostname), 'vip_owner'],
-        t('{hosts} are all vip_owner', {hosts: names}),
-        t('leave vip_owner: true on one controller'),
+        t('vip_owner is set on more than one controller: {hosts}', {hosts: names}),
+        t('set vip_owner: true on only one controller'),
       );
     }
   }
@@ -110,7 +110,7 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
       'error',
       [...locations.controller(owner.hostname), 'vip_owner'],
       t('{host} is vip_owner but has keepalived: false', {host: owner.hostname}),
-      t('enable keepalived there or name another owner'),
+      t('enable keepalived on that controller, or choose another vip_owner'),
     );
   }
   const holders = controllersOf(config, 'keepalived');
@@ -122,8 +122,8 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
     report(
       'error',
       ['network', 'vip'],
-      t("{vip} is in no controller's network ({networks})", {vip, networks}),
-      t('choose a free address of that network, or set network.vip_prefix'),
+      t('{vip} is not in the subnet of any controller ({networks})', {vip, networks}),
+      t('choose an unused address in that subnet, or correct network.vip_prefix'),
     );
   }
 }
@@ -140,7 +140,7 @@ function checkPriorities(config: ClusterConfig, locations: Locations, report: Re
           hosts: allOf([controller.hostname, other]),
           priority: controller.priority,
         }),
-        t('give them different ones, for example {priorities}', {
+        t('use different priorities, for example {priorities}', {
           priorities: `${defaultPriority(0)}, ${defaultPriority(1)}, ${defaultPriority(2)}`,
         }),
       );
@@ -151,8 +151,10 @@ function checkPriorities(config: ClusterConfig, locations: Locations, report: Re
     report(
       'warning',
       ['nodes', 'controllers'],
-      t('{count} controllers cannot lose one and keep a quorum', {count: config.nodes.controllers.length}),
-      t('three or five controllers tolerate one or two failures'),
+      t('with fewer than 3 controllers ({count} configured), any controller failure breaks quorum', {
+        count: config.nodes.controllers.length,
+      }),
+      t('use three or five controllers, or two controllers and nodes.witness'),
     );
   }
 }
@@ -205,7 +207,7 @@ function checkSecrets(config: ClusterConfig, report: Report): void {
   need(
     database && config.database.password === undefined,
     ['database', 'password'],
-    t('the database needs an administrator password'),
+    t('MariaDB requires an administrator password'),
     t('set {key}: {variable} and define {name} under environment:', {
       key: 'database.password',
       variable: '${DB_ROOT_PASSWORD}',
@@ -215,13 +217,13 @@ function checkSecrets(config: ClusterConfig, report: Report): void {
   need(
     slurmDb && config.slurm.db_password === undefined,
     ['slurm', 'db_password'],
-    t('slurmdbd needs a database password'),
+    t('slurmdbd requires a database password'),
     t('define {name} under environment:', {name: 'DB_SLURM_PASSWORD'}),
   );
   need(
     controllersOf(config, 'redis').length > 0 && config.redis.password === undefined,
     ['redis', 'password'],
-    t('redis needs a password'),
+    t('Redis requires a password'),
     t('set {key}: {variable} and define {name} under environment:', {
       key: 'redis.password',
       variable: '${REDIS_PASSWORD}',
@@ -236,11 +238,11 @@ const placeholder = /^(change-me|your_\w+)$/;
 function checkPlaceholders(config: ClusterConfig, report: Report): void {
   const names = [...secretValues(config)].filter(([, value]) => placeholder.test(value.reveal())).map(([name]) => name);
   if (names.length === 0) return;
-  const hint = t('write secrets of your own: whoever knows these can be an administrator');
+  const hint = t('replace them; anyone who knows these values can gain administrator access');
   report(
     'warning',
     ['environment'],
-    t('still as in the example, which everybody can read: {names}', {names: names.join(', ')}),
+    t('these secrets still have the publicly known example value: {names}', {names: names.join(', ')}),
     hint,
   );
 }
@@ -249,44 +251,48 @@ function checkPlaceholders(config: ClusterConfig, report: Report): void {
 
 function checkSite(config: ClusterConfig, report: Report): void {
   const {nodes, web, backup, files = [], slurm} = config;
-  const need = (path: KeyPath, value: unknown): void => {
+  const reportMissing = (path: KeyPath, what: Text): void =>
+    report(
+      'error',
+      path,
+      what,
+      t('add {key} to {section}', {key: String(path.at(-1)), section: keyName(path.slice(0, -1))}),
+    );
+  const need = (path: KeyPath, value: unknown, cause: string): void => {
     if (value === undefined)
-      report(
-        'error',
-        path,
-        t('{key} is needed here', {key: String(path.at(-1))}),
-        t('write it, or remove the section'),
-      );
+      reportMissing(path, t('{key} is required because {cause} is set', {key: String(path.at(-1)), cause}));
   };
   if (nodes.witness !== undefined && (nodes.controllers.length !== 3 || !config.database.arbitrator))
     report(
       'error',
       ['nodes', 'witness'],
-      t('a witness belongs to exactly two controllers, and runs their arbitrator'),
-      t('three controllers need none'),
+      t('a witness requires exactly two controllers and database.arbitrator: true'),
+      t('with three or more controllers, remove nodes.witness'),
     );
   for (const [index, channel] of (config.alerts?.channels ?? []).entries()) {
     const path = ['alerts', 'channels', index];
     for (const key of channel.type === 'email' ? (['to', 'smtp_host'] as const) : (['url'] as const))
-      need([...path, key], channel[key]);
-    if (channel.user !== undefined) need([...path, 'password'], channel.password);
+      need([...path, key], channel[key], `type: ${channel.type}`);
+    if (channel.user !== undefined) need([...path, 'password'], channel.password, 'user');
     if (channel.url !== undefined && !/^https?:$/.test(URL.parse(channel.url.reveal())?.protocol ?? ''))
-      report('error', [...path, 'url'], t('this is no http:// or https:// address'));
+      report('error', [...path, 'url'], t('expected an http:// or https:// URL'));
     if (observersOf(config).length === 0)
-      report('error', path, t('alerts are sent by the web services, and no controller has them'));
+      report('error', path, t('alerts are sent by the web services, but no controller has web enabled'));
   }
   if (web.saml !== undefined && web.oidc !== undefined)
-    report('error', ['web', 'saml'], t('there is one provider of sign-ins: oidc or saml'));
+    report('error', ['web', 'saml'], t('only one identity provider can be configured: oidc or saml'));
   if (web.saml !== undefined && web.saml.metadata_url === undefined)
-    for (const key of ['sso_url', 'certificate'] as const) need(['web', 'saml', key], web.saml[key]);
-  if (backup.repository !== undefined) need(['backup', 'password'], backup.password);
+    for (const key of ['sso_url', 'certificate'] as const)
+      if (web.saml[key] === undefined)
+        reportMissing(['web', 'saml', key], t('{key} is required unless {other} is set', {key, other: 'metadata_url'}));
+  if (backup.repository !== undefined) need(['backup', 'password'], backup.password, 'backup.repository');
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
-    report('error', ['backup', 'repository'], t('it lies on the volume that it is to save'));
+    report('error', ['backup', 'repository'], t('the repository must not be on the Gluster volume that it backs up'));
   const known = new Set(hostsOf(config).map(({hostname}) => hostname));
   for (const [index, rule] of files.entries())
     for (const name of typeof rule.nodes === 'string' ? [] : rule.nodes)
       if (!known.has(name))
-        report('error', ['files', index, 'nodes'], t('no compute node is called {name}', {name: `"${name}"`}));
+        report('error', ['files', index, 'nodes'], t('unknown compute node {name}', {name: `"${name}"`}));
   const included = (slurm.include ?? []).map((path) => basename(path));
   if (new Set(included).size < included.length)
     report('error', ['slurm', 'include'], t('two of these files have the same name'));
@@ -297,7 +303,8 @@ function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
   const taken = new Set<string | number>();
   for (const [index, {name, uid}] of users.entries())
     for (const each of uid === undefined ? [name] : [name, uid]) {
-      if (taken.has(each)) report('error', ['users', index], t('{value} belongs to two users', {value: each}));
+      if (taken.has(each))
+        report('error', ['users', index], t('two users have the same name or UID: {value}', {value: each}));
       taken.add(each);
     }
   const accounts = Object.entries(slurm.accounts ?? {});
@@ -306,18 +313,19 @@ function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
       report(
         'error',
         ['slurm', 'accounts', name, 'parent'],
-        t('write {parent} above {name}', {parent: String(parent), name}),
+        t('the parent account {parent} must be listed before {name}', {parent: String(parent), name}),
       );
   if (accounts.length === 0 && slurm.qos === undefined) return;
   const isEnforced =
     slurm.include !== undefined ||
     Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'AccountingStorageEnforce'));
-  if (!slurm.accounting) report('error', ['slurm', 'accounting'], t('accounts and QOS are kept by slurmdbd'));
+  if (!slurm.accounting)
+    report('error', ['slurm', 'accounting'], t('slurm.accounts and slurm.qos require accounting: true'));
   else if (!isEnforced)
     report(
       'warning',
       ['slurm'],
-      t('Slurm records accounts and QOS, and enforces none of their limits'),
-      t('write AccountingStorageEnforce: limits,qos under slurm.options'),
+      t('Slurm will record accounts and QOS but will not enforce their limits'),
+      t('set AccountingStorageEnforce: limits,qos under slurm.options'),
     );
 }

@@ -1,6 +1,6 @@
 // Checks of the data services: copies and quorums that the controllers can really hold.
 
-import type {Text} from '../core/message.ts';
+import {concat, type Text} from '../core/message.ts';
 import {fewOf} from '../core/quantity.ts';
 import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../core/quoting.ts';
 import {majorityOf} from '../core/service.ts';
@@ -28,35 +28,44 @@ function checkGluster(config: ClusterConfig, report: Report): void {
     report(
       'error',
       path,
-      t('{bricks} bricks need {bricks2} controllers with glusterfs, but there are {members}', {
+      t('{bricks} bricks require {bricks} controllers with glusterfs, but the configuration has {members}', {
         bricks,
-        bricks2: bricks,
+
         members,
       }),
-      t('add a controller, or set replica_count to {count}', {count: members}),
+      members === 2
+        ? t('add a third controller, or add a small host as nodes.witness')
+        : t('add a controller, or set replica_count to {count}', {count: members}),
     );
   }
   if (arbiter && replicas !== 2) {
     report(
       'error',
       ['storage', 'gluster', 'arbiter'],
-      t('an arbiter belongs to replica_count 2, not {count}', {count: replicas}),
+      t('an arbiter requires replica_count 2, not {count}', {count: replicas}),
       t('remove arbiter, or set replica_count: 2'),
     );
   }
   if (!arbiter && replicas % 2 === 0) {
     if (replicas === 2 && accepted) {
-      report('warning', path, t('replica 2 without an arbiter is accepted: it cannot be both available and safe'));
+      report(
+        'warning',
+        path,
+        t('replica 2 without an arbiter risks either split-brain or downtime (allowed by accept_replica_2)'),
+      );
     } else {
       report(
         'error',
         path,
-        t('replica {count} without an arbiter splits its brain or stops', {count: replicas}),
-        t('use replica_count: 3, or replica_count: 2 with arbiter: true (or accept_replica_2: true if you mean it)'),
+        t('replica {count} without an arbiter risks either split-brain or downtime', {count: replicas}),
+        t(
+          'use replica_count: 3, or replica_count: 2 with arbiter: true or nodes.witness; to accept the risk, set accept_replica_2: true',
+        ),
       );
     }
   }
-  if (replicas === 1) report('warning', path, t('replica 1 keeps one copy: losing that controller loses the files'));
+  if (replicas === 1)
+    report('warning', path, t('replica 1 has no redundancy: the files are lost if that controller fails'));
 }
 
 /** The volume mounted over its own brick, or kept in itself. */
@@ -66,8 +75,8 @@ function checkPaths({storage}: ClusterConfig, report: Report): void {
   report(
     'error',
     ['storage', 'gluster', 'mount_point'],
-    t('the volume mounted on {mount} and its brick {brick} would lie in one another', {mount, brick}),
-    t('choose a mount_point apart from brick_path, such as /mnt/glusterfs'),
+    t('the mount point {mount} and the brick path {brick} overlap', {mount, brick}),
+    t('choose a mount_point outside brick_path, such as /mnt/glusterfs'),
   );
 }
 
@@ -78,7 +87,7 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['database', 'user'],
-      t('{name} is an account that the system makes for itself', {name: `"${config.database.user}"`}),
+      t('{name} is a reserved database account', {name: `"${config.database.user}"`}),
       t('choose another name, such as admin'),
     );
   }
@@ -87,8 +96,8 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
     report(
       'warning',
       ['nodes', 'controllers'],
-      t('{count} database nodes without an arbitrator: a split in half stops both halves', {count: members}),
-      t('use three or five, or leave one controller with mariadb: false for the arbitrator'),
+      t('{count} Galera nodes without an arbitrator: an even network partition stops both sides', {count: members}),
+      t('use three or five Galera nodes, or set mariadb: false on one controller so that it runs the arbitrator'),
     );
   }
 }
@@ -96,10 +105,11 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
 function checkRedisPassword({redis}: ClusterConfig, report: Report): void {
   const password = redis.password?.reveal() ?? '';
   const print = (what: Text): void =>
-    report('error', ['redis', 'password'], what, t('choose another password; every other character may be in it'));
-  if (isUnusableInRedis(password)) print(t('it holds a double quote or a backslash, which redis.conf cannot carry'));
+    report('error', ['redis', 'password'], what, t('choose another password; all other characters are allowed'));
+  if (isUnusableInRedis(password))
+    print(t('the password contains a double quote or a backslash, which cannot be used in redis.conf'));
   else if (redis.mode === 'sentinel' && isUnusableInSentinel(password)) {
-    print(t('it holds an apostrophe or a blank, with which no sentinel starts a second time'));
+    print(t('the password contains a single quote or a space, which prevents Redis Sentinel from restarting'));
   }
 }
 
@@ -112,7 +122,9 @@ function checkRedis(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['redis', 'mode'],
-      t('cluster mode needs three controllers with redis, but there are {count}', {count: members}),
+      t('Redis cluster mode requires three controllers with redis, but the configuration has {count}', {
+        count: members,
+      }),
       t('use mode: sentinel, or add controllers'),
     );
   }
@@ -120,7 +132,7 @@ function checkRedis(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['redis', 'sentinel', 'quorum'],
-      t('a quorum of {quorum} can never be reached by {count} sentinels', {quorum: sentinel.quorum, count: members}),
+      t('{count} sentinels can never reach a quorum of {quorum}', {quorum: sentinel.quorum, count: members}),
       t('set it to {count}', {count: majorityOf(members)}),
     );
   }
@@ -128,8 +140,10 @@ function checkRedis(config: ClusterConfig, report: Report): void {
     report(
       'warning',
       ['redis', 'mode'],
-      t('{count} sentinels cannot fail over when one of them dies', {count: members}),
-      t('three sentinels are the least that can'),
+      t('with fewer than 3 sentinels ({count} configured), Redis cannot fail over when a controller fails', {
+        count: members,
+      }),
+      t('enable redis on at least three controllers, or add nodes.witness'),
     );
   }
 }
@@ -143,7 +157,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     report(
       'error',
       ['nodes', 'controllers'],
-      t('{host} has slurm but not glusterfs, where slurmctld keeps its state', {host: controller.hostname}),
+      t('{host} has slurm enabled but not glusterfs, which stores the slurmctld state', {host: controller.hostname}),
       t('enable glusterfs on {host}, or set slurm: false there', {host: controller.hostname}),
     );
   }
@@ -151,7 +165,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     report(
       'error',
       ['slurm', 'accounting'],
-      t('slurmdbd needs a controller with both slurm and mariadb'),
+      t('slurmdbd requires a controller with both slurm and mariadb enabled'),
       t('enable mariadb on one of them, or set accounting: false'),
     );
   }
@@ -159,15 +173,15 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     report(
       'error',
       ['slurm', 'db_password'],
-      t('it holds a blank, a quote, # or a backslash, which slurmdbd.conf cannot carry'),
-      t('choose another password; every other character may be in it'),
+      t('the password contains a space, a quote, # or a backslash, which cannot be used in slurmdbd.conf'),
+      t('choose another password; all other characters are allowed'),
     );
   }
   const {slurm, munge} = config.accounts ?? {};
   for (const key of ['uid', 'gid'] as const) {
     if (slurm?.[key] === undefined || slurm[key] !== munge?.[key]) continue;
-    const what = t('slurm and munge both have the {key} {number}', {key, number: slurm[key]});
-    report('error', ['accounts', 'munge', key], what, t('give each account a number of its own'));
+    const what = t('the slurm and munge accounts have the same {key}, {number}', {key, number: slurm[key]});
+    report('error', ['accounts', 'munge', key], what, t('give each account a unique ID'));
   }
   const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
   nodes.forEach((name) => {
@@ -176,7 +190,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     report(
       'error',
       path,
-      t('Slurm takes {name} for a word of its own', {name: `"${name}"`}),
+      t('{name} is a reserved word in Slurm', {name: `"${name}"`}),
       t('give the node another name'),
     );
   });
@@ -184,8 +198,8 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     report(
       'warning',
       ['nodes', 'compute_nodes'],
-      t('slurmctld does not start without a compute node; phase 4 refuses'),
-      t('name at least one under nodes.compute_nodes, or set slurm: false on every controller'),
+      t('slurmctld cannot start without a compute node, so phase 4 will be refused'),
+      t('add at least one node under nodes.compute_nodes, or set slurm: false on every controller'),
     );
   }
   config.slurm.partitions.forEach((partition, index) => {
@@ -194,8 +208,8 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
       report(
         'error',
         path,
-        t('{name} is the name of two partitions', {name: `"${partition.name}"`}),
-        t('give every partition a name of its own'),
+        t('duplicate partition name {name}', {name: `"${partition.name}"`}),
+        t('give every partition a unique name'),
       );
     }
     if (partition.nodes === 'ALL') return;
@@ -204,13 +218,12 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
       const name = expandHosts(range).find((each) => !known.has(each));
       if (name === undefined) return;
       const near = nearestWord(name, nodes);
+      const list = t('compute nodes: {names}', {names: fewOf(nodes, 20) || '-'});
       report(
         'error',
         ['slurm', 'partitions', index, 'nodes', position],
-        t('no compute node is called {name}', {name: `"${name}"`}),
-        near === undefined
-          ? t('known: {names}', {names: fewOf(nodes, 20) || 'none'})
-          : t('did you mean {word}?', {word: `"${near}"`}),
+        t('unknown compute node {name}', {name: `"${name}"`}),
+        near === undefined ? list : concat`${t('did you mean {word}?', {word: `"${near}"`})} (${list})`,
       );
     });
   });
@@ -219,7 +232,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
       'error',
       ['slurm', 'partitions'],
       t('more than one partition is the default'),
-      t('leave default: true on one'),
+      t('set default: true on only one partition'),
     );
   }
 }
@@ -234,8 +247,10 @@ export function checkWeb(config: ClusterConfig, locations: Locations, report: Re
     report(
       'error',
       ['nodes', 'controllers'],
-      t('the web services keep users and sessions in MariaDB and Redis, and no controller has {service}', {service}),
-      t('enable {service} on a controller, or set web: false on every one', {service}),
+      t('the web services store users and sessions in MariaDB and Redis, but no controller has {service} enabled', {
+        service,
+      }),
+      t('enable {service} on a controller, or set web: false on every controller', {service}),
     );
   }
   checkDoors(config, locations, report);
@@ -247,12 +262,15 @@ function checkDoors({nodes}: ClusterConfig, locations: Locations, report: Report
   for (const {hostname, services} of nodes.controllers) {
     if (services.web || !services.keepalived) continue;
     const what = t(
-      '{host} may hold the virtual address and has no web services: while it does, no browser reaches them there',
+      '{host} can hold the VIP but runs no web services, so the portal is unreachable while it holds the VIP',
       {host: hostname},
     );
-    const hint = t('set web: true for {host}, or keepalived: false, or give it the lowest priority and know it', {
-      host: hostname,
-    });
+    const hint = t(
+      'set web: true or keepalived: false for {host}, or accept the risk and give it the lowest priority',
+      {
+        host: hostname,
+      },
+    );
     report('warning', [...locations.controller(hostname), 'services', 'web'], what, hint);
   }
 }
@@ -262,12 +280,14 @@ function checkTls(config: ClusterConfig, report: Report): void {
   if (tls.mode === 'files') {
     for (const key of ['cert_file', 'key_file'] as const) {
       if (tls[key] !== undefined) continue;
-      const hint = t('name the file under {key}, as it lies on every controller with web', {key: `web.tls.${key}`});
-      report('error', ['web', 'tls', 'mode'], t('tls mode files needs {key}', {key: `web.tls.${key}`}), hint);
+      const hint = t('set {key} to the path of the file, which must exist on every controller with web enabled', {
+        key: `web.tls.${key}`,
+      });
+      report('error', ['web', 'tls', 'mode'], t('TLS mode files requires {key}', {key: `web.tls.${key}`}), hint);
     }
   }
   if (tls.mode === 'acme' && domain?.includes('.') !== true) {
-    const what = t('tls mode acme needs web.domain, a name that the authority can look up');
-    report('error', ['web', 'tls', 'mode'], what, t('write web.domain, or use mode self-signed or files'));
+    const what = t('TLS mode acme requires web.domain, a name that the CA can resolve');
+    report('error', ['web', 'tls', 'mode'], what, t('set web.domain, or use mode self-signed or files'));
   }
 }

@@ -1,13 +1,15 @@
 // Turns what zod says about the shape of the file into messages with line, key, expectation and the nearest known key.
 
 import type * as z from 'zod';
-import type {Text} from '../core/message.ts';
+import {concat, type Text} from '../core/message.ts';
 import type {ServiceId} from '../core/service.ts';
 import {type PhraseId, phraseOf, t} from '../text/phrases.ts';
 import {knownKeys, property} from './known-keys.ts';
 import {type ConfigMessage, holdsSecret, type KeyPath, keyName} from './message.ts';
 import {nearestVariable, nearestWord} from './nearest.ts';
+import {disablesBackupScheduling} from './slurm-options.ts';
 import type {UndefinedVariable} from './substitute.ts';
+import {rejectedSettingIssue, settingName} from './value-schemas.ts';
 import {messageAt, type YamlSource} from './yaml-source.ts';
 
 type Issue = z.core.$ZodIssue;
@@ -17,26 +19,72 @@ export function shapeMessages(issues: readonly Issue[], source: YamlSource): rea
   return issues.flatMap((issue) => {
     const path = issue.path.filter((part) => typeof part !== 'symbol');
     if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => unknownKey([...path, key], source));
+    if (issue.message === rejectedSettingIssue) return [rejectedSetting(path, source)];
     if (issue.code === 'invalid_key')
-      return [messageAt(source, path, 'error', t('{name} is not a variable name', {name: `"${String(path.at(-1))}"`}))];
+      return [
+        messageAt(source, path, 'error', t('{name} is not a valid name here', {name: `"${String(path.at(-1))}"`})),
+      ];
     const value = valueAt(source.value, path);
     if (value === null) {
-      const hint = t('write a value, or remove the key; a value that begins with # has to stand in quotation marks');
-      return [messageAt(source, path, 'error', t('nothing is written here'), hint)];
+      const hint = t('set a value or remove the key; a value that begins with # must be quoted');
+      return [messageAt(source, path, 'error', t('this key has no value'), hint)];
     }
     // A wrong value is shown, unless it stands where a password stands.
     return [messageAt(source, path, 'error', expectation(issue, holdsSecret(path) ? '•••' : value))];
   });
 }
 
+/** Keys that people try before they know Slurm's name for the setting. */
+const keySynonyms: ReadonlyMap<string, string> = new Map([
+  ['gpu', 'gres'],
+  ['gpus', 'gres'],
+]);
+
+/** The valid keys are always listed, because the suggestion may be wrong. */
+export function validKeysHint(keys: readonly string[], suggestion: string | undefined): Text {
+  const list = t('valid keys here: {keys}', {keys: keys.join(', ')});
+  return suggestion === undefined ? list : concat`${t('did you mean {word}?', {word: `"${suggestion}"`})} (${list})`;
+}
+
+/** A setting under a service's own name (`slurm.options` and the like) that the schema rejected. */
+function rejectedSetting(path: KeyPath, source: YamlSource): ConfigMessage {
+  const name = String(path.at(-1));
+  const at = (what: Text, hint?: Text): ConfigMessage => messageAt(source, path, 'error', what, hint);
+  if (!settingName.test(name)) return at(t('{name} is not a valid setting name', {name: `"${name}"`}));
+  if (disablesBackupScheduling(String(valueAt(source.value, path))))
+    return at(t('no_backup_scheduling would keep a standby slurmctld from starting jobs after a failover'));
+  const key = keysOfManagedSettings.get(`${String(path[0])}.${name.toLowerCase().replaceAll('-', '_')}`);
+  return at(
+    t('{name} is managed by hpcha-tui and cannot be set here', {name}),
+    key === undefined ? t('remove this setting') : t('set {key} instead', {key}),
+  );
+}
+
+/** The configuration keys that control managed settings, by section and lower-case setting name. */
+const keysOfManagedSettings: ReadonlyMap<string, string> = new Map([
+  ['slurm.clustername', 'slurm.cluster_name'],
+  ['slurm.slurmctldhost', 'nodes.controllers'],
+  ['slurm.slurmctldtimeout', 'slurm.controller_timeout'],
+  ['slurm.slurmdtimeout', 'slurm.slurmd_timeout'],
+  ['slurm.accountingstoragetype', 'slurm.accounting'],
+  ['slurm.storagepass', 'slurm.db_password'],
+  ['slurm.nodename', 'nodes.compute_nodes'],
+  ['slurm.partitionname', 'slurm.partitions'],
+  ['slurm.include', 'slurm.include'],
+  ['slurm.nodeset', 'slurm.lines'],
+  ['slurm.downnodes', 'slurm.lines'],
+  ['database.wsrep_cluster_name', 'database.cluster_name'],
+  ['database.innodb_flush_log_at_trx_commit', 'database.flush_at_commit'],
+  ['redis.requirepass', 'redis.password'],
+  ['redis.maxmemory', 'redis.maxmemory'],
+  ['redis.cluster_node_timeout', 'redis.cluster.node_timeout'],
+]);
+
 function unknownKey(path: KeyPath, source: YamlSource): ConfigMessage {
   const known = knownKeys(path.slice(0, -1));
   const word = String(path.at(-1));
-  const near = nearestWord(word, known);
-  const hint =
-    near === undefined
-      ? t('known here: {keys}', {keys: known.join(', ')})
-      : t('did you mean {word}?', {word: `"${near}"`});
+  const synonym = known.find((key) => key === keySynonyms.get(word));
+  const hint = validKeysHint(known, synonym ?? nearestWord(word, known));
   return {
     level: 'error',
     file: source.file,
@@ -49,7 +97,7 @@ function unknownKey(path: KeyPath, source: YamlSource): ConfigMessage {
 
 function expectation(issue: Issue, given: unknown): Text {
   if (issue.code === 'invalid_type' && given === undefined)
-    return t('missing; expected {kind}', {kind: article(issue.expected)});
+    return t('this key is required; expected {kind}', {kind: article(issue.expected)});
   const expected = expectedBy(issue);
   return given === undefined
     ? expected
@@ -73,8 +121,8 @@ function article(type: string): Text {
     string: 'text',
     boolean: 'true or false',
     array: 'a list',
-    object: 'a section of keys',
-    record: 'a section of keys',
+    object: 'a section (key: value pairs)',
+    record: 'a section (key: value pairs)',
   };
   return phraseOf(kinds[type] ?? type);
 }
@@ -108,38 +156,38 @@ export function undefinedVariableMessages(
   const defined = typeof section === 'object' && section !== null ? Object.keys(section) : [];
   return missing.flatMap(({path, name}) => {
     if (path[0] === 'environment') {
-      const hint = t('only variables of the real environment count here: export {name}, or write {default}', {
+      const hint = t('the environment section can refer only to shell variables: export {name}, or use {default}', {
         name,
         default: `\${${name}:-default}`,
       });
-      return [messageAt(source, path, 'error', t('nothing defines the variable {name}', {name}), hint)];
+      return [messageAt(source, path, 'error', t('the variable {name} is not defined', {name}), hint)];
     }
     const own = ['environment', name];
     if (faulty.has(keyName(own))) return [];
     const service = serviceOfSection[String(path[0])];
     const wanted = service === undefined || isEnabledAnywhere(source.value, service);
     if (defined.includes(name)) {
-      const hint = t('write a value for {name}, or set it in the real environment', {name});
+      const hint = t('set a value for {name} here, or export it in the shell', {name});
       return [messageAt(source, own, wanted ? 'error' : 'warning', t('the variable {name} is empty', {name}), hint)];
     }
     const near = nearestVariable(name, defined);
     const hint =
       near !== undefined
-        ? t('define {name} under environment:, or write {near}, which is defined', {name, near: `\${${near}}`})
+        ? t('define {name} under environment:, or use {near}, which is defined', {name, near: `\${${near}}`})
         : defined.length === 0
           ? t('define {name} under environment: (the file has no environment: section)', {name})
-          : t('define {name} under environment: (defined are: {names})', {name, names: defined.join(', ')});
+          : t('define {name} under environment: (currently defined: {names})', {name, names: defined.join(', ')});
     const what = wanted
-      ? t('nothing defines the variable {name}', {name})
-      : t('nothing defines the variable {name}; {service} is not enabled, so it is not needed now', {name, service});
+      ? t('the variable {name} is not defined', {name})
+      : t('the variable {name} is not defined; it is not needed while {service} is disabled', {name, service});
     return [messageAt(source, path, wanted ? 'error' : 'warning', what, hint)];
   });
 }
 
 /** What stands there is not shown: it may be a password with a dollar sign. */
 export function unreadableVariableMessages(paths: readonly KeyPath[], source: YamlSource): readonly ConfigMessage[] {
-  const what = t('this is neither a variable nor plain text');
-  const hint = t('write {plain} or {withDefault}; a dollar sign that is meant as such is $$', {
+  const what = t('invalid variable reference');
+  const hint = t('use {plain} or {withDefault}; write $$ for a literal dollar sign', {
     plain: '${NAME}',
     withDefault: '${NAME:-default}',
   });

@@ -37,9 +37,9 @@ export function clusterFiles(name: string, env: Variables): readonly string[] {
   throw new HpchaError({
     code: 'usage',
     where: `${folders[0]}/${name === 'all' ? '*' : name}.yaml`,
-    what: t('there is no such file'),
+    what: t('file not found'),
     ...(files.length > 0 && {
-      hint: t('one of: {names}', {names: files.map((file) => basename(file, '.yaml')).join(', ')}),
+      hint: t('valid values: {names}', {names: files.map((file) => basename(file, '.yaml')).join(', ')}),
     }),
   });
 }

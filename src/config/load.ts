@@ -80,7 +80,7 @@ export async function reviewFile(path: string, env: Variables, all = false, edit
       code: 'config',
       where: path,
       what: joinTexts([count, ...shown.map(formatMessage)], '\n'),
-      hint: t('correct the file, then: {command}', {command: `hpcha-tui config check --config ${path}`}),
+      hint: t('correct the file, then run: {command}', {command: `hpcha-tui config check --config ${path}`}),
     });
   }
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
@@ -89,11 +89,16 @@ export async function reviewFile(path: string, env: Variables, all = false, edit
 /** Every command would repeat them; `config check` shows each. */
 function decisionsAhead(file: string, decisions: readonly ConfigMessage[]): readonly ConfigMessage[] {
   if (decisions.length === 0) return [];
-  const what = t('the file of the old scripts is translated; keys that need a decision: {count}', {
+  const what = t('this file is in the legacy format and was translated; keys that need a decision: {count}', {
     count: decisions.length,
   });
   return [
-    fileMessage(file, 'warning', what, t('see them: {command}', {command: `hpcha-tui config check --config ${file}`})),
+    fileMessage(
+      file,
+      'warning',
+      what,
+      t('list them with: {command}', {command: `hpcha-tui config check --config ${file}`}),
+    ),
   ];
 }
 
@@ -102,11 +107,11 @@ function letterMessages(file: string, encoding: FileText['encoding'], source: Ya
   const values = JSON.stringify(source.value) ?? '';
   const hint = t('save it as UTF-8');
   if (encoding === 'unknown' && values.includes('\ufffd')) {
-    const what = t('its letters are neither UTF-8 nor Korean Windows text (CP949)');
+    const what = t('the file encoding is neither UTF-8 nor CP949 (Korean Windows)');
     return [fileMessage(file, 'error', what, hint)];
   }
   if (encoding !== 'cp949' || !/[^\x00-\x7f]/.test(values)) return [];
-  const what = t('the file is not in UTF-8; its values were read as Korean Windows text (CP949)');
+  const what = t('the file is not UTF-8; it was read as CP949 (Korean Windows)');
   return [fileMessage(file, 'warning', what, hint)];
 }
 
@@ -117,7 +122,7 @@ export function reviewConfig(file: string, text: string, env: Variables): Config
   if (template !== undefined) return {messages: [template], config: undefined};
   if (written.errors.length > 0) return {messages: written.errors, config: undefined};
   if (typeof written.value !== 'object' || written.value === null || Array.isArray(written.value)) {
-    const what = t('expected a section of keys; the file is empty or a list');
+    const what = t('expected key: value pairs, but the file is empty or contains a list');
     return {messages: [messageAt(written, [], 'error', what)], config: undefined};
   }
   const translation = isOldFile(written.value) ? translateOldFile(written, written.value, env) : undefined;
@@ -166,8 +171,8 @@ function unfilledTemplate(file: string, text: string): ConfigMessage | undefined
   const lines = text.split(/\r\n|\r|\n/);
   const line = lines.findIndex((each) => placeholder.test(each));
   if (line < 0) return undefined;
-  const what = t('this is a template: its {holes} were never filled in', {holes: '{{ NAME }}'});
-  return {...fileMessage(file, 'error', what, t('write a value for each of them')), line: line + 1, column: 1};
+  const what = t('this file is a template: its {holes} placeholders have not been filled in', {holes: '{{ NAME }}'});
+  return {...fileMessage(file, 'error', what, t('replace each placeholder with a value')), line: line + 1, column: 1};
 }
 
 async function readPrivateFile(path: string): Promise<FileText> {
@@ -175,27 +180,29 @@ async function readPrivateFile(path: string): Promise<FileText> {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: t('there is no such file'),
-      hint: t('hpcha-tui config init writes an example; --config FILE names another'),
+      what: t('file not found'),
+      hint: t('create an example with hpcha-tui config init, or select another file with --config FILE'),
       cause,
     });
   });
-  if (!facts.isFile()) throw new HpchaError({code: 'config', where: path, what: t('this is not a file')});
+  if (!facts.isFile()) throw new HpchaError({code: 'config', where: path, what: t('not a regular file')});
   if ((facts.mode & 0o077) !== 0) {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: t('others can read it (mode {mode}), and it holds passwords', {mode: (facts.mode & 0o777).toString(8)}),
+      what: t('the file contains passwords but is accessible to other users (mode {mode})', {
+        mode: (facts.mode & 0o777).toString(8),
+      }),
       hint: `chmod 600 ${path}`,
     });
   }
   if (facts.size > 8 * 1024 * 1024)
-    throw new HpchaError({code: 'config', where: path, what: t('it is larger than 8 MiB')});
+    throw new HpchaError({code: 'config', where: path, what: t('the file is larger than 8 MiB')});
   await access(path, constants.R_OK).catch((cause: unknown) => {
     throw new HpchaError({
       code: 'config',
       where: path,
-      what: t('it cannot be read'),
+      what: t('no permission to read the file'),
       hint: `whoami; ls -l ${path}`,
       cause,
     });

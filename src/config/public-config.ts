@@ -51,14 +51,14 @@ export function readPublicConfig(text: string, where = publicConfigPath): Cluste
   if (parsed.success) return resolveConfig(parsed.data, {});
   const [first] = parsed.error.issues;
   const what = `${first?.path.join('.') ?? ''}: ${first?.message ?? 'not a configuration'}`;
-  throw new HpchaError({code: 'config', where, what, hint: t('hpcha-tui start --phase 6 writes it anew')});
+  throw new HpchaError({code: 'config', where, what, hint: t('run hpcha-tui start --phase 6 to regenerate it')});
 }
 
 function parseJson(text: string, where: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new HpchaError({code: 'config', where, what: t('this is not JSON'), cause});
+    throw new HpchaError({code: 'config', where, what: t('the file is not valid JSON'), cause});
   }
 }
 

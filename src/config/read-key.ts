@@ -14,7 +14,7 @@ import {substitute, type Variables} from './substitute.ts';
 export type FoundKey =
   | {readonly kind: 'value'; readonly value: unknown; readonly isSecret: boolean}
   | {readonly kind: 'unset'}
-  | {readonly kind: 'unknown'; readonly near: string | undefined};
+  | {readonly kind: 'unknown'; readonly near: string | undefined; readonly validKeys: readonly string[]};
 
 /** `nodes.controllers[0].ip_address`; a place may also stand between dots. Empty brackets: every element of the list. */
 export function keyPathOf(text: string): KeyPath {
@@ -47,7 +47,7 @@ export function readKey(review: GoodReview, key: string, env: Variables): FoundK
     ({keys}) => (matchPath(keys, firstPath) ?? matchPath(keys.slice(0, firstPath.length), firstPath)) !== undefined,
   );
   if (schemaAt(firstPath) !== undefined || isOld) return {kind: 'unset'};
-  return {kind: 'unknown', near: nearestKey(firstPath)};
+  return unknownKey(firstPath);
 }
 
 /** Today's names of an old key whose value is the same. */
@@ -82,8 +82,11 @@ function isSection(value: unknown): boolean {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function nearestKey(path: KeyPath): string | undefined {
-  const above = path.slice(0, -1);
-  const near = nearestWord(String(path.at(-1)), knownKeys(above));
-  return near === undefined ? undefined : [...above, near].join('.');
+/** Lists the keys of the deepest section on the path that exists. */
+function unknownKey(path: KeyPath): FoundKey {
+  const section = path.slice(0, -1);
+  const validKeys = knownKeys(section);
+  if (validKeys.length === 0 && section.length > 0) return unknownKey(section);
+  const near = nearestWord(String(path.at(-1)), validKeys);
+  return {kind: 'unknown', near: near && [...section, near].join('.'), validKeys};
 }

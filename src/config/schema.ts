@@ -29,65 +29,109 @@ const clusterName = z
   );
 
 const sshSchema = z.strictObject({
-  user: z.string().min(1).default('root'),
-  port: port.default(22),
-  identity_file: z.string().optional().describe('Private key; default: the agent and the usual files of ~/.ssh.'),
-  become: z.enum(['auto', 'none', 'sudo']).default('auto').describe('auto: sudo unless the user is root.'),
-  known_hosts: z.string().optional().describe('Default: ~/.ssh/known_hosts and /etc/ssh/ssh_known_hosts.'),
-  host_key: z.enum(['strict', 'accept-new']).default('strict'),
-  jump: z.string().optional().describe('[user@]host[:port] to go through, like ProxyJump.'),
+  user: z.string().min(1).default('root').describe('Account to log in as. An account other than root needs sudo.'),
+  port: port.default(22).describe('SSH port.'),
+  identity_file: z
+    .string()
+    .optional()
+    .describe('Private key file. Default: ssh-agent and the standard keys in ~/.ssh.'),
+  become: z
+    .enum(['auto', 'none', 'sudo'])
+    .default('auto')
+    .describe('How to gain root privileges. auto uses sudo unless the user is root.'),
+  known_hosts: z
+    .string()
+    .optional()
+    .describe('File of trusted host keys. Default: ~/.ssh/known_hosts and /etc/ssh/ssh_known_hosts.'),
+  host_key: z
+    .enum(['strict', 'accept-new'])
+    .default('strict')
+    .describe('strict accepts only known host keys. accept-new also trusts and saves the key of a new host.'),
+  jump: z.string().optional().describe('Jump host as [user@]host[:port], like ProxyJump.'),
   config_file: z
     .union([z.string(), z.literal(false)])
     .optional()
-    .describe('Default ~/.ssh/config; false: none.'),
-  connect_timeout: z.number().positive().max(120).default(8).describe('Seconds for connecting and logging in.'),
-  mesh: z.boolean().default(false).describe('Also give controllers keys for each other. Nothing needs it.'),
+    .describe('OpenSSH client configuration to read, or false to read none. Default: ~/.ssh/config.'),
+  connect_timeout: z
+    .number()
+    .positive()
+    .max(120)
+    .default(8)
+    .describe('Time limit for connecting and logging in, in seconds.'),
+  mesh: z
+    .boolean()
+    .default(false)
+    .describe('Accepted for compatibility and has no effect. Controllers need no SSH keys for each other.'),
 });
 
-/** One switch a service; keepalived last, as the files of 7729b70 have them. */
-const switches = [...managedServices.filter((id) => id !== 'keepalived'), 'keepalived'].map((id) => [
-  id,
-  z.boolean().default(true),
-]);
+/** One switch per service. keepalived is last, to keep the key order of the configuration that is stored on controllers. */ const switches =
+  [...managedServices.filter((id) => id !== 'keepalived'), 'keepalived' as const].map((id) => [
+    id,
+    z.boolean().default(true).describe(`Run ${id} on this controller.`),
+  ]);
 export const servicesSchema = z.strictObject(
   Object.fromEntries(switches) as Record<ManagedService, z.ZodDefault<z.ZodBoolean>>,
 );
 
 const controllerSchema = z.strictObject({
   hostname,
-  ip_address: ipv4,
+  ip_address: ipv4.describe('IPv4 address for SSH and for all cluster traffic.'),
   aliases: z
-    .array(z.string().regex(/^[\w.:-]{1,253}$/, 'a host name or an address'))
+    .array(z.string().regex(/^[\w.:-]{1,253}$/, 'a host name or an IP address'))
     .optional()
-    .describe('Other addresses or names by which its services know it, as on a storage network.'),
-  services: servicesSchema.prefault({}),
-  vip_owner: z.boolean().default(false).describe('Holds the VIP at first. At most one controller.'),
-  priority: z.int().min(1).max(254).optional().describe('VRRP priority, higher first. Default 100, 90, 80 … in order.'),
-  ssh: sshSchema.partial().optional(),
+    .describe(
+      'Other names or addresses under which the services of an existing cluster know this controller. Used for monitoring only: setup does not move any traffic to these addresses.',
+    ),
+  services: servicesSchema.prefault({}).describe('Services that run on this controller.'),
+  vip_owner: z
+    .boolean()
+    .default(false)
+    .describe(
+      'This controller holds the VIP after the first deployment. Set it on at most one controller. Without it, the highest priority decides.',
+    ),
+  priority: z
+    .int()
+    .min(1)
+    .max(254)
+    .optional()
+    .describe(
+      'VRRP priority; the highest is preferred, and all must differ. It also orders the controllers on screen and selects the hosts of the Gluster bricks. Default: 100, 90, 80 and so on, in file order.',
+    ),
+  ssh: sshSchema
+    .partial()
+    .optional()
+    .describe('SSH settings for this controller, with the same keys as the top-level ssh section.'),
 });
 
-const slurmOptions = ownSettings(
-  isSlurmOption,
-  'a setting of slurm.conf that does not follow from other keys',
-).describe("Further settings, named as in slurm.conf. An empty value: Slurm's own default.");
+const slurmOptions = ownSettings(isSlurmOption).describe(
+  'Additional slurm.conf settings, by their Slurm names. An empty value selects the Slurm default. Settings that hpcha-tui manages are rejected.',
+);
 
 const computeNodeSchema = z.strictObject({
   hostname: hostRange,
-  ip_address: ipv4,
-  cpus: z.int().min(1),
-  memory: z.int().min(1).describe('MB that Slurm may give to jobs.'),
-  options: slurmOptions,
-  sockets: z.int().min(1).optional(),
-  features: z.array(z.string().regex(/^[\w.=-]+$/, 'one word')).optional(),
-  weight: z.int().min(0).optional(),
-  tmp_disk: z.int().min(0).optional().describe('MB.'),
-  node_type: z.enum(['compute', 'viz']).optional(),
+  ip_address: ipv4.describe('IPv4 address. The nodes of a range get consecutive addresses, starting with this one.'),
+  cpus: z.int().min(1).describe('Number of logical CPUs (CPUs in slurm.conf).'),
+  memory: z.int().min(1).describe('Memory available to jobs, in MB (RealMemory).'),
+  options: slurmOptions.describe('Additional settings for the NodeName line in slurm.conf.'),
+  sockets: z.int().min(1).optional().describe('Number of CPU sockets (Sockets).'),
+  features: z
+    .array(z.string().regex(/^[\w.=-]+$/, 'one word'))
+    .optional()
+    .describe('Features that jobs can request with --constraint (Feature).'),
+  weight: z.int().min(0).optional().describe('Scheduling weight; nodes with a lower weight are used first (Weight).'),
+  tmp_disk: z.int().min(0).optional().describe('Temporary disk space, in MB (TmpDisk).'),
+  node_type: z
+    .enum(['compute', 'viz'])
+    .optional()
+    .describe('viz marks a node for interactive portal apps (see web.apps). Default: compute.'),
   gpu_devices: z
     .string()
-    .regex(/^(nvml|rsmi|\/[\w/,[\]-]+)$/, 'files such as /dev/nvidia[0-3], or nvml')
+    .regex(/^(nvml|rsmi|\/[\w/,[\]-]+)$/, 'device files such as /dev/nvidia[0-3], or nvml or rsmi')
     .optional()
-    .describe('Default: those found in /dev. nvml or rsmi: the driver tells, MIG too.'),
-  threads_per_core: z.int().min(1).optional(),
+    .describe(
+      'GPU device files for gres.conf, such as /dev/nvidia[0-3], or nvml or rsmi to let the driver detect them (including MIG). Default: the devices found in /dev.',
+    ),
+  threads_per_core: z.int().min(1).optional().describe('Hardware threads per core (ThreadsPerCore).'),
   gres: z
     .string()
     .transform((written, context) => {
@@ -96,45 +140,73 @@ const computeNodeSchema = z.strictObject({
         context.addIssue({code: 'custom', message: 'name:count or name:type:count, such as gpu:a100:4'});
       return gres ?? '';
     })
-    .optional(),
-  ssh: sshSchema.partial().optional(),
+    .optional()
+    .describe('Generic resources such as GPUs, as name:count or name:type:count, for example gpu:a100:4 (Gres).'),
+  ssh: sshSchema
+    .partial()
+    .optional()
+    .describe('SSH settings for these nodes, with the same keys as the top-level ssh section.'),
 });
 
 const glusterSchema = z.strictObject({
   volume_name: plainName
-    .refine((name) => name !== 'all', 'a name other than all, which Gluster uses itself')
-    .default('data_volume'),
-  replica_count: z.int().min(1).max(16).default(3),
+    .refine((name) => name !== 'all', 'a name other than all, which is reserved by Gluster')
+    .default('data_volume')
+    .describe('Name of the Gluster volume.'),
+  replica_count: z
+    .int()
+    .min(1)
+    .max(16)
+    .default(3)
+    .describe(
+      'Number of data replicas. The bricks are placed on the controllers with the highest priorities. With nodes.witness, it is always 2.',
+    ),
   arbiter: z
     .boolean()
     .default(false)
-    .describe('For replica_count 2: adds a third brick that holds metadata only (gluster: replica 2 arbiter 1).'),
+    .describe(
+      'With replica_count 2, add a third brick that stores only metadata. With nodes.witness, it is always true.',
+    ),
   accept_replica_2: z
     .boolean()
     .default(false)
-    .describe('Replica 2 without arbiter cannot have both safety and availability.'),
-  brick_path: sharedPath.default('/data/gluster/data_volume/brick'),
-  mount_point: sharedPath.default('/mnt/glusterfs'),
+    .describe('Allow replica_count 2 without an arbiter, which risks either split-brain or downtime.'),
+  brick_path: sharedPath
+    .default('/data/gluster/data_volume/brick')
+    .describe('Brick directory on each controller that has a brick. Mount its disk before you run setup.'),
+  mount_point: sharedPath
+    .default('/mnt/glusterfs')
+    .describe('Where the volume is mounted. It must not overlap brick_path.'),
   ping_timeout: z
     .int()
     .min(1)
     .max(600)
     .default(3)
-    .describe('network.ping-timeout in seconds, and how long a connection waits for a silent peer.'),
+    .describe('Seconds that file access waits for an unresponsive brick (network.ping-timeout).'),
 });
 
 const timeForms = 'a time such as 7-00:00:00, 24h, 7 days or INFINITE';
 
 const partitionSchema = z.strictObject({
-  name: plainName.refine((name) => !/^default$/i.test(name), 'a name other than DEFAULT, which Slurm uses itself'),
-  nodes: z.union([z.literal('ALL'), z.array(hostRange).min(1)]).default('ALL'),
-  default: z.boolean().default(false),
-  options: slurmOptions,
-  max_nodes: z.int().min(1).optional(),
-  qos: plainName.optional(),
-  priority_tier: z.int().min(0).max(65533).optional(),
-  state: z.enum(['UP', 'DOWN', 'DRAIN', 'INACTIVE']).optional(),
-  exclusive: z.boolean().optional(),
+  name: plainName
+    .refine((name) => !/^default$/i.test(name), 'a name other than DEFAULT, which is reserved by Slurm')
+    .describe('Partition name.'),
+  nodes: z
+    .union([z.literal('ALL'), z.array(hostRange).min(1)])
+    .default('ALL')
+    .describe('ALL, or a list of compute node names and ranges.'),
+  default: z.boolean().default(false).describe('Make this the default partition. Set it on at most one partition.'),
+  options: slurmOptions.describe('Additional settings for the PartitionName line in slurm.conf.'),
+  max_nodes: z.int().min(1).optional().describe('Maximum number of nodes per job (MaxNodes).'),
+  qos: plainName.optional().describe('Partition QOS (QOS).'),
+  priority_tier: z
+    .int()
+    .min(0)
+    .max(65533)
+    .optional()
+    .describe('Jobs in partitions of a higher tier are scheduled first (PriorityTier).'),
+  state: z.enum(['UP', 'DOWN', 'DRAIN', 'INACTIVE']).optional().describe('Partition state (State). Default: UP.'),
+  exclusive: z.boolean().optional().describe('Allocate whole nodes to jobs (OverSubscribe=EXCLUSIVE).'),
   max_time: z
     .union([z.string(), z.int().min(1)])
     .transform((written, context) => {
@@ -144,216 +216,390 @@ const partitionSchema = z.strictObject({
     })
     .prefault('INFINITE')
     .describe(
-      'As in slurm.conf (minutes, hours:minutes:seconds, days-hours:minutes:seconds, INFINITE), or 24h, 7 days.',
+      'Time limit per job (MaxTime), in a slurm.conf format such as 7-00:00:00 or INFINITE, or as 24h or 7 days.',
     ),
 });
 
 const slurmSchema = z.strictObject({
   prefix: sharedPath
     .optional()
-    .describe("An existing installation, e.g. /usr/local/slurm; default: the distribution's packages."),
+    .describe(
+      "Prefix of an existing Slurm installation, such as /usr/local/slurm. Default: use the distribution's packages.",
+    ),
   cluster_name: z
     .string()
-    .regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'letters, digits, _ and -, at most 40')
+    .regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'up to 40 letters, digits, _ and -')
     .optional()
-    .describe('Default: cluster.name in lower case. Slurm reads capitals as small letters.'),
-  controller_timeout: z.int().min(5).max(600).default(8).describe('SlurmctldTimeout in seconds.'),
-  slurmd_timeout: z.int().min(10).max(3600).default(60),
-  accounting: z.boolean().default(true).describe('slurmdbd on Galera.'),
-  db_password: secret.optional().describe('Default: environment.DB_SLURM_PASSWORD.'),
-  process_tracking: z.enum(['auto', 'cgroup', 'linuxproc']).default('auto'),
+    .describe(
+      'Slurm cluster name (ClusterName), which Slurm converts to lower case. Default: cluster.name in lower case.',
+    ),
+  controller_timeout: z
+    .int()
+    .min(5)
+    .max(600)
+    .default(8)
+    .describe('Seconds until a standby slurmctld replaces an unresponsive one (SlurmctldTimeout).'),
+  slurmd_timeout: z
+    .int()
+    .min(10)
+    .max(3600)
+    .default(60)
+    .describe('Seconds until an unresponsive compute node is marked DOWN (SlurmdTimeout).'),
+  accounting: z.boolean().default(true).describe('Run slurmdbd, with its database in the Galera cluster.'),
+  db_password: secret
+    .optional()
+    .describe(
+      'Database password of slurmdbd, required for accounting. It must not contain spaces, quotes, # or backslashes. Default: the variable DB_SLURM_PASSWORD.',
+    ),
+  process_tracking: z
+    .enum(['auto', 'cgroup', 'linuxproc'])
+    .default('auto')
+    .describe(
+      'How Slurm tracks and confines job processes. auto uses cgroups if the nodes and their Slurm version support them, and linuxproc otherwise.',
+    ),
   options: slurmOptions,
   ...siteSlurmKeys,
   partitions: z
     .array(partitionSchema)
     .min(1)
-    .prefault([{name: 'normal', nodes: 'ALL', default: true, max_time: 'INFINITE'}]),
+    .prefault([{name: 'normal', nodes: 'ALL', default: true, max_time: 'INFINITE'}])
+    .describe('Slurm partitions. Default: one partition, normal, with all nodes and no time limit.'),
 });
 
 const backupSchema = z.strictObject({
   path: absolutePath
     .default('/var/backups/hpcha')
-    .describe('On every database controller, with a folder for each. Best a mount from outside the cluster.'),
-  keep: z.int().min(1).max(1000).default(7).describe('Copies that each controller keeps.'),
+    .describe(
+      'Directory for local backups on every controller with MariaDB; each uses its own subdirectory. Prefer a mount from outside the cluster.',
+    ),
+  keep: z
+    .int()
+    .min(1)
+    .max(1000)
+    .default(7)
+    .describe('Number of local backups that each controller keeps, and of daily snapshots that the repository keeps.'),
   repository: z
     .string()
     .regex(/^(\/|sftp:|s3:|rest:)[^\p{Cc}\uE000\uE001]+$/u, 'a path, sftp:USER@HOST:/PATH or s3:HOST/BUCKET')
     .optional()
-    .describe("restic's repository for everything, users' files too; the same from every controller."),
-  password: secret.optional().describe('Of the repository. Keep it outside the cluster too: nothing opens without it.'),
-  access_key: secret.optional().describe('For s3.'),
-  secret_key: secret.optional().describe('For s3.'),
-  every: z.enum(['hourly', 'daily']).optional().describe('How often the repository gets a snapshot; default: daily.'),
-  keep_weekly: z.int().min(0).optional().describe('Default 4.'),
-  keep_monthly: z.int().min(0).optional().describe('Default 12.'),
+    .describe(
+      'restic repository for snapshots of the databases, the volume, Redis, the Slurm state and the configuration: a path, sftp:USER@HOST:/PATH, s3:HOST/BUCKET or rest:URL. Every controller must be able to reach it.',
+    ),
+  password: secret
+    .optional()
+    .describe(
+      'Password of the repository, required with repository. Store it outside the cluster too: nothing can be restored without it.',
+    ),
+  access_key: secret.optional().describe('Access key ID for an S3 repository.'),
+  secret_key: secret.optional().describe('Secret access key for an S3 repository.'),
+  every: z
+    .enum(['hourly', 'daily'])
+    .optional()
+    .describe('How often a snapshot is written to the repository. Default: daily.'),
+  keep_weekly: z.int().min(0).optional().describe('Number of weekly snapshots that the repository keeps. Default: 4.'),
+  keep_monthly: z
+    .int()
+    .min(0)
+    .optional()
+    .describe('Number of monthly snapshots that the repository keeps. Default: 12.'),
   at: z
     .union([z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'a time such as 02:30'), z.literal(false)])
     .default('02:30')
-    .describe('Every night from this time on, local time; false: only when asked for.'),
+    .describe('Earliest local time of the nightly backup, as HH:MM. false disables it.'),
 });
 
 const thresholdsSchema = z.strictObject({
-  disk_warning_percent: z.number().min(1).max(100).default(80),
-  disk_critical_percent: z.number().min(1).max(100).default(90),
-  clock_skew_warning_ms: z.number().positive().default(1000),
-  clock_skew_critical_ms: z.number().positive().default(5000),
-  redis_lag_bytes: z.number().positive().default(1_000_000),
-  heal_pending_warning_minutes: z.number().positive().default(10),
-  certificate_warning_days: z.number().positive().default(21),
+  disk_warning_percent: z
+    .number()
+    .min(1)
+    .max(100)
+    .default(80)
+    .describe('Disk usage, in percent, that raises a warning.'),
+  disk_critical_percent: z.number().min(1).max(100).default(90).describe('Disk usage, in percent, that is critical.'),
+  clock_skew_warning_ms: z
+    .number()
+    .positive()
+    .default(1000)
+    .describe('Clock difference between controllers, in milliseconds, that raises a warning.'),
+  clock_skew_critical_ms: z
+    .number()
+    .positive()
+    .default(5000)
+    .describe('Clock difference between controllers, in milliseconds, that is critical.'),
+  redis_lag_bytes: z
+    .number()
+    .positive()
+    .default(1_000_000)
+    .describe('Replication lag, in bytes, above which a Redis replica is reported and is not chosen for a switchover.'),
+  heal_pending_warning_minutes: z
+    .number()
+    .positive()
+    .default(10)
+    .describe(
+      'Accepted for compatibility and has no effect. The warning about pending Gluster heals does not depend on it.',
+    ),
+  certificate_warning_days: z
+    .number()
+    .positive()
+    .default(21)
+    .describe(
+      'Warn this many days before the portal certificate expires. Short-lived certificates are reported later.',
+    ),
 });
 
-const accountSchema = z.strictObject({uid: accountNumber.optional(), gid: accountNumber.optional()});
+const accountSchema = z.strictObject({
+  uid: accountNumber.optional().describe('UID on every host.'),
+  gid: accountNumber.optional().describe('GID on every host.'),
+});
 
 export const clusterSchema = z.strictObject({
-  cluster: z.strictObject({
-    name: clusterName,
-    timezone: z
-      .string()
-      .transform((written, context) => {
-        const zone = timeZone(written);
-        if (zone === undefined) context.addIssue({code: 'custom', message: 'a time zone such as Asia/Seoul or UTC'});
-        return zone ?? '';
-      })
-      .optional()
-      .describe('Time zone of every machine, by its IANA name; default: as each machine has it.'),
-  }),
+  cluster: z
+    .strictObject({
+      name: clusterName.describe('Cluster name. You type it to confirm destructive operations.'),
+      timezone: z
+        .string()
+        .transform((written, context) => {
+          const zone = timeZone(written);
+          if (zone === undefined) context.addIssue({code: 'custom', message: 'a time zone such as Asia/Seoul or UTC'});
+          return zone ?? '';
+        })
+        .optional()
+        .describe('IANA time zone for every host, such as Asia/Seoul. Default: leave each host unchanged.'),
+    })
+    .describe('Name and time zone of the cluster.'),
   accounts: z
-    .strictObject({slurm: accountSchema.optional(), munge: accountSchema.optional()})
+    .strictObject({
+      slurm: accountSchema.optional().describe('IDs of the slurm account.'),
+      munge: accountSchema.optional().describe('IDs of the munge account.'),
+    })
     .optional()
-    .describe('Numbers of the service accounts; default: those that the machines have, or the usual ones.'),
+    .describe('IDs of the service accounts. Default: the IDs that the hosts already have, or the usual ones.'),
   environment: z
     .record(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/), z.union([z.string(), z.number(), z.boolean()]))
-    .default({}),
-  nodes: z.strictObject({
-    controllers: z.array(controllerSchema).min(1),
-    compute_nodes: z.array(computeNodeSchema).prefault([]),
-    witness: z
-      .strictObject({hostname, ip_address: ipv4, ssh: sshSchema.partial().optional()})
-      .optional()
-      .describe('Beside two controllers: a small third machine that votes and carries no users.'),
-  }),
-  network: z.strictObject({
-    vip: ipv4,
-    vip_prefix: z.int().min(8).max(32).default(24),
-    interface: z
-      .string()
-      .regex(/^[A-Za-z0-9_.:@-]{1,15}$/)
-      .optional()
-      .describe("Interface of the VIP; default: the one that holds the controller's address."),
-    vrid: z.int().min(1).max(255).default(51),
-    advert_interval: z.number().min(0.05).max(10).default(0.2).describe('Seconds between VRRP adverts.'),
-    firewall: z.enum(['managed', 'off']).default('managed'),
-    ntp_servers: z
-      .union([z.string(), z.array(z.string())])
-      .transform((written, context) =>
-        [written].flat().flatMap((entry) => {
-          const servers = timeServers(entry);
-          if (servers === undefined)
-            context.addIssue({
-              code: 'custom',
-              message: 'time servers such as time.example.org or pool ntp.example.org',
-            });
-          return servers ?? [];
-        }),
-      )
-      .prefault([])
-      .describe('Names or addresses; "pool NAME" for a name that stands for several.'),
-  }),
+    .default({})
+    .describe('Variables that other values refer to as ${NAME}. A shell variable of the same name takes precedence.'),
+  nodes: z
+    .strictObject({
+      controllers: z
+        .array(controllerSchema)
+        .min(1)
+        .describe('The controllers (head nodes). Use three or five, or two with a witness.'),
+      compute_nodes: z
+        .array(computeNodeSchema)
+        .prefault([])
+        .describe('The Slurm compute nodes. A controller may also be listed here, with the same name and address.'),
+      witness: z
+        .strictObject({
+          hostname,
+          ip_address: ipv4.describe('IPv4 address of the witness.'),
+          ssh: sshSchema
+            .partial()
+            .optional()
+            .describe('SSH settings for the witness, with the same keys as the top-level ssh section.'),
+        })
+        .optional()
+        .describe(
+          'A small third host that provides quorum for exactly two controllers. It runs the Gluster arbiter, the Galera arbitrator and Redis, and never holds the VIP.',
+        ),
+    })
+    .describe('The hosts of the cluster.'),
+  network: z
+    .strictObject({
+      vip: ipv4.describe(
+        "Virtual IP address (VIP) that clients connect to. It must be an unused address in the controllers' subnet.",
+      ),
+      vip_prefix: z
+        .int()
+        .min(8)
+        .max(32)
+        .default(24)
+        .describe("Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted."),
+      interface: z
+        .string()
+        .regex(/^[A-Za-z0-9_.:@-]{1,15}$/)
+        .optional()
+        .describe("Network interface for the VIP. Default: the interface that has the controller's ip_address."),
+      vrid: z
+        .int()
+        .min(1)
+        .max(255)
+        .default(51)
+        .describe('VRRP virtual router ID (virtual_router_id). It must be unique in the network segment.'),
+      advert_interval: z
+        .number()
+        .min(0.05)
+        .max(10)
+        .default(0.2)
+        .describe('Seconds between VRRP advertisements. The VIP fails over after about four intervals.'),
+      firewall: z
+        .enum(['managed', 'off'])
+        .default('managed')
+        .describe(
+          'managed loads an nftables table that opens the service ports only to the hosts in this file. off removes that table.',
+        ),
+      ntp_servers: z
+        .union([z.string(), z.array(z.string())])
+        .transform((written, context) =>
+          [written].flat().flatMap((entry) => {
+            const servers = timeServers(entry);
+            if (servers === undefined)
+              context.addIssue({
+                code: 'custom',
+                message: 'time servers such as time.example.org or pool ntp.example.org',
+              });
+            return servers ?? [];
+          }),
+        )
+        .prefault([])
+        .describe(
+          'NTP servers for chrony, by name or address; write "pool NAME" for a pool. An empty list keeps the distribution\'s servers.',
+        ),
+    })
+    .describe('The VIP, the firewall and time synchronisation.'),
   database: z
     .strictObject({
-      user: plainName.default('admin'),
+      user: plainName
+        .default('admin')
+        .describe('Administrative database account that setup creates, with all privileges.'),
       options: databaseOptions,
       cluster_name: z
         .string()
-        .regex(/^[\w.][\w. -]{0,62}$/, 'letters, digits, blanks and . _ -')
+        .regex(/^[\w.][\w. -]{0,62}$/, 'letters, digits, spaces and . _ -')
         .optional()
-        .describe('wsrep_cluster_name; default: cluster.name.'),
-      password: secret.optional(),
-      auth_password: secret.optional().describe('Default: environment.DB_AUTH_PASSWORD.'),
+        .describe('Galera cluster name (wsrep_cluster_name). Default: cluster.name.'),
+      password: secret.optional().describe('Password of database.user. Required if any controller runs MariaDB.'),
+      auth_password: secret
+        .optional()
+        .describe(
+          "Database password of the portal's authentication service. Default: the variable DB_AUTH_PASSWORD, or a generated password.",
+        ),
       flush_at_commit: z
         .union([z.literal(0), z.literal(1), z.literal(2)])
         .default(1)
-        .describe('innodb_flush_log_at_trx_commit.'),
+        .describe(
+          'Value of innodb_flush_log_at_trx_commit. 0 and 2 are faster, but can lose commits if all controllers lose power together.',
+        ),
       buffer_pool: z
         .string()
         .regex(/^\d+[MG]$/)
-        .optional(),
+        .optional()
+        .describe(
+          'InnoDB buffer pool size, such as 512M or 4G. Default: an eighth of the memory, between 512M and 4G.',
+        ),
       arbitrator: z
         .boolean()
         .default(true)
-        .describe('With an even number of database nodes: an arbitrator on a controller without one.'),
+        .describe(
+          'With an even number of Galera nodes, run the arbitrator (garbd) on a controller that has no MariaDB.',
+        ),
       auto_recovery: z
         .boolean()
         .default(true)
         .describe(
-          'The controllers recover Galera automatically when all members are seen and one is provably furthest.',
+          'Bootstrap Galera automatically after an outage, if all members are reachable and the most advanced one is certain.',
         ),
     })
-    .prefault({}),
+    .prefault({})
+    .describe('MariaDB Galera.'),
   redis: z
     .strictObject({
-      password: secret.optional(),
-      mode: z.enum(['sentinel', 'cluster']).default('sentinel'),
+      password: secret
+        .optional()
+        .describe(
+          'Redis password. Required if any controller runs Redis. It must not contain double quotes or backslashes, nor, in sentinel mode, single quotes or spaces.',
+        ),
+      mode: z
+        .enum(['sentinel', 'cluster'])
+        .default('sentinel')
+        .describe(
+          'sentinel runs one master with replicas. cluster runs Redis Cluster and needs at least three controllers.',
+        ),
       options: redisOptions,
       program: z
         .enum(['redis', 'valkey'])
         .optional()
-        .describe('Default: the one that is installed; else Redis, or Valkey where the sources have no Redis.'),
+        .describe(
+          'Server to use. Default: the installed one; otherwise Redis, or Valkey if the repositories have no Redis.',
+        ),
       cluster: z
-        .strictObject({slots: z.literal(16384).default(16384), node_timeout: z.int().min(1000).default(5000)})
-        .prefault({}),
+        .strictObject({
+          slots: z.literal(16384).default(16384).describe('Number of hash slots, which is fixed by Redis.'),
+          node_timeout: z
+            .int()
+            .min(1000)
+            .default(5000)
+            .describe('Milliseconds until an unresponsive node is considered failed (cluster-node-timeout).'),
+        })
+        .prefault({})
+        .describe('Settings for cluster mode.'),
       sentinel: z
         .strictObject({
-          quorum: z.int().min(1).default(2),
-          master_name: plainName.default('hpcha'),
-          down_after: z.int().min(500).default(1500).describe('down-after-milliseconds.'),
+          quorum: z.int().min(1).default(2).describe('Number of sentinels that must agree that the master is down.'),
+          master_name: plainName.default('hpcha').describe('Name under which the sentinels monitor the master.'),
+          down_after: z
+            .int()
+            .min(500)
+            .default(1500)
+            .describe('Milliseconds until an unresponsive master is considered down (down-after-milliseconds).'),
           failover_timeout: z
             .int()
             .min(1000)
             .default(5000)
-            .describe('failover-timeout in milliseconds; an election without a winner is held again after twice that.'),
+            .describe(
+              'Time limit of a failover, in milliseconds (failover-timeout). A failed election is repeated after twice this time.',
+            ),
         })
-        .prefault({}),
+        .prefault({})
+        .describe('Settings for sentinel mode.'),
       maxmemory: z
         .string()
         .regex(/^\d+(mb|gb)$/)
-        .default('512mb'),
+        .default('512mb')
+        .describe(
+          'Memory limit of each instance, such as 512mb or 2gb. At the limit, writes fail; keys are never evicted.',
+        ),
     })
-    .prefault({}),
-  web: webSchema.prefault({}),
-  storage: z.strictObject({gluster: glusterSchema.prefault({})}).prefault({}),
-  slurm: slurmSchema.prefault({}),
-  backup: backupSchema.prefault({}),
+    .prefault({})
+    .describe("Redis, which stores the portal's sessions."),
+  web: webSchema.prefault({}).describe('The web portal.'),
+  storage: z
+    .strictObject({gluster: glusterSchema.prefault({}).describe('The replicated GlusterFS volume.')})
+    .prefault({})
+    .describe('Shared storage.'),
+  slurm: slurmSchema.prefault({}).describe('Slurm.'),
+  backup: backupSchema.prefault({}).describe('Nightly local backups, and snapshots in a restic repository.'),
   ...siteKeys,
   packages: z
     .strictObject({
       nodes: z
-        .array(z.string().refine(isPackageName, 'the name of a package'))
+        .array(z.string().refine(isPackageName, 'a package name'))
         .optional()
-        .describe('Installed on every compute node.'),
+        .describe('Additional packages to install on every compute node.'),
       offline: z
         .string()
         .min(1)
         .optional()
-        .describe(
-          'A folder made by hpcha-tui bundle, from this file on: machines install from it and ask no other source.',
-        ),
+        .describe('Directory made by hpcha-tui bundle. The hosts then install only from it and use no repository.'),
       offline_optional: z
         .boolean()
         .optional()
-        .describe("true: where that folder holds no bundle, the machines' own sources are used."),
+        .describe("Use the hosts' own repositories if the offline directory contains no bundle. Default: false."),
     })
-    .optional(),
-  ssh: sshSchema.prefault({}),
-  thresholds: thresholdsSchema.prefault({}),
+    .optional()
+    .describe('Additional packages and offline installation.'),
+  ssh: sshSchema.prefault({}).describe('How hpcha-tui logs in to the hosts.'),
+  thresholds: thresholdsSchema.prefault({}).describe('Limits at which status reports a problem.'),
   units: z
     .partialRecord(
       z.enum(['mariadb', 'garb', 'redis-server', 'redis-sentinel', 'chrony', 'ssh']),
-      z.string().regex(/^\w[\w@.-]{0,99}$/, 'the name of a unit'),
+      z.string().regex(/^\w[\w@.-]{0,99}$/, 'a systemd unit name'),
     )
     .optional()
-    .describe('For watching machines on which units have other names than on Debian, such as redis-server: redis.'),
-  lab: z.boolean().default(false).describe('Marks a cluster on which lab-only drills may run.'),
+    .describe('Nonstandard systemd unit names, such as redis-server: redis. Used for monitoring only.'),
+  lab: z
+    .boolean()
+    .default(false)
+    .describe('Marks a disposable test cluster, on which lab-only drills may run. Never set it in production.'),
 });
 
 type Parsed = z.output<typeof clusterSchema>;

@@ -13,105 +13,141 @@ import {
   secret,
 } from './value-schemas.ts';
 
-const unixName = z.string().regex(/^[a-z_][a-z0-9_.-]{0,31}$/, 'the name of a Unix account or group');
-const notOurs = 'a setting that neither follows from other keys nor carries the redundancy';
-const limits = ownSettings((key) => !/^(name|where|set|cluster)$/i.test(key), notOurs).describe(
-  'As sacctmgr names them: Priority, MaxWall, GrpTRES …',
+const unixName = z.string().regex(/^[a-z_][a-z0-9_.-]{0,31}$/, 'a Unix user or group name');
+
+const limits = ownSettings((key) => !/^(name|where|set|cluster)$/i.test(key)).describe(
+  'Limits by their sacctmgr names, such as Priority, MaxWall or GrpTRES.',
 );
 
 export const siteSlurmKeys = {
-  include: z.array(localPath).optional().describe('Files that are copied beside slurm.conf and included at its end.'),
+  include: z
+    .array(localPath)
+    .optional()
+    .describe('Local files that are copied to the directory of slurm.conf and included at its end.'),
   lines: z
     .array(z.string().regex(/^[^\p{Cc}\uE000\uE001]+$/u, 'one line'))
     .optional()
-    .describe('Whole lines of slurm.conf that no key stands for: NodeSet, DownNodes, Include.'),
-  prolog: localPath.optional(),
-  epilog: localPath.optional(),
-  job_submit: localPath.optional().describe('Becomes job_submit.lua.'),
-  topology: localPath.optional().describe('Becomes topology.conf, for topology/tree.'),
-  cgroup: ownSettings(() => true, notOurs).describe('Settings of cgroup.conf.'),
-  accounting_options: ownSettings(isAccountingOption, notOurs).describe('Settings of slurmdbd.conf.'),
-  qos: z.record(plainName, limits).optional(),
+    .describe('Complete slurm.conf lines that have no key of their own, such as NodeSet, DownNodes or Include.'),
+  prolog: localPath.optional().describe('Local script that is installed as the Slurm Prolog.'),
+  epilog: localPath.optional().describe('Local script that is installed as the Slurm Epilog.'),
+  job_submit: localPath.optional().describe('Local file that is installed as job_submit.lua.'),
+  topology: localPath.optional().describe('Local file that is installed as topology.conf, for topology/tree.'),
+  cgroup: ownSettings(() => true).describe('Additional cgroup.conf settings.'),
+  accounting_options: ownSettings(isAccountingOption).describe(
+    'Additional slurmdbd.conf settings. Settings that hpcha-tui manages are rejected.',
+  ),
+  qos: z
+    .record(plainName, limits)
+    .optional()
+    .describe(
+      'QOS definitions by name, each with its limits by their sacctmgr names, such as MaxWall. Requires accounting.',
+    ),
   accounts: z
     .record(
       plainName,
       z.strictObject({
-        parent: plainName.optional().describe('An account above this one in the file; default: root.'),
-        fairshare: z.int().min(0).optional(),
-        qos: z.array(plainName).optional(),
-        users: z.array(unixName).optional(),
+        parent: plainName.optional().describe('Parent account. If it is in this file, list it first. Default: root.'),
+        fairshare: z.int().min(0).optional().describe('Fairshare value of the account.'),
+        qos: z.array(plainName).optional().describe('QOS that the account may use.'),
+        users: z.array(unixName).optional().describe('Users that belong to the account.'),
         limits,
       }),
     )
-    .optional(),
+    .optional()
+    .describe('Slurm accounts by name. Requires accounting. Accounts that are not listed are left unchanged.'),
 };
 
 const galeraSettings =
   /^(loose_)?(wsrep_(on|provider|cluster_|node_|sst_|new_cluster)|(binlog_format|default_storage_engine|innodb_autoinc_lock_mode|innodb_flush_log_at_trx_commit|bind_address|port|socket|datadir|user|skip_networking|skip_name_resolve)$)/i;
-export const databaseOptions = ownSettings((key) => !galeraSettings.test(key.replaceAll('-', '_')), notOurs).describe(
-  "Settings of MariaDB's server.",
+export const databaseOptions = ownSettings((key) => !galeraSettings.test(key.replaceAll('-', '_'))).describe(
+  'Additional MariaDB server settings, such as max_connections. Settings that hpcha-tui manages are rejected.',
 );
 
 const replicationSettings =
   /^(bind|port|dir|requirepass|(master|primary)(auth|user)|(replica|slave)(of|-priority|-announce.*)|appendonly|maxmemory|min-(replicas|slaves).*|cluster-.*)$/i;
-export const redisOptions = ownSettings((key) => !replicationSettings.test(key), notOurs).describe(
-  'What CONFIG SET takes, written as CONFIG GET answers.',
+export const redisOptions = ownSettings((key) => !replicationSettings.test(key)).describe(
+  'Additional Redis settings that CONFIG SET accepts. Write each value as CONFIG GET prints it. Settings that hpcha-tui manages are rejected.',
 );
 
 const channelSchema = z.strictObject({
-  type: z.enum(['email', 'slack', 'webhook']),
-  url: secret.optional().describe('slack, webhook: where the message is posted.'),
-  to: z.union([z.string(), z.array(z.string())]).optional(),
-  from: z.string().optional(),
-  smtp_host: z.string().optional(),
+  type: z.enum(['email', 'slack', 'webhook']).describe('Kind of channel.'),
+  url: secret
+    .optional()
+    .describe('URL that alerts are posted to. Required for slack and webhook, and treated as a secret.'),
+  to: z
+    .union([z.string(), z.array(z.string())])
+    .optional()
+    .describe('Recipient or recipients. Required for email.'),
+  from: z
+    .string()
+    .optional()
+    .describe('Sender of the email. Default: hpcha@ followed by the name of the sending controller.'),
+  smtp_host: z.string().optional().describe('SMTP server. Required for email.'),
   smtp_port: port
     .optional()
-    .describe('Default 25; 465 is TLS from the start, others use STARTTLS where it is offered.'),
-  user: z.string().optional(),
-  password: secret.optional(),
+    .describe('SMTP port. Port 465 uses implicit TLS; other ports use STARTTLS if the server offers it. Default: 25.'),
+  user: z
+    .string()
+    .optional()
+    .describe('User name for SMTP authentication. With it, TLS and a valid server certificate are required.'),
+  password: secret.optional().describe('Password for SMTP authentication. Required with user.'),
 });
 
 export const siteKeys = {
   users: z
     .array(
       z.strictObject({
-        name: unixName,
+        name: unixName.describe('User name.'),
         uid: accountNumber
           .optional()
-          .describe('Without it the user comes from LDAP or SSSD, and is only compared between machines.'),
-        gid: accountNumber.optional(),
-        groups: z.array(unixName).optional(),
-        account: plainName.optional().describe('Default account in Slurm.'),
+          .describe(
+            'UID with which the user is created on every host. Omit it for a user from LDAP or SSSD, whose IDs are then only checked for consistency.',
+          ),
+        gid: accountNumber.optional().describe('GID of the primary group. Default: the same as uid.'),
+        groups: z.array(unixName).optional().describe('Supplementary groups.'),
+        account: plainName.optional().describe('Default Slurm account of the user.'),
       }),
     )
-    .optional(),
+    .optional()
+    .describe('Unix users of the cluster. Existing users are never renumbered or removed.'),
   groups: z
     .record(unixName, accountNumber)
     .optional()
-    .describe('Numbers of further groups; default: one made from the name.'),
+    .describe('GIDs of supplementary groups, by group name. Default: a GID derived from the name.'),
   files: z
     .array(
       z.strictObject({
-        source: localPath.describe('A file, or a folder with all below it.'),
-        to: absolutePath,
-        optional: z.boolean().optional().describe('true: a source that is not there is no error.'),
-        nodes: z.union([z.enum(['compute', 'viz', 'controllers', 'all']), z.array(hostname).min(1)]).default('compute'),
+        source: localPath.describe('Local file, or directory to copy recursively.'),
+        to: absolutePath.describe('Absolute destination path on the hosts.'),
+        optional: z.boolean().optional().describe('Skip this entry if the source does not exist. Default: false.'),
+        nodes: z
+          .union([z.enum(['compute', 'viz', 'controllers', 'all']), z.array(hostname).min(1)])
+          .default('compute')
+          .describe('Destination hosts: a class of hosts, or a list of names.'),
         mode: z
           .string()
           .regex(/^0?[0-7]{3}$/, 'a mode such as 0644')
-          .default('0644'),
+          .default('0644')
+          .describe('Permissions of the copied files, in octal.'),
       }),
     )
-    .optional(),
+    .optional()
+    .describe('Local files and directories that setup copies to hosts, such as container images.'),
   alerts: z
     .strictObject({
-      channels: z.array(channelSchema).default([]),
-      language: z.enum(['en', 'ko']).default('en'),
+      channels: z
+        .array(channelSchema)
+        .default([])
+        .describe('Where alerts are sent. Try them with hpcha-tui test-alerts.'),
+      language: z.enum(['en', 'ko']).default('en').describe('Language of the alerts.'),
       quiet_hours: z
         .string()
-        .regex(/^([01]\d|2[0-3]):[0-5]\d-([01]\d|2[0-3]):[0-5]\d$/, 'hours such as 22:00-07:00')
+        .regex(/^([01]\d|2[0-3]):[0-5]\d-([01]\d|2[0-3]):[0-5]\d$/, 'a time range such as 22:00-07:00')
         .optional()
-        .describe('Warnings wait until they are over; what is critical does not.'),
+        .describe(
+          'Period such as 22:00-07:00 during which warnings are postponed. Critical alerts are always sent immediately.',
+        ),
     })
-    .optional(),
+    .optional()
+    .describe('Alerts, which the web services on the controllers send.'),
 };

@@ -27,9 +27,13 @@ export const presetSlurmSettings = [
   ...['SchedulerType', 'SelectType', 'SelectTypeParameters'],
 ];
 
+/** With this scheduler parameter, a standby slurmctld that has become active would start no jobs. */
+export function disablesBackupScheduling(value: string): boolean {
+  return /no_backup_scheduling/i.test(value);
+}
+
 export function isSlurmOption(key: string, value = ''): boolean {
-  // A standby that has taken over would start no job.
-  if (/no_backup_scheduling/i.test(value)) return false;
+  if (disablesBackupScheduling(value)) return false;
   return (
     /^[A-Za-z]\w*$/.test(key) && ![...replaced, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
   );

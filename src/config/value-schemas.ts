@@ -6,8 +6,8 @@ import {expandHosts} from '../core/slurm-conf.ts';
 
 export const hostname = z
   .string()
-  .regex(/^[A-Za-z0-9]([A-Za-z0-9.-]{0,62}[A-Za-z0-9])?$/, 'a host name: letters, digits, dots and dashes, at most 64')
-  .describe('Host name as the machine itself has it (short form).');
+  .regex(/^[A-Za-z0-9]([A-Za-z0-9.-]{0,62}[A-Za-z0-9])?$/, 'a host name of up to 64 letters, digits, dots and hyphens')
+  .describe('Short host name, exactly as the host itself reports it.');
 
 export const ipv4 = z.ipv4('an IPv4 address such as 192.168.1.101');
 
@@ -20,7 +20,7 @@ export const secret = z
 /** As the kernel's table of mounts writes it, with which it is compared: no slash at the end, none twice. */
 export const absolutePath = z
   .string()
-  .regex(/^\/+[^/\p{Cc}\uE000\uE001][^\p{Cc}\uE000\uE001]*$/u, 'an absolute path below /')
+  .regex(/^\/+[^/\p{Cc}\uE000\uE001][^\p{Cc}\uE000\uE001]*$/u, 'an absolute path other than /')
   .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
 
 /**
@@ -31,7 +31,7 @@ export const sharedPath = z
   .string()
   .regex(
     /^(?!.*\/\.{1,2}(\/|$))\/+[\p{L}\p{M}\p{N}._+@=,:~-][\p{L}\p{M}\p{N}._+@=,:~/-]*$/u,
-    'an absolute path below / of letters, digits and . _ - + @ = , : ~',
+    'an absolute path other than / that contains only letters, digits and . _ - + @ = , : ~',
   )
   .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
 
@@ -47,7 +47,10 @@ export const accountNumber = z
   .int()
   .min(1)
   .max(4_294_967_293)
-  .refine((number) => number !== 65534 && number !== 65535, 'the number of an account, not that of nobody');
+  .refine(
+    (number) => number !== 65534 && number !== 65535,
+    'a UID or GID other than 65534 and 65535, which are reserved',
+  );
 
 /** On the machine that runs this program, from the configuration file on. */
 export const localPath = z.string().min(1);
@@ -58,14 +61,22 @@ export const settingValue = z.union([
   z.number(),
 ]);
 
-/** Settings under the service's own names; `isAllowed` keeps out those that follow from other keys, or that redundancy rests on. */
-export function ownSettings(isAllowed: (key: string, value: string) => boolean, expected: string) {
+export const settingName = /^[A-Za-z][\w-]*$/;
+
+/** The message of the issue that `ownSettings` raises for a setting that it does not accept. */
+export const rejectedSettingIssue = 'this setting is not allowed';
+
+/**
+ * Settings under a service's own names. `isAllowed` rejects those that are derived from other keys or that high
+ * availability depends on.
+ */
+export function ownSettings(isAllowed: (key: string, value: string) => boolean) {
   return z
     .record(z.string(), settingValue)
     .superRefine((options, context) => {
       for (const [key, value] of Object.entries(options))
-        if (!/^[A-Za-z][\w-]*$/.test(key) || !isAllowed(key, String(value)))
-          context.addIssue({code: 'custom', path: [key], message: expected});
+        if (!settingName.test(key) || !isAllowed(key, String(value)))
+          context.addIssue({code: 'custom', path: [key], message: rejectedSettingIssue});
     })
     .optional();
 }
@@ -77,8 +88,8 @@ export const hostRange = z
     const names = /^[^,[]*\[\d+(-\d+)?(,\d+(-\d+)?)*\][^,]*$/.test(text) ? expandHosts(text) : [text];
     const message =
       names.length === 0 || names.length > 50_000
-        ? 'a range that ascends, of at most 50,000 names'
+        ? 'an ascending range of at most 50,000 names'
         : hostname.safeParse(names.at(-1)).error?.issues[0]?.message;
     if (message !== undefined) context.addIssue({code: 'custom', message});
   })
-  .describe('Host name, or a range such as node[001-128]; their addresses count up from ip_address.');
+  .describe('Host name, or a range such as node[001-128].');

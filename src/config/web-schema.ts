@@ -8,54 +8,89 @@ import {ipv4, localPath, secret} from './value-schemas.ts';
 import {unixText} from './yaml-source.ts';
 
 const words = z.string().min(1).max(120);
-const message = z.union([words, z.strictObject({en: words, ko: words})]);
+const message = z.union([
+  words,
+  z.strictObject({en: words.describe('English text.'), ko: words.describe('Korean text.')}),
+]);
 const value = z.union([z.string().max(4096), z.number()]);
 
 export const appNameSchema = z.string().regex(/^[A-Za-z0-9][\w.-]{0,63}$/);
 
 const fieldSchema = z.strictObject({
-  label: message.optional(),
-  type: z.enum(fieldTypes).default('text'),
-  default: value.optional(),
-  optional: z.boolean().default(false),
-  min: z.number().optional(),
-  max: z.number().optional(),
-  choices: z.array(value).min(1).max(200).optional(),
+  label: message.optional().describe('Label in the form, as one text or in both languages.'),
+  type: z.enum(fieldTypes).default('text').describe('Kind of input.'),
+  default: value.optional().describe('Initial value.'),
+  optional: z.boolean().default(false).describe('Allow the field to be empty.'),
+  min: z.number().optional().describe('Minimum of a number field.'),
+  max: z.number().optional().describe('Maximum of a number field.'),
+  choices: z.array(value).min(1).max(200).optional().describe('Values of a choice field.'),
 });
 
 export const appSchema = z.strictObject({
-  title: message,
-  /** Left out: a batch job, to which nobody connects. */
-  serve: z.enum(['terminal', 'vnc', 'http']).optional(),
-  strip_path: z.boolean().default(false),
-  on: z.enum(['node', 'controller']).default('node'),
-  role: z.enum(roles).default('user'),
-  needs: z.array(words).max(32).default([]),
+  title: message.describe('Name shown in the portal, as one text or in both languages.'),
+
+  serve: z
+    .enum(['terminal', 'vnc', 'http'])
+    .optional()
+    .describe(
+      'How the browser connects. A vnc or http app listens on the Unix socket $SOCKET. Omit it for a batch job template.',
+    ),
+  strip_path: z
+    .boolean()
+    .default(false)
+    .describe('Remove $BASE_PATH from request paths, for a server that cannot run under a path prefix.'),
+  on: z
+    .enum(['node', 'controller'])
+    .default('node')
+    .describe('Run the app as a Slurm job on a node, or directly on a controller.'),
+  role: z.enum(roles).default('user').describe('Lowest portal role that may start the app.'),
+  needs: z
+    .array(words)
+    .max(32)
+    .default([])
+    .describe('Commands that a node must have in /usr/bin or /usr/local/bin. Write a|b if either is enough.'),
   /** Lower case, so that none is a variable that programs obey. */
-  fields: z.record(z.string().regex(/^[a-z][a-z0-9_]{0,31}$/), fieldSchema).default({}),
-  slurm: z.record(z.string(), value).default({}),
-  script: z.string().min(1).max(16_000),
+  fields: z
+    .record(z.string().regex(/^[a-z][a-z0-9_]{0,31}$/), fieldSchema)
+    .default({})
+    .describe('Form fields by lower-case name. Each becomes a variable of the script.'),
+  slurm: z
+    .record(z.string(), value)
+    .default({})
+    .describe('Job options such as partition, timeLimit, memory or gpus. {field} inserts the value of a form field.'),
+  script: z.string().min(1).max(16_000).describe('Bash script that starts the app.'),
 });
 
 export type App = z.output<typeof appSchema>;
 export type AppField = z.output<typeof fieldSchema>;
 
 export const appsSchema = z.strictObject({
-  built_in: z.array(z.enum(builtInApps)).default([...builtInApps]),
-  own: z.record(appNameSchema, appSchema).default({}).describe('Further apps, by name.'),
-  install: z.boolean().default(true).describe('What the built-in apps need, on nodes with node_type: viz.'),
-  max_sessions: z.int().min(1).max(100).default(4).describe('Of one user at a time.'),
+  built_in: z
+    .array(z.enum(builtInApps))
+    .default([...builtInApps])
+    .describe('Built-in apps to offer. terminal runs on a controller and is for operators.'),
+  own: z.record(appNameSchema, appSchema).default({}).describe('Custom apps by name.'),
+  install: z
+    .boolean()
+    .default(true)
+    .describe('Install the packages of the built-in apps on nodes with node_type: viz.'),
+  max_sessions: z.int().min(1).max(100).default(4).describe('Maximum number of concurrent sessions per user.'),
   idle_minutes: z
     .number()
     .min(0)
     .default(240)
-    .describe('A session ends after so long without traffic or work; 0: never.'),
-  port: z.int().min(1024).max(65_535).default(8443).describe('Where browsers reach apps that serve pages.'),
+    .describe('Stop a session after this many minutes without traffic or CPU activity. 0 disables the limit.'),
+  port: z
+    .int()
+    .min(1024)
+    .max(65_535)
+    .default(8443)
+    .describe('HTTPS port on which browsers reach apps that serve web pages.'),
   images: z
     .string()
     .regex(/^(\/[\w.-]+)+$/)
     .default('/opt/apptainers')
-    .describe('Folder of container images on the nodes.'),
+    .describe('Directory on the nodes whose .sif container images are offered.'),
 });
 
 /** The app, or the first thing that is wrong with its file. */
@@ -79,93 +114,142 @@ const domainName = z
   });
 /** Folders divided by slashes, with {user} anywhere in them; neither `.` nor `..`. */
 const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
-const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// address'});
+const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// URL'});
 
 const acmeSchema = z.strictObject({
-  email: z.email().optional().describe('Where the certificate authority writes to when a certificate is about to end.'),
-  directory: httpsUrl.default('https://acme-v02.api.letsencrypt.org/directory'),
+  email: z.email().optional().describe('Contact address for notices from the CA.'),
+  directory: httpsUrl
+    .default('https://acme-v02.api.letsencrypt.org/directory')
+    .describe("Directory URL of the ACME CA. The default is Let's Encrypt."),
   ca_file: absolutePath
     .optional()
-    .describe(
-      "On the controllers: certificates that the authority's own address is checked with, for one of your own.",
-    ),
+    .describe('Path on the controllers of the CA certificates that verify a private ACME server.'),
 });
 
 const tlsSchema = z.strictObject({
-  mode: z.enum(['self-signed', 'files', 'acme']).default('self-signed'),
-  cert_file: absolutePath.optional().describe('files: the chain in PEM, at this path on every controller.'),
-  key_file: absolutePath.optional().describe('files: its private key, at this path on every controller.'),
-  acme: acmeSchema.prefault({}),
+  mode: z
+    .enum(['self-signed', 'files', 'acme'])
+    .default('self-signed')
+    .describe('Source of the certificate. files requires cert_file and key_file; acme requires web.domain.'),
+  cert_file: absolutePath
+    .optional()
+    .describe('Path on every controller of the certificate chain in PEM format, for mode files.'),
+  key_file: absolutePath.optional().describe('Path on every controller of the private key, for mode files.'),
+  acme: acmeSchema.prefault({}).describe('Settings for mode acme.'),
 });
 
 export const webSchema = z.strictObject({
-  domain: domainName.optional().describe('The name that browsers use; it should resolve to the VIP.'),
-  public_addresses: z.array(ipv4).optional().describe('Addresses that a router forwards to the VIP.'),
-  nginx_include: localPath.optional().describe("A file of directives for the site's server block."),
-  apps: appsSchema.optional().describe('Desktops, notebooks, shells and job templates in the browser.'),
-  session_secret: secret.optional(),
-  jwt_secret: secret.optional().describe('Default: environment.JWT_SECRET_KEY, else one is made.'),
-  grafana_password: secret.optional().describe('Default: environment.GRAFANA_PASSWORD.'),
-  tls: tlsSchema.prefault({}),
-  hsts: z.int().min(0).default(31_536_000).describe('Seconds of Strict-Transport-Security; 0: the header is not sent.'),
+  domain: domainName.optional().describe('DNS name of the portal. It should resolve to the VIP.'),
+  public_addresses: z
+    .array(ipv4)
+    .optional()
+    .describe('External IP addresses that a router forwards to the VIP, under which the portal is also reached.'),
+  nginx_include: localPath
+    .optional()
+    .describe("Local file of additional nginx directives for the portal's server block."),
+  apps: appsSchema
+    .optional()
+    .describe(
+      'Desktops, notebooks, shells and job templates in the browser. Write apps: {} to enable them with the defaults.',
+    ),
+  session_secret: secret.optional().describe('Secret for portal sessions. Default: a generated secret.'),
+  jwt_secret: secret
+    .optional()
+    .describe(
+      'Secret from which the signing key of portal tokens is derived. Default: the variable JWT_SECRET_KEY, or a generated secret.',
+    ),
+  grafana_password: secret
+    .optional()
+    .describe(
+      'Grafana administrator password. Grafana is deployed only if this is set and its package is available. Default: the variable GRAFANA_PASSWORD.',
+    ),
+  tls: tlsSchema.prefault({}).describe('The HTTPS certificate.'),
+  hsts: z
+    .int()
+    .min(0)
+    .default(31_536_000)
+    .describe('max-age of the Strict-Transport-Security header, in seconds. 0 omits the header.'),
   rate_limits: z
     .strictObject({
-      general: z.int().min(1).max(10_000).default(10),
-      auth: z.int().min(1).max(10_000).default(5),
-      api: z.int().min(1).max(10_000).default(20),
+      general: z.int().min(1).max(10_000).default(10).describe('Limit for pages.'),
+      auth: z.int().min(1).max(10_000).default(5).describe('Limit for the authentication API.'),
+      api: z.int().min(1).max(10_000).default(20).describe('Limit for the other APIs.'),
     })
     .prefault({})
-    .describe('Requests a second that one address may send; bursts beside.'),
+    .describe('Requests per second that one client address may send. Short bursts are allowed in addition.'),
   files: z
     .strictObject({
       roots: z
         .array(
           z
             .string()
-            .regex(rootPattern, 'folders below the mount such as home/{user}, without / in front and without ..'),
+            .regex(
+              rootPattern,
+              'a directory relative to the mount point, such as home/{user}, with no leading / and no ..',
+            ),
         )
         .min(1)
         .default(['home/{user}'])
-        .describe('What a user sees below the Gluster mount; {user} is the Unix account.'),
-      max_upload_gb: z.number().positive().max(10_000).default(50),
+        .describe(
+          'Directories that a user can access, relative to the Gluster mount point. {user} stands for the Unix account.',
+        ),
+      max_upload_gb: z.number().positive().max(10_000).default(50).describe('Maximum size of an uploaded file, in GB.'),
     })
-    .prefault({}),
+    .prefault({})
+    .describe("The portal's file manager."),
   metrics: z
     .strictObject({
-      prometheus: z.boolean().default(true).describe('A Prometheus on each controller that keeps the history.'),
-      retention_days: z.int().min(1).max(3650).default(30),
-      retention_gb: z.int().min(1).max(10_000).default(10),
+      prometheus: z.boolean().default(true).describe('Run Prometheus on each controller to store the history.'),
+      retention_days: z.int().min(1).max(3650).default(30).describe('Days of history that Prometheus keeps.'),
+      retention_gb: z
+        .int()
+        .min(1)
+        .max(10_000)
+        .default(10)
+        .describe('Maximum size of the history on each controller, in GB.'),
     })
-    .prefault({}),
+    .prefault({})
+    .describe('History of metrics.'),
   oidc: z
     .strictObject({
-      issuer: httpsUrl,
-      client_id: z.string().min(1),
-      client_secret: secret.optional(),
-      claim: z.string().min(1).default('preferred_username').describe('Claim that names the user.'),
-      scopes: z.array(z.string()).optional().describe('Default: openid, profile, email.'),
+      issuer: httpsUrl.describe('Issuer URL of the identity provider.'),
+      client_id: z.string().min(1).describe('Client ID registered at the provider.'),
+      client_secret: secret.optional().describe('Client secret. Omit it for a public client.'),
+      claim: z.string().min(1).default('preferred_username').describe('Claim that contains the user name.'),
+      scopes: z.array(z.string()).optional().describe('Scopes to request. Default: openid, profile and email.'),
     })
-    .optional(),
+    .optional()
+    .describe('Single sign-on with OpenID Connect. It cannot be combined with saml.'),
   saml: z
     .strictObject({
-      metadata_url: httpsUrl.optional().describe("The provider's; instead of sso_url and certificate."),
-      sso_url: httpsUrl.optional(),
-      certificate: z.string().min(1).optional().describe('With which the provider signs, in PEM.'),
-      entity_id: z.string().min(1).optional().describe('Ours; default: the address of /api/auth/saml/metadata.'),
-      attribute: z.string().min(1).default('uid').describe('Attribute that names the user.'),
+      metadata_url: httpsUrl
+        .optional()
+        .describe('Metadata URL of the identity provider. Without it, sso_url and certificate are required.'),
+      sso_url: httpsUrl.optional().describe('Single sign-on URL of the provider.'),
+      certificate: z.string().min(1).optional().describe('Signing certificate of the provider, in PEM format.'),
+      entity_id: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Entity ID of the portal. Default: the URL of its /api/auth/saml/metadata.'),
+      attribute: z.string().min(1).default('uid').describe('Attribute that contains the user name.'),
     })
-    .optional(),
+    .optional()
+    .describe('Single sign-on with SAML. It cannot be combined with oidc.'),
   groups: z
     .strictObject({
-      claim: z.string().min(1).default('groups'),
+      claim: z.string().min(1).default('groups').describe('OIDC claim or SAML attribute that lists the groups.'),
       roles: z
         .record(z.string(), z.enum(roles))
         .default({})
-        .describe("The provider's groups that may sign in, each with its role."),
+        .describe('Groups that may sign in, each with its portal role.'),
       bind_unix: z
         .boolean()
         .default(false)
-        .describe('A new user acts as the Unix account of the same name. Only where nobody chooses their own name.'),
+        .describe(
+          'Let a new portal user act as the Unix account of the same name. Enable it only if users cannot choose their own name at the provider; otherwise they could act as another Unix user.',
+        ),
     })
-    .optional(),
+    .optional()
+    .describe('Assign portal roles from the groups that the identity provider reports at each sign-in.'),
 });

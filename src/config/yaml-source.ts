@@ -101,25 +101,25 @@ function plainBlanks(line: string): string {
 
 export type YamlFault = {readonly offset: number; readonly what: Text; readonly hint: Text};
 
-const quotes = t("put the value in single quotation marks, with '' for each ' in it");
+const quotes = t("enclose the value in single quotes, and write '' for each ' inside it");
 const unquoted: Pick<YamlFault, 'what' | 'hint'> = {
-  what: t('the value has a character that means something else to YAML'),
+  what: t('the value contains a character that has a special meaning in YAML'),
   hint: quotes,
 };
 const structure: Pick<YamlFault, 'what' | 'hint'> = {
-  what: t('this line is no key with a colon and a blank behind it'),
+  what: t('expected a key followed by a colon and a space'),
   hint: t('write it as key: value'),
 };
 
 /** By the parser's code. Whatever is not here stands in the middle of a value. */
 const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' | 'hint'>>>> = {
-  TAB_AS_INDENT: {what: t('a tab stands where only blanks may indent'), hint: t('replace the tab by blanks')},
+  TAB_AS_INDENT: {what: t('YAML does not allow tabs for indentation'), hint: t('replace the tab with spaces')},
   BAD_INDENT: {
-    what: t('the line is indented like no section above it'),
-    hint: t('begin all keys of a section in the same column'),
+    what: t('the indentation does not match any enclosing section'),
+    hint: t('indent all keys of a section equally'),
   },
-  DUPLICATE_KEY: {what: t('this key stands twice in its section'), hint: t('remove one of the two')},
-  MULTIPLE_DOCS: {what: t('a second document begins here'), hint: t('remove the line with ---')},
+  DUPLICATE_KEY: {what: t('duplicate key in this section'), hint: t('remove one of the two')},
+  MULTIPLE_DOCS: {what: t('a second YAML document begins here'), hint: t('remove the line with ---')},
   MULTILINE_IMPLICIT_KEY: structure,
   KEY_OVER_1024_CHARS: structure,
   MISSING_CHAR: structure,
@@ -147,10 +147,14 @@ function beginningOf(error: YAMLError, text: string): number {
 
 function sentenceOf(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {
   if (/closing/.test(error.message)) {
-    return {what: t('a quotation mark is opened and never closed'), hint: quotes};
+    return {what: t('a quotation mark is not closed'), hint: quotes};
   }
   // `key: {abc`: the parser misses the end of the brackets, at the next line or here.
-  if (/^Flow/.test(error.message)) return {what: t('a bracket is opened and never closed'), hint: quotes};
+  if (/^Flow/.test(error.message))
+    return {
+      what: t('a bracket is not closed'),
+      hint: t('close the bracket; if it is part of the value, enclose the value in single quotes'),
+    };
   const line = text.slice(start, text.indexOf('\n', start) + 1 || undefined);
   const hasValue = /^\s*(- +)*[\w.-]+:\s+\S/.test(line);
   const known = byCode[error.code];
@@ -173,7 +177,7 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
   const fault = (node: Pick<Scalar, 'range'>, sign: string): void => {
     faults.push({
       offset: node.range?.[0] ?? 0,
-      what: t('a value that begins with {sign} means something else to YAML', {sign}),
+      what: t('a value that begins with {sign} has a special meaning in YAML', {sign}),
       hint: quotes,
     });
   };
@@ -190,8 +194,12 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
       if (isAlias(node)) return;
       if (node.tag !== undefined && !coreTags.has(node.tag)) fault(node, '!');
       if (isScalar(node) && node.type === 'PLAIN' && /^[“”„‟‘’‚‛«]/.test(String(node.source))) {
-        const hint = t("write {double} or ' instead", {double: '"'});
-        faults.push({offset: node.range?.[0] ?? 0, what: t('the quotation marks are those of a word processor'), hint});
+        const hint = t("use {double} or ' instead", {double: '"'});
+        faults.push({
+          offset: node.range?.[0] ?? 0,
+          what: t('the value is enclosed in typographic (curly) quotes'),
+          hint,
+        });
       }
     },
   });
@@ -232,7 +240,7 @@ export function parseYaml(file: string, given: string): YamlSource {
   });
   keepAsWritten(document.get('environment', true));
   const at = (offset: number | undefined): Position => {
-    if (offset === undefined) return {line: 1, column: 1};
+    if (offset === undefined) return {line: 0, column: 0};
     const {line, col} = counter.linePos(offset);
     return {line, column: col};
   };
@@ -287,8 +295,8 @@ function toPlain(file: string, document: ReturnType<typeof parseDocument>): Pick
   } catch (error) {
     // The parser's way to say that aliases refer to aliases without end.
     if (!(error instanceof ReferenceError)) throw error;
-    const what = t('the file repeats parts of itself too often');
-    const hint = t('write out what stands behind the * signs');
+    const what = t('the file expands too many YAML aliases');
+    const hint = t('replace the aliases (*NAME) with their values');
     return {value: undefined, errors: [fileMessage(file, 'error', what, hint)]};
   }
 }

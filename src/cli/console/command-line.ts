@@ -10,10 +10,12 @@ import type {LineMeaning} from '../../state/line-meaning.ts';
 import {type PageWord, pageNames} from '../../state/reduce-pages.ts';
 import {formOf} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
+import {recognized} from '../../text/stored.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
 import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
 import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareArgs} from '../options.ts';
+import {commandPath} from '../parser.ts';
 import {addReadCommands} from '../read-commands.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
@@ -27,7 +29,11 @@ export function splitWords(line: string): readonly string[] {
   for (const match of line.matchAll(/"([^"]*)"|'([^']*)'|(["'])|(\S+)/g)) {
     const [, double, single, open, plain] = match;
     if (open !== undefined) {
-      throw new HpchaError({code: 'usage', where: 'console', what: t('a {quote} is not closed', {quote: open})});
+      throw new HpchaError({
+        code: 'usage',
+        where: 'console',
+        what: t('the quotation mark {quote} is not closed', {quote: open}),
+      });
     }
     args.push(double ?? single ?? plain ?? '');
   }
@@ -54,7 +60,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
   try {
     const words = splitWords(line);
     const [first, second, ...rest] = words;
-    if (first === undefined) return {kind: 'wrong', what: t('nothing was typed')};
+    if (first === undefined) return {kind: 'wrong', what: t('no command was entered')};
     if (words.length === 1) {
       const alone = shortWords[first] ?? aloneMeaning(first, summary);
       if (alone !== undefined) return alone;
@@ -91,7 +97,10 @@ function pageOf(
   if (rest.length === 0 && kind === 'controller' && name !== undefined && known.includes(name)) {
     return {kind, host: name};
   }
-  return {kind: 'wrong', what: t('{given}: one of {names}', {given: `${kind} ${name ?? ''}`, names: known.join(', ')})};
+  return {
+    kind: 'wrong',
+    what: t('{given}: expected one of {names}', {given: `${kind} ${name ?? ''}`, names: known.join(', ')}),
+  };
 }
 
 function parse(args: readonly string[], summary: ConsoleSummary): Typed {
@@ -108,30 +117,23 @@ function parse(args: readonly string[], summary: ConsoleSummary): Typed {
 
 /** The commands of the command line, each of which only says that it was typed. */
 export function commandTree(found: (typed: Typed) => void): Command {
-  const unresponsive = {writeOut: () => undefined, writeErr: () => undefined};
+  const noOutput = {writeOut: () => undefined, writeErr: () => undefined};
   const bind: Bind = (command) =>
     command
       .exitOverride()
-      .configureOutput(unresponsive)
+      .configureOutput(noOutput)
       .action((...given: readonly unknown[]) => {
         const args = given
           .slice(0, -2)
           .flatMap((word) => (typeof word === 'string' ? [word] : Array.isArray(word) ? word.map(String) : []));
-        found({name: fullName(command), options: readOptions(command), words: args});
+        found({name: commandPath(command), options: readOptions(command), words: args});
       });
-  const program = new Command('').exitOverride().configureOutput(unresponsive).helpCommand(false);
+  const program = new Command('').exitOverride().configureOutput(noOutput).helpCommand(false);
   addReadCommands(program, bind);
   addRunCommands(program, bind);
   addActionCommands(program, bind);
   addConfigCommands(program, bind);
   return refuseSpareArgs(refuseRepeatedValues(program));
-}
-
-function fullName(command: Command): string {
-  const {parent} = command;
-  // The program itself has no name here: commander would call it by the script's.
-  if (parent === null) return '';
-  return `${fullName(parent)} ${command.name()}`.trim();
 }
 
 function meaningOf({name, options, words}: Typed): LineMeaning {
@@ -209,12 +211,12 @@ function helpMeaning(word: string): LineMeaning {
   const group = commandTree(() => undefined).commands.find((command) => command.name() === word);
   const names = group?.commands.map((command) => command.name()) ?? [];
   if (names.length === 0) return {kind: 'elsewhere', command: `${word} --help`};
-  return {kind: 'wrong', what: t('{given}: one of {names}', {given: word, names: names.join(', ')})};
+  return {kind: 'wrong', what: t('{given}: expected one of {names}', {given: word, names: names.join(', ')})};
 }
 
 /** Commander's own complaint without its prefix and its second line. */
-function plainMessage({message}: CommanderError): string {
-  return (message.split('\n')[0] ?? message).replace(/^error: /, '');
+function plainMessage({message}: CommanderError): Text {
+  return recognized((message.split('\n')[0] ?? message).replace(/^error: /, ''));
 }
 
 // Tab after `:`: what the last word could become, from the command table, the actions' fields and the names of the cluster.

@@ -75,11 +75,11 @@ export function refuseSameName(clusters: readonly OpenCluster[]): void {
   const names = clusters.map(({loaded}) => loaded.config.cluster.name);
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice === undefined) return;
-  const hint = t('give each configuration a cluster.name of its own');
+  const hint = t('give each configuration file a unique cluster.name');
   throw new HpchaError({
     code: 'config',
     where: 'console',
-    what: t('two configurations name their cluster {name}', {name: twice}),
+    what: t('two configuration files use the cluster name {name}', {name: twice}),
     hint,
   });
 }
@@ -89,8 +89,8 @@ function noPromptNow(prompt: Text): HpchaError {
   return new HpchaError({
     code: 'auth',
     where: 'console',
-    what: t('a password is wanted ({question})', {question: mapText(prompt, (line) => line.trim())}),
-    hint: t('leave the console and start it again: it asks before it opens'),
+    what: t('a password is required ({question})', {question: mapText(prompt, (line) => line.trim())}),
+    hint: t('restart the console; it prompts for passwords at startup'),
   });
 }
 
@@ -214,8 +214,8 @@ function runnerGone(runId: string): HpchaError {
   return new HpchaError({
     code: 'missing',
     where: `run ${runId}`,
-    what: t('its Runner is gone and left no end: how the last step ended is not known'),
-    hint: t('hpcha-tui runs release lets go of its lock; running the same phases again converges'),
+    what: t('the Runner exited without recording a result, so the outcome of the last step is unknown'),
+    hint: t('release the lock with hpcha-tui runs release, then repeat the operation'),
   });
 }
 

@@ -38,10 +38,12 @@ const phaseScripts = [
   'phase4_keepalived.sh',
   'phase5_web.sh',
 ];
-const images = t('hpcha-tui copies no container images to the nodes');
-const copyImage = 'scp IMAGE.sif node001:/opt/apptainers/';
+const images = t('container images are distributed through the files section of the configuration file');
+
 const backupPhase = {
-  answer: t('the phase backup only looked whether the scripts of the backup are there'),
+  answer: t(
+    'the backup phase of the legacy scripts no longer exists; it only checked that the backup scripts were installed',
+  ),
   type: 'hpcha-tui backup',
 };
 
@@ -55,7 +57,7 @@ export const oldWords: readonly OldWord[] = [
   {
     of: ['stop'],
     word: '--force',
-    means: {accepted: t('--force has no effect: each service gets the time that it needs to stop')},
+    means: {accepted: t('--force has no effect: every service is given time to stop cleanly')},
   },
   {
     of: ['stop'],
@@ -65,7 +67,9 @@ export const oldWords: readonly OldWord[] = [
   {
     of: ['setup', 'start'],
     word: '--skip-ssl',
-    means: {accepted: t('--skip-ssl has no effect: browsers always get https, with a certificate of its own')},
+    means: {
+      accepted: t('--skip-ssl has no effect: the portal always uses HTTPS, by default with a self-signed certificate'),
+    },
   },
   {
     of: ['setup', 'start', 'stop'],
@@ -73,7 +77,7 @@ export const oldWords: readonly OldWord[] = [
     means: {
       refused: true,
       answer: t('--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs'),
-      type: t('hpcha-tui setup; a saved copy comes back with: hpcha-tui restore'),
+      type: t('run hpcha-tui setup; to restore a backup, run hpcha-tui restore'),
     },
   },
   {
@@ -82,7 +86,7 @@ export const oldWords: readonly OldWord[] = [
     means: {
       refused: true,
       answer: t('--reset-db would delete the databases, which hpcha-tui never does'),
-      type: t('hpcha-tui restore puts a saved copy back'),
+      type: t('to restore a backup, run hpcha-tui restore'),
     },
   },
   {
@@ -90,7 +94,7 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-redis',
     means: {
       refused: true,
-      answer: t('--reset-redis would delete the keys of Redis, which hpcha-tui never does'),
+      answer: t('--reset-redis would delete the Redis data, which hpcha-tui never does'),
       type: t('hpcha-tui start --phase 3 repairs Redis and keeps its keys'),
     },
   },
@@ -100,7 +104,7 @@ export const oldWords: readonly OldWord[] = [
     means: {
       refused: true,
       answer: t('--reset-gluster would delete the files of the volume, which hpcha-tui never does'),
-      type: t('hpcha-tui replace-brick --host HOST fills one lost brick from the others'),
+      type: t('hpcha-tui replace-brick --host HOST rebuilds one failed brick from the other replicas'),
     },
   },
   {of: ['start'], word: '--phase', value: ['backup'], means: backupPhase},
@@ -110,10 +114,12 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['8', 'containers'],
     means: {
-      answer: t('--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui copies no container images', {
+      answer: t('--phase {phase}: the phase must be a number from 0 to 7', {
         phase: '=',
       }),
-      type: copyImage,
+      type: t(
+        'hpcha-tui help start lists the phases. To distribute container images (phase 8 of the legacy scripts), list them under files and run hpcha-tui setup',
+      ),
     },
   },
   {
@@ -121,10 +127,12 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['9', 'software'],
     means: {
-      answer: t('--phase {phase}: a phase is a number from 0 to 7, and hpcha-tui installs neither MPI nor apptainer', {
+      answer: t('--phase {phase}: the phase must be a number from 0 to 7', {
         phase: '=',
       }),
-      type: t('apt-get install openmpi-bin apptainer, on each node'),
+      type: t(
+        'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), list them under packages.nodes and run hpcha-tui setup',
+      ),
     },
   },
   // What is not there needs no skipping.
@@ -156,7 +164,7 @@ export const oldWords: readonly OldWord[] = [
     word: '--service',
     value: true,
     means: {
-      answer: t('which controllers run a service stands beside each controller in the file'),
+      answer: t('the services of each controller are listed in its entry in the configuration file'),
       type: 'hpcha-tui config get nodes.controllers',
     },
   },
@@ -164,7 +172,7 @@ export const oldWords: readonly OldWord[] = [
     of: ['parser.py'],
     word: '--current',
     means: {
-      answer: t('it makes no difference on which controller hpcha-tui runs'),
+      answer: t('hpcha-tui behaves the same on every controller'),
       type: 'hpcha-tui config get nodes.controllers',
     },
   },
@@ -176,7 +184,7 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-dir',
     value: true,
     means: {
-      answer: t('where copies lie is a setting: write {path} under backup.path in the file', {path: '='}),
+      answer: t('the backup directory is configured in the file: set backup.path to {path}', {path: '='}),
       type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
@@ -185,7 +193,7 @@ export const oldWords: readonly OldWord[] = [
     word: '--retention',
     value: true,
     means: {
-      answer: t('how many copies are kept is a setting: write {count} under backup.keep in the file', {count: '='}),
+      answer: t('the number of backups to keep is configured in the file: set backup.keep to {count}', {count: '='}),
       type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
@@ -195,7 +203,7 @@ export const oldWords: readonly OldWord[] = [
     value: true,
     means: {
       answer: t(
-        'a copy always holds the databases, the settings and the state of Slurm, and neither Redis nor Gluster',
+        'a local backup always contains the databases, the configuration and the Slurm state; Redis and the Gluster volume are backed up only to backup.repository',
       ),
       type: 'hpcha-tui backup',
     },
@@ -208,22 +216,30 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-path',
     value: true,
     means: {
-      answer: t('a copy is named by its time and its controller, and copies of the old scripts cannot be read'),
-      type: t('hpcha-tui restore --dry-run lists them, hpcha-tui restore --from NAME --host HOST takes one'),
+      answer: t(
+        'a backup is identified by its timestamp and controller; backups made by the legacy scripts cannot be restored',
+      ),
+      type: t('list the backups with hpcha-tui restore --dry-run, then run hpcha-tui restore --from NAME --host HOST'),
     },
   },
   {
     of: ['restore'],
     word: '--services',
     value: true,
-    means: {answer: t('only databases are put back, all or one'), type: 'hpcha-tui restore --database NAME'},
+    means: {
+      answer: t('--services is not supported: restore one database with --database, or one service with --service'),
+      type: 'hpcha-tui restore --database NAME',
+    },
   },
   {of: ['db_backup.sh'], word: '--type', value: ['full'], means: {accepted: null}},
   {
     of: ['db_backup.sh'],
     word: '--type',
     value: ['incremental'],
-    means: {answer: t('every copy is a full one'), type: 'hpcha-tui backup'},
+    means: {
+      answer: t('incremental database backups are not supported; every backup is a full backup'),
+      type: 'hpcha-tui backup',
+    },
   },
 
   // How a service comes up is decided by what is seen of it.
@@ -237,7 +253,7 @@ export const oldWords: readonly OldWord[] = [
     of: ['start_all_services.sh', 'start.sh'],
     word: '--mock',
     means: {
-      answer: t('there are no mock services: a lab on this machine runs the real ones'),
+      answer: t('there are no mock services; the lab runs the real services on this host'),
       type: 'hpcha-tui lab up',
     },
   },
@@ -259,14 +275,14 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['node_add.sh'],
     means: {
-      answer: t('the command node changes the file and the cluster together'),
+      answer: t('the node command updates both the configuration file and the cluster'),
       type: 'hpcha-tui node add HOST --address IP --like OTHER',
     },
   },
   {
     names: ['node_remove.sh'],
     means: {
-      answer: t('the command node changes the file and the cluster together'),
+      answer: t('the node command updates both the configuration file and the cluster'),
       type: 'hpcha-tui node remove HOST',
     },
   },
@@ -285,16 +301,14 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['wait_for_slurmctld.sh'],
     means: {
-      answer: t('status says by its exit code whether Slurm is ready'),
+      answer: t('the exit code of status shows whether Slurm is ready'),
       type: 'until hpcha-tui status --service slurm; do sleep 2; done',
     },
   },
   {
     names: ['setup_ssh_passwordless_multihead.sh', 'quick_sudo_setup.sh'],
     means: {
-      answer: t(
-        'setup brings the key to machines that know none yet, and asks for the password of sudo where it is needed',
-      ),
+      answer: t('setup installs the SSH key on hosts that lack it, and prompts for the sudo password if needed'),
       type: 'hpcha-tui setup',
     },
   },
@@ -308,19 +322,19 @@ export const oldScripts: readonly OldScript[] = [
       'verify_offline_deployment.sh',
     ],
     means: {
-      answer: t('packages are collected in a folder, which the file names as packages.offline'),
+      answer: t('for offline installation, create a package bundle and set packages.offline to its directory'),
       type: 'hpcha-tui bundle --release 22.04 --output offline_packages; hpcha-tui setup',
     },
   },
   {
     names: ['deploy_apptainers.sh', 'sync_apptainers_to_nodes.sh', 'phase8_containers.sh'],
-    means: {answer: images, type: copyImage},
+    means: {answer: images, type: t('list them under files, then run hpcha-tui setup')},
   },
   {
     names: ['start_license_update.sh'],
     means: {
-      answer: t('hpcha-tui copies no licence files to the nodes'),
-      type: t('scp LICENCE node001:, or a path on the shared volume'),
+      answer: t('licence files are distributed through the files section of the configuration file'),
+      type: t('list them under files, then run hpcha-tui setup'),
     },
   },
   {names: ['start_all_services.sh'], means: {becomes: ['start']}},
@@ -330,14 +344,14 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['setup_letsencrypt.sh'],
     means: {
-      answer: t('the certificate is a setting: web.domain, and web.tls with mode acme'),
+      answer: t('the certificate is configured with web.domain and web.tls.mode: acme'),
       type: 'hpcha-tui start --phase 6',
     },
   },
   {
     names: ['generate_env_files.sh'],
     means: {
-      answer: t('the settings of the web services stand in the file, under web'),
+      answer: t('the web services are configured in the web section of the configuration file'),
       type: 'hpcha-tui start --phase 6',
     },
   },
@@ -350,7 +364,7 @@ export const oldScripts: readonly OldScript[] = [
   {names: ['galera_new_cluster'], means: {becomes: ['bootstrap-galera']}},
   {
     names: ['mysql'],
-    means: {answer: t('root of the database has no password and logs in on the controller itself'), type: 'sudo mysql'},
+    means: {answer: t('the MariaDB root account has no password; log in locally on a controller'), type: 'sudo mysql'},
   },
 ];
 

@@ -227,7 +227,8 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
     }
     io.stderr(`\n${runText(options.language, 'asking', {run: runId})}\n`);
     requestCancel(state, runId, actorText(currentActor(io.env))).catch((thrown: unknown) => {
-      io.stderr(`cannot ask it to stop: ${thrown instanceof Error ? thrown.message : String(thrown)}\n`);
+      const why = thrown instanceof Error ? thrown.message : String(thrown);
+      io.stderr(`${t('cannot request cancellation: {why}', {why})[options.language]}\n`);
     });
   };
   if (io.signal.aborted) onInterrupt();
@@ -250,7 +251,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
     }
   } catch (thrown) {
     if (thrown instanceof SyntaxError) {
-      throw new HpchaError({code: 'bad-data', where: `run ${runId}`, what: t('its journal is damaged'), cause: thrown});
+      throw new HpchaError({code: 'bad-data', where: `run ${runId}`, what: t('the run log is corrupt'), cause: thrown});
     }
     throw thrown;
   } finally {

@@ -47,10 +47,10 @@ export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): P
   }
   const reason =
     tier === 'destructive' ? (flags.reason ?? (await io.ask(runText(language, 'reason'))).trim()) : flags.reason;
-  if (tier === 'destructive' && reason === '') throw notConfirmed(t('a reason is wanted; nothing was changed'));
+  if (tier === 'destructive' && reason === '') throw notConfirmed(t('a reason is required; nothing was changed'));
   const typed = await io.ask(runText(language, 'type', {name: plan.target}));
   if (typed.trim() !== plan.target)
-    throw notConfirmed(t('that is not {target}; nothing was changed', {target: plan.target}));
+    throw notConfirmed(t('the name you entered does not match {target}; nothing was changed', {target: plan.target}));
   return reason;
 }
 
@@ -59,13 +59,16 @@ function confirmByFlags(plan: Plan, tier: Danger, {confirm, reason}: ConfirmFlag
   if (confirm !== plan.target) {
     throw notConfirmed(
       confirm === undefined
-        ? t(`this is ${tier}: --yes alone is not enough`)
-        : t('--confirm {given} does not name {target}', {given: confirm, target: plan.target}),
+        ? t(`this operation is ${tier}, so --yes alone is not enough`)
+        : t('--confirm {given} does not match the target, {target}', {given: confirm, target: plan.target}),
       `--yes --confirm ${plan.target} --reason "why"`,
     );
   }
   if (reason === undefined || reason.trim() === '') {
-    throw notConfirmed(t(`this is ${tier}: a reason is wanted`), `--yes --confirm ${plan.target} --reason "why"`);
+    throw notConfirmed(
+      t(`this operation is ${tier}, so a reason is required`),
+      `--yes --confirm ${plan.target} --reason "why"`,
+    );
   }
   return reason;
 }
@@ -76,8 +79,8 @@ function refuseWithoutTerminal(io: CliIo, plan: Plan, tier: Danger): void {
   throw new HpchaError({
     code: 'usage',
     where: plan.action,
-    what: t('there is no terminal to confirm on; nothing was changed'),
-    hint: t('{flags}, or --dry-run to see what it would do', {flags}),
+    what: t('confirmation is required, but no terminal is attached; nothing was changed'),
+    hint: t('add {flags}, or use --dry-run to preview the changes', {flags}),
   });
 }
 
@@ -104,7 +107,7 @@ export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapsh
     code: first.error.code,
     where: failed.map(({host}) => host).join(', '),
     what: failed.length === 1 ? first.error.what : joinTexts([t('cannot be reached'), ...what], '\n'),
-    hint: first.error.hint ?? t('make them reachable, then run the same again; nothing was changed'),
+    hint: first.error.hint ?? t('restore SSH access to these hosts, then run the command again; nothing was changed'),
   });
 }
 

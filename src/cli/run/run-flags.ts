@@ -3,7 +3,7 @@
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases/command-line.ts';
-import type {CommandOptions} from '../options.ts';
+import {type CommandOptions, repeatableOption} from '../options.ts';
 
 export type RunFlags = {
   readonly dryRun: boolean;
@@ -15,17 +15,17 @@ export type RunFlags = {
 
 export function addRunFlags(command: Command): Command {
   return command
-    .option('--dry-run', 'show exactly what would change; change nothing')
-    .option('--yes', 'do not ask (scripts)')
-    .option('--confirm <name>', 'the name that a dangerous plan must be confirmed with')
-    .option('--reason <text>', 'why; kept in the journal and shown to whoever finds the cluster locked')
-    .option('--override <code[:host]>', 'override one refusal that says it may be', collect, []);
+    .option('--dry-run')
+    .option('--yes')
+    .option('--confirm <name>')
+    .option('--reason <text>')
+    .addOption(repeatableOption('--override <code[:host]>'));
 }
 
 /** Throws HpchaError `usage` for a reason that is too long. */
 export function runFlags({dryRun, yes, confirm, reason, override}: CommandOptions): RunFlags {
   if (typeof reason === 'string' && reason.length > 500)
-    throw new HpchaError({code: 'usage', where: '--reason', what: t('at most 500 characters')});
+    throw new HpchaError({code: 'usage', where: '--reason', what: t('the text must not exceed 500 characters')});
   const named = {...(typeof confirm === 'string' && {confirm}), ...(typeof reason === 'string' && {reason})};
   return {dryRun: dryRun === true, yes: yes === true, overrides: listOf(override), ...named};
 }
@@ -40,7 +40,7 @@ export const phaseWords: readonly string[] = [...'01234567'];
 export function phaseNumber(text: unknown, flag: string): number | undefined {
   if (text === undefined) return undefined;
   if (typeof text === 'string' && phaseWords.includes(text)) return Number(text);
-  const what = t('{flag} {phase}: a phase is a number from 0 to 7', {flag, phase: String(text)});
+  const what = t('{flag} {phase}: the phase must be a number from 0 to 7', {flag, phase: String(text)});
   const hint = '0 prepare, 1 glusterfs, 2 mariadb, 3 redis, 4 slurm, 5 keepalived, 6 web, 7 verify';
   throw new HpchaError({code: 'usage', where: 'phases', what, hint});
 }
@@ -58,9 +58,5 @@ export function withoutSkipped(
   const skip = [...numbers].filter((one) => one >= range.from && one <= range.to).sort();
   if (skip.length === 0) return range;
   if (skip.length <= range.to - range.from) return {...range, skip: skip.join(' ')};
-  throw new HpchaError({code: 'usage', where: 'phases', what: t('--skip-phase leaves nothing to do')});
-}
-
-function collect(value: string, before: readonly string[]): readonly string[] {
-  return [...before, value];
+  throw new HpchaError({code: 'usage', where: 'phases', what: t('--skip-phase excludes every selected phase')});
 }

@@ -73,9 +73,9 @@ async function answered(prompt: Text, answers: ReadonlyMap<string, Secret>): Pro
   throw new HpchaError({
     code: 'auth',
     where: 'runner',
-    what: t('nobody can be asked: {question}', {question: prompt}),
+    what: t('cannot prompt for input during a run: {question}', {question: prompt}),
     hint: t(
-      'allow it without a question (sudo NOPASSWD, ssh-agent), or run it again and answer while the plan is made',
+      'set up passwordless access (sudo NOPASSWD, ssh-agent), or run the command again and answer the prompt during planning',
     ),
   });
 }

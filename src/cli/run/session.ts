@@ -52,7 +52,7 @@ export async function withSession<T>(
   const controllers = loaded.config.nodes.controllers.map(({hostname}) => transport.connection(hostname).inspector);
   const progress = (done: number, total: number): void => {
     if (done % Math.ceil(total / 10) === 0)
-      io.stderr(`${translate(t('looked at {done} of {total} nodes', {done, total}), languageOf(options, io.env))}\n`);
+      io.stderr(`${translate(t('checked {done} of {total} nodes', {done, total}), languageOf(options, io.env))}\n`);
   };
   const plan = async (request: ActionRequest) => {
     const [asked, locks] = await Promise.all([

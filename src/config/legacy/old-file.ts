@@ -231,8 +231,8 @@ export function missingValues(old: OldFile): readonly Missing[] {
     ),
     ...old.computeNodes.flatMap(({index, name}) => {
       const node = ['nodes', 'compute_nodes', index];
-      const what = t('Slurm uses 1 CPU of {host}, because the file names no cpus', {host: name});
-      const warning = {what, hint: t('write what slurmd -C prints on that node')};
+      const what = t('cpus is not set, so Slurm uses only 1 CPU of {host}', {host: name});
+      const warning = {what, hint: t('use the values that slurmd -C prints on that node')};
       return [
         {path: [...node, 'cpus'], value: 1, near: [...node, 'hardware', 'cpus'], ...(name === '' ? {} : {warning})},
         {path: [...node, 'memory'], value: 1024, near: [...node, 'hardware', 'memory_mb']},

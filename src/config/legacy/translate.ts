@@ -190,15 +190,9 @@ function otherValues(source: YamlSource, env: Variables): readonly ConfigMessage
   return Object.entries(section).flatMap(([name, value]) => {
     const real = env[name];
     if (real === undefined || real === '' || real === String(value ?? '')) return [];
-    const what = t('the real environment has another value for {name}, which holds', {name});
+    const what = t('the environment variable {name} has a different value, which overrides this one', {name});
     return [
-      messageAt(
-        source,
-        ['environment', name],
-        'warning',
-        what,
-        t('unset {name}, or write the same value here', {name}),
-      ),
+      messageAt(source, ['environment', name], 'warning', what, t('unset {name}, or use the same value here', {name})),
     ];
   });
 }
@@ -274,7 +268,7 @@ class Translator {
     const near = nearestWord(String(path.at(-1)), siblingsOf(path));
     const hint =
       near === undefined ? t('remove it, or correct its name') : t('did you mean {word}?', {word: `"${near}"`});
-    this.#say('warning', path, t('neither the old scripts nor this program know this key'), hint);
+    this.#say('warning', path, t('this key is unknown to both the legacy scripts and hpcha-tui'), hint);
   }
 
   #byRule(rule: Rule, name: string, path: KeyPath, value: unknown): void {
@@ -324,7 +318,7 @@ class Translator {
     this.#say(
       'warning',
       old,
-      t('{key} says something else, and holds', {key: keyName(own)}),
+      t('{key} has a different value and takes precedence', {key: keyName(own)}),
       t('remove one of the two'),
     );
   }

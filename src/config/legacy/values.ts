@@ -21,17 +21,24 @@ export function nodesOfPartition(value: unknown, {old, path, warn, leaveOut}: Co
   const meant = known.length > 0 ? known : namesOf(nodes.filter((node) => belongsTo(partition, node)));
   const called = Array.isArray(value) ? value.join(',') : String(value);
   if (meant.length === 0) {
-    warn(t('{nodes} names no compute node, so this partition is left out', {nodes: called}), t('name its nodes here'));
+    warn(
+      t('{nodes} matches no compute node, so this partition is ignored', {nodes: called}),
+      t('list the nodes of the partition here'),
+    );
     leaveOut();
     return undefined;
   }
-  const hint = t('name the nodes here, or write ALL');
+  const hint = t('list the nodes here, or use ALL');
   if (known.length > 0)
     warn(
-      t('{nodes} has nodes that are not in the file; taken: {names}', {nodes: called, names: shortList(meant)}),
+      t('{nodes} includes nodes that are not in the file; using only {names}', {
+        nodes: called,
+        names: shortList(meant),
+      }),
       hint,
     );
-  else warn(t('{nodes} names no compute node; taken: {names}', {nodes: called, names: shortList(meant)}), hint);
+  else
+    warn(t('{nodes} matches no compute node; using {names} instead', {nodes: called, names: shortList(meant)}), hint);
   return meant;
 }
 
@@ -115,8 +122,10 @@ export const oneOwner: Convert = (value, {old, path, warn}) => {
   const owner = old.owner();
   if (owner === undefined || owner.index === path[2]) return true;
   warn(
-    t('there is one owner of the VIP at first: {host}, which has the highest priority', {host: owner.name}),
-    t('write vip_owner: false here, or change the priorities'),
+    t('only one controller can be the initial VIP owner; {host} is used because it has the highest priority', {
+      host: owner.name,
+    }),
+    t('set vip_owner: false here, or change the priorities'),
   );
   return false;
 };
@@ -133,8 +142,11 @@ export const checkCores: Convert = (cores, {old, path, warn}) => {
   const of = (key: string): number => Number(old.at(...path.slice(0, -1), key) ?? 1);
   const product = of('sockets') * Number(cores) * of('threads_per_core');
   if (product === of('cpus')) return;
-  const what = t('sockets, cores and threads make {product} CPUs, but cpus says {cpus}', {product, cpus: of('cpus')});
-  warn(what, t('write what slurmd -C prints on that node'));
+  const what = t('sockets, cores and threads multiply to {product} CPUs, but cpus is {cpus}', {
+    product,
+    cpus: of('cpus'),
+  });
+  warn(what, t('use the values that slurmd -C prints on that node'));
 };
 
 export const choose =
@@ -148,7 +160,7 @@ export const checkOnly =
   (word: string): Convert =>
   (value, {refuse}) => {
     if (filled(value) === undefined || value === word) return;
-    refuse(t('only {word} is possible here', {word}), t('write {word}, or remove the key', {word}));
+    refuse(t('only {word} is supported here', {word}), t('use {word}, or remove the key', {word}));
   };
 
 /** `auto`: a copy on each controller with GlusterFS, at most three. */
@@ -158,10 +170,7 @@ export const replicas: Convert = (value, {old}) =>
 export const pingTimeout: Convert = (value, {warn}) => {
   const seconds = Number(value);
   if (seconds > 3) {
-    warn(
-      t('files stand still for {seconds} s when a controller dies', {seconds}),
-      t('write 3, which is the default of today'),
-    );
+    warn(t('file access blocks for {seconds} s when a controller fails', {seconds}), t('use the current default, 3'));
   }
   return value;
 };
@@ -176,7 +185,10 @@ export const timeOfDay: Convert = (value, {old, path, warn}) => {
   const [, clock] = /\b(\d{1,2}:\d{2})\b/.exec(text) ?? [];
   const time = minute === undefined ? clock : `${hour}:${minute.padStart(2, '0')}`;
   if (text !== '' && (time === undefined || (rest !== undefined && rest.trim() !== '* * *'))) {
-    warn(t('copies are made once every night, not by this schedule'), t('write backup.at: "02:30", or false for none'));
+    warn(
+      t('this schedule is not supported; backups run once every night'),
+      t('set backup.at: "02:30", or false to disable nightly backups'),
+    );
   }
   return time?.padStart(5, '0');
 };
@@ -191,7 +203,10 @@ export const passwordOf =
 export const checkDatabase: Convert = (value, {warn}) => {
   const name = filled(value);
   if (name === undefined || knownDatabases.includes(name)) return;
-  warn(t('the database {name} is not made', {name}), t('create it by hand where a program of yours needs it'));
+  warn(
+    t('hpcha-tui does not create the database {name}', {name}),
+    t('create it manually if one of your applications needs it'),
+  );
 };
 
 export const administratorPassword: Convert = (value, {old}) =>
@@ -215,8 +230,10 @@ export const redisMode: Convert = (_value, {old}) => old.redisMode();
 export const checkInstallation: Convert = (value, {old, warn}) => {
   const path = filled(value);
   if (path === undefined || path === '/usr' || old.at('slurm', 'prefix') !== undefined) return;
-  const hint = t('add slurm.prefix: {path} only where slurmctld runs from there (ps -C slurmctld -o cmd)', {path});
-  warn(t("the distribution's Slurm runs, as it did with the old scripts"), hint);
+  const hint = t('set slurm.prefix: {path} only if slurmctld runs from that directory (ps -C slurmctld -o cmd)', {
+    path,
+  });
+  warn(t("the distribution's Slurm packages are used, as with the legacy scripts"), hint);
 };
 
 export const checkStateLocation: Convert = (value, {old, refuse}) => {
@@ -224,8 +241,8 @@ export const checkStateLocation: Convert = (value, {old, refuse}) => {
   const expected = `${old.mountPoint().replace(/\/+$/, '')}/slurm/state`;
   if (given === undefined || given.replace(/\/+$/, '') === expected) return;
   refuse(
-    t('Slurm keeps its state in {path}, below the shared volume', {path: expected}),
-    t('write {path}, and move the state there before', {path: expected}),
+    t('the Slurm state directory must be {path}, on the shared volume', {path: expected}),
+    t('move the state files to {path} first, then set this key to that path', {path: expected}),
   );
 };
 
@@ -266,7 +283,11 @@ const tlsModes: Readonly<Record<string, string>> = {self_signed: 'self-signed', 
 
 export const tlsMode: Convert = (value, {refuse}) => {
   const mode = filled(value);
-  if (mode === 'none') refuse(t('browsers always get https'), t('write self_signed, or letsencrypt with a domain'));
+  if (mode === 'none')
+    refuse(
+      t('TLS cannot be disabled; the portal always uses HTTPS'),
+      t('use self_signed, or letsencrypt with a domain'),
+    );
   return mode === undefined ? undefined : (tlsModes[mode] ?? mode);
 };
 
@@ -331,7 +352,7 @@ export const gres: Convert = (_value, {old, path}) => {
 
 export const tmpDisk: Convert = (value, {warn}) => {
   warn(
-    t('this now takes effect: a node whose /tmp is smaller gets no jobs'),
+    t('the legacy scripts ignored this key, but it now takes effect: a node with a smaller /tmp receives no jobs'),
     t('compare with df -m /tmp, or remove the key'),
   );
   return value;
@@ -340,7 +361,10 @@ export const tmpDisk: Convert = (value, {warn}) => {
 export const maxNodes: Convert = (value, {warn}) => {
   if (!/^\d+$/.test(String(value))) return undefined;
   if (Number(value) === 1)
-    warn(t('this now takes effect: no job here gets a second node'), t('remove the key, unless that is meant'));
+    warn(
+      t('the legacy scripts ignored this key, but it now takes effect: jobs in this partition are limited to one node'),
+      t('remove the key unless this is intended'),
+    );
   return value;
 };
 
@@ -357,7 +381,10 @@ export const ofChannel: Convert = (value, {old, path, warn}) => {
   );
   if (address !== '' && !/\bexample\.(com|org)\b|YOUR/.test(address)) return value;
   if (path.at(-1) === 'type')
-    warn(t('this channel has no address of yours, and is left out'), t('write one, then: hpcha-tui test-alerts'));
+    warn(
+      t('this channel has no address or only the example address, so it is ignored'),
+      t('set the address, then run: hpcha-tui test-alerts'),
+    );
   return undefined;
 };
 
